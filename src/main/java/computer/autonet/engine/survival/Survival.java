@@ -132,8 +132,12 @@ public final class Survival implements AutoCloseable {
 
     void look() {
         boolean journalAnswers = answers(journal);
-        boolean processesAnswer = journalAnswers && answers(processes);
         Health before = last;
+        if (journalAnswers && !before.journalAnswers()) {
+            // Callers are let in at once: after a long stall the last process answers much later than the first.
+            last = new Health(true, false, before.diskAnswers(), before.disk());
+        }
+        boolean processesAnswer = journalAnswers && answers(processes);
         Health now;
         try {
             now = new Health(journalAnswers, processesAnswer, true, disk.call());

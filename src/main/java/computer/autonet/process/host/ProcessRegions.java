@@ -137,7 +137,7 @@ public final class ProcessRegions implements Routes {
     /**
      * Asks a process in each shard that this node hosts, and the coordinator of each kind.
      *
-     * @return fails with the kinds of which the coordinator, or all the processes that were asked, did not answer in time
+     * @return fails with the kinds of which the coordinator, all shards here, or all the processes that were asked did not answer in time
      */
     public CompletionStage<Void> answer(ActorSystem<?> system, Duration patience) {
         if (!hosts(system)) {
@@ -173,6 +173,10 @@ public final class ProcessRegions implements Routes {
         CompletionStage<Boolean> placed = placement(system, key, patience)
                 .thenApply(stats -> !stats.getRegions().isEmpty());
         CompletionStage<Boolean> hosted = state(system, key, patience).thenCompose(state -> {
+            if (state.getShards().isEmpty()) {
+                // Shards that wait for the database name no process.
+                return CompletableFuture.completedFuture(state.getFailed().isEmpty());
+            }
             List<CompletableFuture<Boolean>> asked = state.getShards().stream()
                     .flatMap(shard -> shard.getEntityIds().stream().limit(1))
                     .map(id -> AskPattern.<ShardingEnvelope<Request>, Answer>ask(

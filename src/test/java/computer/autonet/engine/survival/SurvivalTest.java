@@ -4,9 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
 class SurvivalTest {
@@ -63,6 +68,28 @@ class SurvivalTest {
 
             free.set(Survival.LEAST_FREE_BYTES);
             survival.look();
+            assertThat(survival.health().good()).isTrue();
+        }
+    }
+
+    @Test
+    void node04_aJournalThatAnswersAgainIsUsedBeforeAllProcessesHaveAnswered() {
+        var asking = new AtomicReference<Supplier<Survival.Health>>();
+        List<Survival.Health> meanwhile = new ArrayList<>();
+        try (var survival = new Survival(
+                () -> journal.get()
+                        ? CompletableFuture.completedFuture(null)
+                        : CompletableFuture.failedFuture(new IllegalStateException("no database")),
+                () -> CompletableFuture.completedFuture(
+                        meanwhile.add(Objects.requireNonNull(asking.get()).get())),
+                () -> new Survival.Disk(7, free.get()),
+                Duration.ofDays(1))) {
+            asking.set(survival::health);
+            journal.set(false);
+            survival.look();
+            journal.set(true);
+            survival.look();
+            assertThat(meanwhile).singleElement().matches(health -> health.journalAnswers() && !health.good());
             assertThat(survival.health().good()).isTrue();
         }
     }
