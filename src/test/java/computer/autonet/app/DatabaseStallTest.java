@@ -35,7 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("cluster")
 class DatabaseStallTest {
     private static final long STALL_SECONDS = 15;
-    private static final Duration ANSWER_AGAIN = Duration.ofSeconds(30);
+    static final Duration ANSWER_AGAIN = Duration.ofSeconds(30);
 
     /** The commits of a task are due two seconds after the stall that begins with it. */
     private static final PhaseTimes COMMITS_AFTER_THE_STALL =

@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -23,11 +24,11 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Three nodes on processors that others keep busy, one of which stands still for two seconds again and again. None is given
- * up for that, and one that is killed is taken over.
+ * up for that, and one that is killed is taken over while the pauses go on.
  */
 @Tag("soak")
 class PausesSoak {
-    private static final int PAUSES = 40;
+    private static final int PAUSES = 10;
     private static final long PAUSE_MILLIS = 2_000;
     private static final Duration ANSWER_AGAIN = Duration.ofSeconds(20);
 
@@ -42,8 +43,16 @@ class PausesSoak {
         Campaign.run("pauses", seed -> run(folder.resolve(seed + ""), "pauses" + seed, new SplittableRandom(seed)));
     }
 
-    private static String run(Path folder, String keyspace, SplittableRandom random) throws Exception {
+    /** Returns up to as long after the pause as it took. */
+    private static void pause(Forked node, SplittableRandom random) throws Exception {
         var never = new CountDownLatch(1);
+        Forked.signal(node.pid(), "STOP");
+        never.await(PAUSE_MILLIS, TimeUnit.MILLISECONDS);
+        Forked.signal(node.pid(), "CONT");
+        never.await(random.nextLong(PAUSE_MILLIS), TimeUnit.MILLISECONDS);
+    }
+
+    private static String run(Path folder, String keyspace, SplittableRandom random) throws Exception {
         List<Process> busy = new ArrayList<>();
         try (ThreeNodes cluster = ThreeNodes.onLoopback(folder, TestCassandra.shared(), keyspace, false);
                 var stranger = new Local()) {
@@ -56,20 +65,20 @@ class PausesSoak {
                 busy.add(new ProcessBuilder("sh", "-c", "while :; do :; done").start());
             }
             for (int pause = 0; pause < PAUSES; pause++) {
-                long stopped = cluster.nodes
-                        .get(random.nextInt(ThreeNodes.NAMES.size()))
-                        .pid();
-                Forked.signal(stopped, "STOP");
-                never.await(PAUSE_MILLIS, TimeUnit.MILLISECONDS);
-                Forked.signal(stopped, "CONT");
-                never.await(random.nextLong(PAUSE_MILLIS), TimeUnit.MILLISECONDS);
+                pause(cluster.nodes.get(random.nextInt(ThreeNodes.NAMES.size())), random);
             }
             assertThat(cluster.said(GIVEN_UP)).as("nodes given up").isZero();
 
             int victim = random.nextInt(ThreeNodes.NAMES.size());
             long killed = System.nanoTime();
             cluster.nodes.get(victim).kill();
-            Duration answered = cluster.answerAgain(stranger, victim, killed, Payments::payees);
+            var takeover = new FutureTask<>(() -> cluster.answerAgain(stranger, victim, killed, Payments::payees));
+            new Thread(takeover, "takeover").start();
+            while (!takeover.isDone()) {
+                int other = victim + random.nextInt(1, ThreeNodes.NAMES.size());
+                pause(cluster.nodes.get(other % ThreeNodes.NAMES.size()), random);
+            }
+            Duration answered = takeover.get();
             assertThat(answered).isLessThan(ANSWER_AGAIN);
             cluster.again(victim);
             busy.forEach(Process::destroyForcibly);

@@ -16,6 +16,7 @@ import computer.autonet.testkit.TestCassandra;
 import computer.autonet.testkit.ThreeNodes;
 import computer.autonet.testkit.TinyProject;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -59,25 +60,29 @@ class StallTest {
         run(folder, "stall_node", List.of(new Stall(1, 5), new Stall(2, 20)));
     }
 
-    static void run(Path folder, String keyspace, List<Stall> stalls) throws Exception {
+    /** @return what stood still, for how long, and after how many rounds */
+    static String run(Path folder, String keyspace, List<Stall> stalls) throws Exception {
         CassandraServer cassandra = TestCassandra.shared();
         try (ThreeNodes cluster = ThreeNodes.onLoopback(folder, cassandra, keyspace, true);
                 var stranger = new Local()) {
-            NetworkClient client = stranger.client(stranger.gateway("127.0.0.1", cluster.gateways.get(ASKED)));
-            project(cluster, cassandra, client, stalls);
+            return project(cluster, cassandra, stranger, stalls);
         }
     }
 
-    private static void project(ThreeNodes cluster, CassandraServer cassandra, NetworkClient client, List<Stall> stalls)
+    private static String project(ThreeNodes cluster, CassandraServer cassandra, Local stranger, List<Stall> stalls)
             throws Exception {
+        NetworkClient client = stranger.client(stranger.gateway("127.0.0.1", cluster.gateways.get(ASKED)));
         ProcessId project = new TinyProject(ROUNDS, 4, 3, PHASES).found(client, TinyProject.owner(cluster.network("")));
         Map<Identity, Integer> stopped = new HashMap<>();
+        List<String> made = new ArrayList<>();
         try (var course = new Course(client, project)) {
             Local.await(course.training, 60);
             for (Stall stall : stalls) {
-                System.out.println(stall + " after " + course.published.size() + " rounds");
+                made.add(stall.seconds() + " s after " + course.published.size() + " rounds");
                 if (stall.who() == DATABASE) {
                     stop(cassandra.pid(), stall.seconds());
+                    // So that the next stall does not just make this one longer.
+                    cluster.answerAgain(stranger, -1, System.nanoTime(), asked -> List.of(asked.project(project)));
                 } else {
                     stop(cluster.nodes.get(stall.who()).pid(), stall.seconds());
                     var keys = cluster.keys(stall.who());
@@ -97,6 +102,7 @@ class StallTest {
                     .as("charged of %s, which was to miss %s rounds at most", key, times)
                     .isLessThanOrEqualTo(most);
         });
+        return String.join(", ", made);
     }
 
     private static void stop(long pid, long seconds) throws Exception {

@@ -1,9 +1,14 @@
 package computer.autonet.app;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import computer.autonet.app.StallTest.Stall;
+import computer.autonet.app.demo.DiskStallTest;
 import computer.autonet.testkit.Campaign;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Tag;
@@ -11,13 +16,16 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The database of three nodes stands still four times, for up to two minutes, beside payments on odd seeds; on even ones it or
- * a node does so twice while a project trains.
+ * A database, a disk or a node stands still for five seconds to two minutes, four times a trial. Seeds take turns: the database of
+ * three nodes beside payments; the same while a project trains; the disk of a demo; nodes while a project trains. The first trial of
+ * each kind has the longest and the shortest stall.
  */
 @Tag("soak")
 class StallsSoak {
     private static final long SHORTEST = 5;
     private static final long LONGEST = 120;
+    private static final int STALLS = 4;
+    private static final int KINDS = 4;
 
     @TempDir
     private Path folder;
@@ -27,13 +35,32 @@ class StallsSoak {
         Campaign.run("stalls", seed -> {
             var random = new SplittableRandom(seed);
             Path own = Files.createDirectories(folder.resolve(seed + ""));
-            if (seed % 2 == 1) {
-                List<Long> lengths = List.of(length(random), length(random), length(random), length(random));
-                return DatabaseStallTest.stall(own, "stalls" + seed, lengths);
+            List<Long> lengths = new ArrayList<>(seed <= KINDS ? List.of(LONGEST, SHORTEST) : List.of());
+            while (lengths.size() < STALLS) {
+                lengths.add(length(random));
             }
-            List<Stall> stalls = List.of(stall(random), stall(random));
-            StallTest.run(own, "stalls" + seed, stalls);
-            return stalls.toString();
+            String keyspace = "stalls" + seed;
+            return switch ((int) (seed % KINDS)) {
+                case 1 -> "database: " + DatabaseStallTest.stall(own, keyspace, lengths);
+                case 2 ->
+                    "database under a project: "
+                            + StallTest.run(
+                                    own,
+                                    keyspace,
+                                    lengths.stream()
+                                            .map(seconds -> new Stall(StallTest.DATABASE, seconds))
+                                            .toList());
+                case 3 -> "disk: " + disk(own, lengths);
+                // The node that StallTest asks goes on.
+                default ->
+                    "nodes: "
+                            + StallTest.run(
+                                    own,
+                                    keyspace,
+                                    lengths.stream()
+                                            .map(seconds -> new Stall(random.nextInt(1, 3), seconds))
+                                            .toList());
+            };
         });
     }
 
@@ -42,8 +69,9 @@ class StallsSoak {
         return Math.round(SHORTEST * Math.pow((double) LONGEST / SHORTEST, random.nextDouble()));
     }
 
-    /** The node that StallTest asks goes on. */
-    private static Stall stall(SplittableRandom random) {
-        return new Stall(random.nextBoolean() ? StallTest.DATABASE : random.nextInt(1, 3), length(random));
+    private static String disk(Path folder, List<Long> lengths) throws Exception {
+        List<Duration> resumed = DiskStallTest.stall(folder, lengths);
+        assertThat(resumed).allSatisfy(took -> assertThat(took).isLessThan(DatabaseStallTest.ANSWER_AGAIN));
+        return "two more rounds " + resumed.stream().map(Duration::toMillis).toList() + " ms after " + lengths + " s";
     }
 }

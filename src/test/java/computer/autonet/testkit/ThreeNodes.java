@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -227,7 +228,8 @@ public final class ThreeNodes implements AutoCloseable {
         return read(URI.create(nodes.get(i).latest("metrics", START_SECONDS)));
     }
 
-    private static String read(URI metrics) throws IOException, InterruptedException {
+    /** What any node tells Prometheus. */
+    public static String read(URI metrics) throws IOException, InterruptedException {
         var request = HttpRequest.newBuilder(metrics)
                 .timeout(Duration.ofSeconds(START_SECONDS))
                 .build();
@@ -248,12 +250,19 @@ public final class ThreeNodes implements AutoCloseable {
         List<CompletionStage<?>> answers = new ArrayList<>();
         for (int i = 0; i < nodes.size(); i++) {
             if (i != dead) {
-                answers.addAll(questions.apply(
-                        stranger.client(stranger.gateway(places.get(i).host(), gateways.get(i)))));
+                NetworkClient client =
+                        stranger.client(stranger.gateway(places.get(i).host(), gateways.get(i)));
+                // A client gives up after eleven seconds of refusals, which is sooner than a cluster has to answer.
+                answers.add(all(questions.apply(client)).exceptionallyCompose(late -> all(questions.apply(client))));
             }
         }
         answers.forEach(answer -> Local.await(answer, 60));
         return Duration.ofNanos(System.nanoTime() - killedNanos);
+    }
+
+    private static CompletionStage<Void> all(List<CompletionStage<?>> answers) {
+        return CompletableFuture.allOf(
+                answers.stream().map(CompletionStage::toCompletableFuture).toArray(CompletableFuture[]::new));
     }
 
     /** The settings of a node. */
