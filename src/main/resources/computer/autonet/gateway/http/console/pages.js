@@ -10,7 +10,17 @@ const MOST_SHOWN = 500;
 
 const of = (ids, kind) => ids.filter(id => id.startsWith(`${kind}:`));
 
-const states = ids => Promise.all(ids.slice(0, 100).map(async id => ({ id, ...await process(id) })));
+/** Processes of one kind that a table asks for, each with a request of its own. */
+const MOST_ASKED = 100;
+
+const states = ids => Promise.all(ids.map(async id => ({ id, ...await process(id) })));
+
+/** A table of the processes of a kind, which says so where there are more than it shows. */
+async function listed(all, kind, tableOf) {
+  const ids = of(all, kind);
+  const more = el('p', {}, `The first ${MOST_ASKED} of ${ids.length}. `, el('a', { href: `#/processes/${kind}` }, 'More of them'));
+  return [ids.length > MOST_ASKED ? more : undefined, tableOf(await states(ids.slice(0, MOST_ASKED)))];
+}
 
 const stage = state => words(Object.keys(state.stage ?? { unfounded: {} })[0]);
 
@@ -24,6 +34,15 @@ const projectTable = found => table('Projects', ['name', 'round', '#published', 
 const organisationTable = found => table('Organisations', ['name', '#members', '#proposals', '#open', 'purpose'],
   found.filter(each => each.state.name).map(({ id, state }) => [
     link(id, state.name), String(state.members.length), String(state.proposals.length), String(state.authors.length), state.purpose]));
+
+const courtTable = found => table('Courts', ['name', '#jurors', '#trials', '#bond in ATN'],
+  found.filter(each => each.state.name).map(({ id, state }) => [
+    link(id, state.name), String(state.jurors.length), String(state.trials.length), atn(state.terms.bond)]));
+
+const problemTable = found => table('Problems', ['title', '#pieces', '#solved', '#teams', 'stage'],
+  found.filter(each => each.state.plan).map(({ id, state }) => [
+    link(id, state.plan.title), String(state.plan.pieces.length), String(state.answers.length),
+    String(state.teams.length), state.stage.replace('STAGE_', '').toLowerCase()]));
 
 async function network() {
   const [known, ids] = await Promise.all([get('GetNetwork'), processes()]);
@@ -41,8 +60,8 @@ async function network() {
       ]),
       (known.enacted ?? []).length
         ? section('Laws to come', table('Changes', ['from', 'law'], known.enacted.map(next => [time(next.fromMillis), next.changed]))) : undefined,
-      section('Projects', projectTable(await states(of(ids, 'project')))),
-      section('Organisations', organisationTable(await states(of(ids, 'dao')))),
+      section('Projects', await listed(ids, 'project', projectTable)),
+      section('Organisations', await listed(ids, 'dao', organisationTable)),
       section('Processes', table('Kinds', ['kind', '#processes'],
         [...counts].sort().map(([kind, count]) => [el('a', { href: `#/processes/${kind}` }, kind), String(count)]))),
       section('Principles', el('ol', {}, known.principles.map(text => el('li', {}, text.replace(/^P\d /, ''))))),
@@ -51,22 +70,17 @@ async function network() {
 }
 
 async function projects() {
-  return { title: 'Projects', body: [projectTable(await states(of(await processes(), 'project')))] };
+  return { title: 'Projects', body: await listed(await processes(), 'project', projectTable) };
 }
 
 async function organisations() {
   const ids = await processes();
-  const courts = await states(of(ids, 'court'));
-  const problems = await states(of(ids, 'problem'));
   return {
     title: 'Organisations',
     body: [
-      organisationTable(await states(of(ids, 'dao'))),
-      section('Courts', table('Courts', ['name', '#jurors', '#trials', '#bond in ATN'], courts.filter(each => each.state.name)
-        .map(({ id, state }) => [link(id, state.name), String(state.jurors.length), String(state.trials.length), atn(state.terms.bond)]))),
-      section('Problems', table('Problems', ['title', '#pieces', '#solved', '#teams', 'stage'], problems.filter(each => each.state.plan)
-        .map(({ id, state }) => [link(id, state.plan.title), String(state.plan.pieces.length), String(state.answers.length),
-          String(state.teams.length), state.stage.replace('STAGE_', '').toLowerCase()]))),
+      await listed(ids, 'dao', organisationTable),
+      section('Courts', await listed(ids, 'court', courtTable)),
+      section('Problems', await listed(ids, 'problem', problemTable)),
     ],
   };
 }
