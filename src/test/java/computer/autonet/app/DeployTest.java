@@ -49,7 +49,7 @@ class DeployTest {
         assertThat(says(unpacked, "./autonet", "network", "create", "--out", "mine", "--nodes", "a"))
                 .contains("nodes     a");
         assertThat(unpacked.resolve("mine/a.p12")).exists();
-        assertThat(List.of("autonet.bash", "autonet.1", "autonet.service"))
+        assertThat(List.of("autonet.bash", "autonet.1", "autonet.service", "bill-of-materials.json"))
                 .allSatisfy(file ->
                         assertThat(unpacked.resolve("share").resolve(file)).isNotEmptyFile());
     }
