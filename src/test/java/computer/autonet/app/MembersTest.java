@@ -119,6 +119,11 @@ class MembersTest {
             int all = shards.stream().mapToInt(i -> i).sum();
             assertThat(shards).allMatch(count -> count <= (all + 2) / 3);
         });
+        JsonNode accounts = new ObjectMapper()
+                .readTree(Printed.by(
+                        "cluster", "shards", "--kind", "account", "--json", "--config", cluster.settings(1) + ""));
+        assertThat(accounts.findValuesAsText("node")).isNotEmpty().isSubsetOf(ThreeNodes.NAMES);
+        assertThat(accounts.findValuesAsText("shard")).doesNotHaveDuplicates();
     }
 
     /** NODE-15: what Kubernetes and Prometheus ask for. */

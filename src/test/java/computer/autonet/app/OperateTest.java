@@ -42,7 +42,7 @@ class OperateTest {
     }
 
     private String inFolder(String word) {
-        return word.replaceFirst("^(network|backups/.*|d[.]conf)$", folder + "/$1")
+        return word.replaceFirst("^(network|network/.*|backups/.*|d[.]conf)$", folder + "/$1")
                 .replaceFirst("^a[.]conf$", folder + "/d.conf")
                 .replace("HOST:9090", "127.0.0.1:" + gateway);
     }
