@@ -84,10 +84,13 @@ public record TinyProject(int rounds, int solvers, int coordinators, PhaseTimes 
         return ProcessId.created(Kind.PROJECT, account, founded.slot(), 0);
     }
 
-    /** A death or a stall costs those who had it, not those who wait for them. */
+    /** A death or a stall costs those who had it, not those who wait for them, and convicts nobody. */
     public static void requireChargedNoneBut(NetworkClient client, ProcessId project, Set<Identity> gone) {
         var state = (ProjectState.Founded)
                 Local.await(client.project(project), SECONDS).state();
+        assertThat(state.summaries())
+                .as("nobody is convicted for being down")
+                .allSatisfy(summary -> assertThat(summary.wrong()).isEmpty());
         state.roster().forEach((key, member) -> {
             if (!gone.contains(key.identity())) {
                 assertThat(member.charged())
