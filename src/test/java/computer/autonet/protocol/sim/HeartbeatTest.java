@@ -10,6 +10,7 @@ import computer.autonet.client.RefusedException;
 import computer.autonet.engine.adversary.Behaviour;
 import computer.autonet.protocol.committee.Candidate;
 import computer.autonet.protocol.committee.CommitteeCommand;
+import computer.autonet.protocol.committee.CommitteeState;
 import computer.autonet.protocol.committee.SignedCertificate;
 import computer.autonet.protocol.crypto.DerivedKeys;
 import computer.autonet.protocol.law.Law;
@@ -25,7 +26,14 @@ import org.junit.jupiter.api.Test;
 /** Real engines and certifiers on virtual time: a committee of six on four machines, of which some sign late, falsely or not at all. */
 class HeartbeatTest {
     private static final long MINUTE = 60_000;
-    private static final Law LAW = Law.FIRST.with(Parameter.HEARTBEAT, 90_000).with(Parameter.CERTIFICATE_PAUSE, 5_000);
+
+    /** Not the law's day: the committee writes several entries in each minute that it waits. */
+    private static final long PATIENCE_MILLIS = 60 * MINUTE;
+
+    private static final Law LAW = Law.FIRST
+            .with(Parameter.HEARTBEAT, 90_000)
+            .with(Parameter.CERTIFICATE_PAUSE, 5_000)
+            .with(Parameter.BEACON_PATIENCE, PATIENCE_MILLIS);
 
     /** With such slow machines a round takes most of a minute, so that these are not over when the heartbeat stops. */
     private static final int ROUNDS = 6;
@@ -82,6 +90,64 @@ class HeartbeatTest {
         assertThat(workshop.honestPayOnlyForTheirOwnSilence()).isZero();
         assertThat(workshop.committee().members().values())
                 .allSatisfy(member -> assertThat(member.stake()).isEqualTo(LAW.amount(Parameter.COMMITTEE_STAKE)));
+    }
+
+    /** Machines 1 and 3 have three of the six members, and a part of each role. */
+    private void takeDownHalf(long millis) {
+        workshop.machine(1).crash(millis);
+        workshop.machine(3).crash(millis);
+    }
+
+    @Test
+    @Tag("slow")
+    void cert13Comm09IfHalfOfTheStakeIsDownForThreeDaysWorkHaltsAndTheRestGoesOnAloneAfterItsPatience() {
+        begin();
+        workshop.until(5 * MINUTE, () -> workshop.state().stage() instanceof Stage.Funding);
+        long back = workshop.world().nowMillis() + 3 * 24 * 60 * MINUTE;
+        takeDownHalf(back - workshop.world().nowMillis());
+        int published = workshop.published();
+        pass(LAW.get(Parameter.HEARTBEAT) + MINUTE);
+        assertThat(workshop.hasHalted()).isTrue();
+        long last = certificates();
+        pass(PATIENCE_MILLIS - 5 * MINUTE);
+        assertThat(certificates()).isEqualTo(last);
+        assertThat(workshop.published()).isEqualTo(published);
+        assertThat(workshop.committee().electorate()).hasSize(6);
+
+        workshop.until(10 * MINUTE, () -> certificates() > last);
+        assertThat(workshop.committee().electorate()).hasSize(3);
+        workshop.until(6 * 60 * MINUTE, () -> workshop.published() > published);
+
+        pass(back - workshop.world().nowMillis());
+        workshop.until(60 * MINUTE, () -> workshop.state().stage() instanceof Stage.Complete);
+        assertThat(workshop.honestPayOnlyForTheirOwnSilence())
+                .as("who is down without a word pays for silence, and nobody is convicted")
+                .isPositive();
+        Amount stake = LAW.amount(Parameter.COMMITTEE_STAKE);
+        Amount chargedOnce = stake.minus(LAW.share(Parameter.SILENCE_CHARGE, stake));
+        assertThat(workshop.committee().members().values())
+                .extracting(CommitteeState.Member::stake)
+                .containsExactlyInAnyOrder(stake, stake, stake, chargedOnce, chargedOnce, chargedOnce);
+    }
+
+    @Test
+    @Tag("slow")
+    void cert13WhileNobodyAsksForABeaconThoseWhoAreDownStillCountAndWorkWaitsForThem() {
+        begin();
+        workshop.certify(0, 2);
+        workshop.until(
+                10 * MINUTE, () -> workshop.hasHalted() && workshop.state().stage() instanceof Stage.Gathering);
+        workshop.certify(0, 1, 2, 3);
+        takeDownHalf(PATIENCE_MILLIS + 10 * MINUTE);
+        long last = certificates();
+        int published = workshop.published();
+        pass(PATIENCE_MILLIS + 9 * MINUTE);
+        assertThat(certificates()).isEqualTo(last);
+        assertThat(workshop.published()).isEqualTo(published).isLessThan(ROUNDS);
+        assertThat(workshop.committee().electorate()).hasSize(6);
+
+        workshop.until(60 * MINUTE, () -> workshop.state().stage() instanceof Stage.Complete);
+        assertThat(workshop.honestPayOnlyForTheirOwnSilence()).isZero();
     }
 
     /** Two of six are a third: the others are enough, wait for them once, and refuse what no key of theirs has signed. */
