@@ -62,7 +62,7 @@ class Averages {
     }
 
     Optional<String> owed(Situation situation) {
-        return due(situation).map(job -> "its average");
+        return situation.job().filter(job -> job.needs(context.me())).map(job -> "its average");
     }
 
     private Optional<AggregatorState.Job> due(Situation situation) {

@@ -498,8 +498,12 @@ record AccountAnswer(AccountState state, Context context) implements AccountComm
 
     /** ACC-07: why the asker has no claim on a lock; absent if it has. */
     private Optional<Decision<AccountEvent>> unlessClaimant(long number) {
+        return unlessClaimant(number, context.timestampMillis());
+    }
+
+    private Optional<Decision<AccountEvent>> unlessClaimant(long number, long atMillis) {
         return unlessHolder(number)
-                .or(() -> Tables.at(state.locks(), number).untilMillis() <= context.timestampMillis()
+                .or(() -> Tables.at(state.locks(), number).untilMillis() <= atMillis
                         ? Optional.of(tooLate(number))
                         : Optional.empty());
     }
@@ -511,7 +515,9 @@ record AccountAnswer(AccountState state, Context context) implements AccountComm
     /** ACC-07, ACC-10: what a lock cannot cover is refused as a whole. */
     @Override
     public Decision<AccountEvent> on(AccountCommand.Pay command) {
-        Optional<Decision<AccountEvent>> foreign = unlessClaimant(command.lock());
+        // The holder's time counts: this account's host may be the owner's, and stamp what it likes.
+        long sent = context.origin() instanceof Origin.Process holder ? holder.sentMillis() : context.timestampMillis();
+        Optional<Decision<AccountEvent>> foreign = unlessClaimant(command.lock(), sent);
         if (foreign.isPresent()) {
             return foreign.get();
         }

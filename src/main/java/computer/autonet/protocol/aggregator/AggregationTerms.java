@@ -13,6 +13,7 @@ import java.util.List;
  *
  * @param updates the accepted ones; they weigh equally, in this order
  * @param certifiers the committee
+ * @param reserves other coordinators, which join it if its model is disputed (AGG-07)
  * @param aggregators in the drawn order; the first one that delivers is paid
  * @param sealMillis how long all have to compute the model and seal its name
  * @param openMillis how long they have to open it
@@ -25,12 +26,14 @@ public record AggregationTerms(
         Recipe recipe,
         List<Update> updates,
         List<Seat> certifiers,
+        List<Identity> reserves,
         List<Identity> aggregators,
         long sealMillis,
         long openMillis) {
     public AggregationTerms {
         updates = List.copyOf(updates);
         certifiers = List.copyOf(certifiers);
+        reserves = List.copyOf(reserves);
         aggregators = List.copyOf(aggregators);
     }
 }

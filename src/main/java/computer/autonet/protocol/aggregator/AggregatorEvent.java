@@ -24,7 +24,7 @@ public sealed interface AggregatorEvent extends Event {
     record Started(ProcessId project, AggregationTerms terms, long deadlineMillis) implements AggregatorEvent {
         @Override
         public AggregatorState evolve(AggregatorState state) {
-            var job = new AggregatorState.Job(terms, Tables.empty(), false, Tables.empty(), deadlineMillis);
+            var job = new AggregatorState.Job(terms, Tables.empty(), false, Tables.empty(), false, deadlineMillis);
             return new AggregatorState(Optional.of(project), Optional.of(job), state.published(), state.last());
         }
     }
@@ -48,6 +48,14 @@ public sealed interface AggregatorEvent extends Event {
         @Override
         public AggregatorState evolve(AggregatorState state) {
             return with(state, job(state).opens(who, model));
+        }
+    }
+
+    /** Somebody opened another model than most of the committee: the reserves seal theirs. */
+    record Disputed(long deadlineMillis) implements AggregatorEvent {
+        @Override
+        public AggregatorState evolve(AggregatorState state) {
+            return with(state, job(state).disputes(deadlineMillis));
         }
     }
 

@@ -15,7 +15,6 @@ import computer.autonet.protocol.project.MemberKey;
 import computer.autonet.protocol.project.ProjectCommand;
 import computer.autonet.protocol.role.Role;
 import computer.autonet.protocol.task.Commitments;
-import computer.autonet.protocol.task.Seat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -46,7 +45,7 @@ public final class AggregatorRules implements Rules<AggregatorState, AggregatorC
         Acts<AggregatorEvent> acts = Acts.in(context);
         AggregatorState.Job job = job(state);
         if (job.opening()) {
-            conclude(acts, job);
+            conclude(acts, job, context);
         } else {
             closeSeals(acts, job, context);
         }
@@ -76,15 +75,15 @@ public final class AggregatorRules implements Rules<AggregatorState, AggregatorC
     /** AGG-02: what nobody has sealed, nobody can open. */
     private static void closeSeals(Acts<AggregatorEvent> acts, AggregatorState.Job job, Context context) {
         if (job.seals().isEmpty()) {
-            conclude(acts, job);
+            conclude(acts, job, context);
         } else {
             acts.event(new AggregatorEvent.SealsClosed(
                     context.timestampMillis() + job.terms().openMillis()));
         }
     }
 
-    /** AGG-03, AGG-04, AGG-05, AGG-06. */
-    private static void conclude(Acts<AggregatorEvent> acts, AggregatorState.Job job) {
+    /** AGG-03, AGG-04, AGG-05, AGG-06, AGG-07. */
+    private static void conclude(Acts<AggregatorEvent> acts, AggregatorState.Job job, Context context) {
         AggregationTerms terms = job.terms();
         var silent = members(job, who -> !job.models().containsKey(who));
         Optional<BlobId> certified = certified(job);
@@ -95,8 +94,17 @@ public final class AggregatorRules implements Rules<AggregatorState, AggregatorC
         }
         BlobId model = certified.get();
         Predicate<Identity> right = who -> model.equals(job.models().get(who));
-        var certifiers =
-                terms.certifiers().stream().map(Seat::coordinator).filter(right).toList();
+        var wrong = members(job, who -> job.models().containsKey(who) && !right.test(who));
+        if (!wrong.isEmpty() && !job.disputed() && !terms.reserves().isEmpty()) {
+            long deadline = context.timestampMillis() + terms.sealMillis();
+            acts.event(new AggregatorEvent.Disputed(deadline));
+            AggregatorState.Job disputed = job.disputes(deadline);
+            if (disputed.members().isEmpty()) {
+                conclude(acts, disputed, context);
+            }
+            return;
+        }
+        var certifiers = job.coordinators().stream().filter(right).toList();
         acts.event(new AggregatorEvent.Published(terms.reference(), terms.round(), model, certifiers));
         acts.send(
                 terms.project(),
@@ -105,14 +113,13 @@ public final class AggregatorRules implements Rules<AggregatorState, AggregatorC
                         model,
                         terms.aggregators().stream().filter(right).findFirst(),
                         silent,
-                        members(job, who -> job.models().containsKey(who) && !right.test(who))));
+                        wrong));
     }
 
     /** Those of whom this is true, once for each role in which they computed the model. */
     private static List<MemberKey> members(AggregatorState.Job job, Predicate<Identity> which) {
         return Stream.concat(
-                        job.terms().certifiers().stream()
-                                .map(seat -> new MemberKey(Role.COORDINATOR, seat.coordinator())),
+                        job.coordinators().stream().map(who -> new MemberKey(Role.COORDINATOR, who)),
                         job.terms().aggregators().stream().map(who -> new MemberKey(Role.AGGREGATOR, who)))
                 .filter(member -> which.test(member.identity()))
                 .sorted()
@@ -122,14 +129,15 @@ public final class AggregatorRules implements Rules<AggregatorState, AggregatorC
     /** AGG-03: the model that more than half of the committee computed, if there is one. */
     private static Optional<BlobId> certified(AggregatorState.Job job) {
         var behind = new TreeMap<BlobId, Integer>();
-        for (Seat seat : job.terms().certifiers()) {
-            BlobId model = job.models().get(seat.coordinator());
+        List<Identity> coordinators = job.coordinators();
+        for (Identity coordinator : coordinators) {
+            BlobId model = job.models().get(coordinator);
             if (model != null) {
                 behind.merge(model, 1, Integer::sum);
             }
         }
         return behind.entrySet().stream()
-                .filter(model -> 2 * model.getValue() > job.terms().certifiers().size())
+                .filter(model -> 2 * model.getValue() > coordinators.size())
                 .map(Map.Entry::getKey)
                 .findFirst();
     }
@@ -176,8 +184,8 @@ public final class AggregatorRules implements Rules<AggregatorState, AggregatorC
             if (!job.members().contains(signer)) {
                 return Decision.refuse(
                         Code.NOT_AUTHORISED,
-                        signer.brief() + " computes no model in this round",
-                        "only drawn aggregators and the committee do");
+                        signer.brief() + " computes no model now",
+                        "only drawn aggregators and the committee do, and in a dispute the reserves");
             }
             if (job.seals().containsKey(signer)) {
                 return Decision.refuse(Code.ALREADY_DONE, "it has sealed a model", "nothing is left to do");
@@ -226,8 +234,8 @@ public final class AggregatorRules implements Rules<AggregatorState, AggregatorC
             Acts<AggregatorEvent> acts = Acts.in(context);
             acts.event(new AggregatorEvent.ModelOpened(signer, command.model()));
             AggregatorState.Job next = job.opens(signer, command.model());
-            if (next.models().size() == next.seals().size()) {
-                conclude(acts, next);
+            if (next.models().keySet().containsAll(next.seals().keySet())) {
+                conclude(acts, next, context);
             }
             return acts.accept();
         }

@@ -5,11 +5,13 @@ import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
 import computer.autonet.base.ProcessId;
 import computer.autonet.base.Tables;
+import computer.autonet.protocol.task.Seat;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * The aggregation of one project.
@@ -26,26 +28,47 @@ public record AggregatorState(
     /**
      * One round's aggregation.
      *
-     * @param seals to models, by who computed them
+     * @param seals to models, by who computed them; in a dispute those of the reserves only
      * @param opening whether the seals are closed, and what was sealed is being opened
      * @param models that were opened
+     * @param disputed whether it is the turn of the reserves (AGG-07)
      */
     public record Job(
             AggregationTerms terms,
             SortedMap<Identity, Hash> seals,
             boolean opening,
             SortedMap<Identity, BlobId> models,
+            boolean disputed,
             long deadlineMillis) {
         public Job {
             seals = Tables.copyOf(seals);
             models = Tables.copyOf(models);
         }
 
-        /** Who computes the model: all aggregators and certifiers. */
+        /** Whose models are counted: the committee and, in a dispute, the reserves. */
+        List<Identity> coordinators() {
+            return Stream.concat(
+                            terms.certifiers().stream().map(Seat::coordinator),
+                            disputed ? terms.reserves().stream() : Stream.empty())
+                    .toList();
+        }
+
+        /** Who computes the model now: all aggregators and certifiers or, in a dispute, the reserves. */
         Set<Identity> members() {
+            if (disputed) {
+                var reserves = new TreeSet<>(terms.reserves());
+                // Who is an aggregator, too, has had its turn, and what it opened then counts.
+                terms.aggregators().forEach(reserves::remove);
+                return reserves;
+            }
             var members = new TreeSet<>(terms.aggregators());
-            terms.certifiers().forEach(seat -> members.add(seat.coordinator()));
+            members.addAll(coordinators());
             return members;
+        }
+
+        /** Whether this one has to seal or to open now, or may have to when the model is disputed. */
+        public boolean needs(Identity who) {
+            return awaits(who) || terms.reserves().contains(who) && !(disputed && opening);
         }
 
         /** Whether this one has to seal or to open now. */
@@ -56,19 +79,23 @@ public record AggregatorState(
         }
 
         Job seals(Identity who, Hash seal) {
-            return new Job(terms, Tables.with(seals, who, seal), opening, models, deadlineMillis);
+            return new Job(terms, Tables.with(seals, who, seal), opening, models, disputed, deadlineMillis);
         }
 
         Job opens(long deadline) {
-            return new Job(terms, seals, true, models, deadline);
+            return new Job(terms, seals, true, models, disputed, deadline);
+        }
+
+        Job disputes(long deadline) {
+            return new Job(terms, Tables.empty(), false, models, true, deadline);
         }
 
         Job opens(Identity who, BlobId model) {
-            return new Job(terms, seals, opening, Tables.with(models, who, model), deadlineMillis);
+            return new Job(terms, seals, opening, Tables.with(models, who, model), disputed, deadlineMillis);
         }
 
         Job extended(long byMillis) {
-            return new Job(terms, seals, opening, models, deadlineMillis + byMillis);
+            return new Job(terms, seals, opening, models, disputed, deadlineMillis + byMillis);
         }
     }
 

@@ -54,6 +54,14 @@ public final class Seeds {
                 .hash();
     }
 
+    /** AGG-07: of the coordinators that settle a dispute about the average; the beacon is that of the committee. */
+    public static Hash reserves(Hash beacon, Hash reference) {
+        return Commitment.tagged("autonet/reserves/1")
+                .with(beacon)
+                .with(reference)
+                .hash();
+    }
+
     /**
      * TASK-18: of the segments of one solver's training that a committee repeats.
      *

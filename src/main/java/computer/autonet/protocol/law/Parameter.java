@@ -77,6 +77,8 @@ public enum Parameter {
     COMMITTEES(Unit.NUMBER, 2, 1, 2),
     /** Drawn per attempt to compute its model; the first of them that delivers is paid (AGG-05). */
     AGGREGATORS(Unit.NUMBER, 3, 1, 64),
+    /** Coordinators that join a committee whose average is disputed (AGG-07). */
+    RESERVES(Unit.NUMBER, 8, 0, 64),
 
     /** The least that a member of the network's committee locks, and for how long, before the network's time divisor. */
     COMMITTEE_STAKE(Unit.ATN, atn(500), atn(1), atn(1_000_000)),

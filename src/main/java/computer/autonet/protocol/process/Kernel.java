@@ -248,7 +248,7 @@ public final class Kernel<S, C extends Command, E extends Event> {
         if (message.payload() instanceof Payload.Ask && rules(state.law()).isBusy(state.domain())) {
             return new Outcome.Early(message.sentMillis());
         }
-        var origin = new Origin.Process(message.source(), message.slot(), message.index());
+        var origin = new Origin.Process(message.source(), message.slot(), message.index(), message.sentMillis());
         Context context = context(state, origin, timestamp);
         if (!(message.payload() instanceof Payload.Ask ask)) {
             return record(state, message, answered(state, message, context), context, epoch);

@@ -10,6 +10,7 @@ import computer.autonet.protocol.coordinator.CoordinatorCommand;
 import computer.autonet.protocol.draw.Roster;
 import computer.autonet.protocol.draw.Seeds;
 import computer.autonet.protocol.law.Law;
+import computer.autonet.protocol.law.Parameter;
 import computer.autonet.protocol.process.Code;
 import computer.autonet.protocol.process.Context;
 import computer.autonet.protocol.process.Refusal;
@@ -20,6 +21,7 @@ import computer.autonet.protocol.task.Seat;
 import computer.autonet.protocol.task.TaskCommand;
 import computer.autonet.protocol.task.TaskTerms;
 import computer.autonet.protocol.task.VoidReason;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
@@ -223,6 +225,20 @@ final class Draws {
                                     ? Optional.empty()
                                     : Optional.of(running.beacon())));
         }
+    }
+
+    /** AGG-07: coordinators whose owners have no part in the task and no seat. */
+    List<Identity> reserves(Stage.Running running, List<Seat> certifiers) {
+        Proposal proposal = running.proposal();
+        var involved = new ArrayList<>(running.solvers());
+        involved.addAll(proposal.truths().keySet());
+        certifiers.forEach(seat -> involved.add(seat.coordinator()));
+        return draw(
+                Role.COORDINATOR,
+                proposal.law(),
+                Seeds.reserves(running.beacon(), proposal.reference()),
+                involved,
+                proposal.law().count(Parameter.RESERVES));
     }
 
     /** PROJ-24: what these gave when they joined; nothing where data is private. */

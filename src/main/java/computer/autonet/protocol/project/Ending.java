@@ -274,26 +274,28 @@ final class Ending {
                 new CoordinatorCommand.Unseat(reference, service, bonds));
     }
 
-    private void slash(Law law, List<MemberKey> wrong, Optional<Identity> appellant) {
-        slash(law, wrong);
-        // TASK-19: who had another committee come for nothing.
-        appellant
-                .map(who -> new MemberKey(Role.SOLVER, who))
-                .filter(wrong::contains)
-                .ifPresent(again -> slash(law, List.of(again)));
-    }
-
     /** PROJ-23, STAKE-04: what a truth unlike the others' costs does not depend on the stake. */
-    private void slash(Law law, List<MemberKey> wrong) {
+    private void slash(Law law, List<MemberKey> wrong, Optional<Identity> appellant) {
         Amount bond = progress.state().terms().truthBond(law);
         for (MemberKey member : wrong) {
-            charge(
-                    member,
-                    stake -> member.role() != Role.PROPOSER
-                            ? law.share(Parameter.FORGERY_SLASH, stake)
-                            : stake.covers(bond) ? bond : stake,
-                    List.of());
+            UnaryOperator<Amount> part = stake -> member.role() != Role.PROPOSER
+                    ? law.share(Parameter.FORGERY_SLASH, stake)
+                    : stake.covers(bond) ? bond : stake;
+            if (member.role() == Role.SOLVER && appellant.equals(Optional.of(member.identity()))) {
+                // TASK-19: who had another committee come for nothing.
+                charge(member, part, List.of()).ifPresent(pay -> progress.send(account(member), pay));
+            }
+            // PROJ-31: an account takes messages in order, so it confirms the last one for all.
+            charge(member, part, List.of()).ifPresent(pay -> {
+                int before = Tables.at(progress.state().roster(), member).unconfirmed();
+                progress.record(new ProjectEvent.Owing(member, before + 1));
+                progress.ask(account(member), pay);
+            });
         }
+    }
+
+    private ProcessId account(MemberKey member) {
+        return context.accountOf(member.identity().address());
     }
 
     /**
@@ -304,9 +306,10 @@ final class Ending {
     void chargeSilence(Law law, List<MemberKey> silent, List<Identity> compensated) {
         for (MemberKey member : silent) {
             charge(
-                    member,
-                    stake -> law.share(Parameter.SILENCE_CHARGE, stake),
-                    member.role() == Role.PROPOSER ? compensated : List.of());
+                            member,
+                            stake -> law.share(Parameter.SILENCE_CHARGE, stake),
+                            member.role() == Role.PROPOSER ? compensated : List.of())
+                    .ifPresent(pay -> progress.send(account(member), pay));
         }
     }
 
@@ -314,15 +317,16 @@ final class Ending {
      * Takes a part of what is left of a member's stake.
      *
      * @param compensated who gets it, in equal parts; if nobody, the treasury
+     * @return what the member's account has to do; absent if there is nothing to take
      */
-    private void charge(MemberKey key, UnaryOperator<Amount> part, List<Identity> compensated) {
+    private Optional<AccountCommand.Pay> charge(MemberKey key, UnaryOperator<Amount> part, List<Identity> compensated) {
         Member member = progress.state().roster().get(key);
         if (member == null) {
-            return;
+            return Optional.empty();
         }
         Amount amount = part.apply(member.stake());
         if (amount.isZero()) {
-            return;
+            return Optional.empty();
         }
         List<Payment> payments = new ArrayList<>();
         Amount rest = amount;
@@ -335,6 +339,6 @@ final class Ending {
             payments.add(new Payment(context.genesis().treasury().address(), rest));
         }
         progress.record(new ProjectEvent.Charged(key, amount));
-        progress.send(context.accountOf(key.identity().address()), new AccountCommand.Pay(member.lock(), payments));
+        return Optional.of(new AccountCommand.Pay(member.lock(), payments));
     }
 }

@@ -174,13 +174,7 @@ record FoundedProject(ProjectState.Founded state, Context context)
                     Code.ALREADY_DONE, "it is leaving", "the stake is released when this attempt is over");
         }
         var progress = progress();
-        progress.record(new ProjectEvent.Leaving(key));
-        boolean idle = state.stage() instanceof Stage.Gathering
-                || state.stage() instanceof Stage.Paused
-                || state.stage() instanceof Stage.Complete;
-        if (idle) {
-            progress.release(key);
-        }
+        progress.leave(key);
         return progress.accepted();
     }
 
@@ -423,6 +417,8 @@ record FoundedProject(ProjectState.Founded state, Context context)
                         proposal.recipe(),
                         command.result().accepted(),
                         command.result().certifiers(),
+                        new Draws(progress)
+                                .reserves(running.get(), command.result().certifiers()),
                         order,
                         state.terms().phases().aggregateMillis(),
                         state.terms().phases().openMillis())));

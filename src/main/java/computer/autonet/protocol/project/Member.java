@@ -19,6 +19,7 @@ import java.util.Optional;
  * @param away takes no new work until it says that it is back (PROJ-20)
  * @param earned paid to it so far
  * @param charged taken from its stake so far
+ * @param unconfirmed how many of its slashes its account has not confirmed (PROJ-31)
  */
 public record Member(
         Hash owner,
@@ -30,7 +31,8 @@ public record Member(
         boolean leaving,
         boolean away,
         Amount earned,
-        Amount charged) {
+        Amount charged,
+        int unconfirmed) {
     /**
      * PROJ-04: charges for silence alone do not exclude a member at once.
      *
@@ -41,16 +43,28 @@ public record Member(
     }
 
     Member leave() {
-        return new Member(owner, pledge, lock, stake, freeMillis, untilMillis, true, away, earned, charged);
+        return new Member(
+                owner, pledge, lock, stake, freeMillis, untilMillis, true, away, earned, charged, unconfirmed);
     }
 
     Member away(boolean value) {
-        return new Member(owner, pledge, lock, stake, freeMillis, untilMillis, leaving, value, earned, charged);
+        return new Member(
+                owner, pledge, lock, stake, freeMillis, untilMillis, leaving, value, earned, charged, unconfirmed);
     }
 
     Member earn(Amount amount) {
         return new Member(
-                owner, pledge, lock, stake, freeMillis, untilMillis, leaving, away, earned.plus(amount), charged);
+                owner,
+                pledge,
+                lock,
+                stake,
+                freeMillis,
+                untilMillis,
+                leaving,
+                away,
+                earned.plus(amount),
+                charged,
+                unconfirmed);
     }
 
     Member charge(Amount amount) {
@@ -64,6 +78,11 @@ public record Member(
                 leaving,
                 away,
                 earned,
-                charged.plus(amount));
+                charged.plus(amount),
+                unconfirmed);
+    }
+
+    Member owing(int slashes) {
+        return new Member(owner, pledge, lock, stake, freeMillis, untilMillis, leaving, away, earned, charged, slashes);
     }
 }

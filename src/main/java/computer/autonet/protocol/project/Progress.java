@@ -245,7 +245,37 @@ final class Progress {
         }
     }
 
-    void release(MemberKey key) {
+    /** PROJ-14. */
+    void leave(MemberKey key) {
+        record(new ProjectEvent.Leaving(key));
+        if (state.stage() instanceof Stage.Gathering
+                || state.stage() instanceof Stage.Paused
+                || state.stage() instanceof Stage.Complete) {
+            release(key);
+        }
+    }
+
+    /** Whose stake a payment was to come from, by the account that answers; absent if it was no member's. */
+    Optional<MemberKey> charged(Command ours) {
+        if (!(ours instanceof AccountCommand.Pay pay)) {
+            return Optional.empty();
+        }
+        return state.roster().entrySet().stream()
+                .filter(member -> member.getValue().lock() == pay.lock())
+                .map(Map.Entry::getKey)
+                .filter(key -> context.sentBy(context.accountOf(key.identity().address())))
+                .findFirst();
+    }
+
+    /** PROJ-31: the member may be the one that an attempt waits for. */
+    void slashConfirmed(MemberKey key) {
+        record(new ProjectEvent.Owing(key, Tables.at(state.roster(), key).unconfirmed() - 1));
+        if (state.stage() instanceof Stage.Gathering) {
+            openAttempt();
+        }
+    }
+
+    private void release(MemberKey key) {
         Member member = Tables.at(state.roster(), key);
         record(new ProjectEvent.Left(key));
         send(

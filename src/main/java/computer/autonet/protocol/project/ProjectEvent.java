@@ -79,7 +79,8 @@ public sealed interface ProjectEvent extends Event {
                                     false,
                                     false,
                                     Amount.ZERO,
-                                    Amount.ZERO));
+                                    Amount.ZERO,
+                                    0));
         }
     }
 
@@ -412,6 +413,15 @@ public sealed interface ProjectEvent extends Event {
         public ProjectState evolve(ProjectState state) {
             var f = founded(state, this);
             return f.with(member, Tables.at(f.roster(), member).charge(amount));
+        }
+    }
+
+    /** A member's account has not confirmed so many slashes now. */
+    record Owing(MemberKey member, int slashes) implements ProjectEvent {
+        @Override
+        public ProjectState evolve(ProjectState state) {
+            var f = founded(state, this);
+            return f.with(member, Tables.at(f.roster(), member).owing(slashes));
         }
     }
 

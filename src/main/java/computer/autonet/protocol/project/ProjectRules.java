@@ -25,6 +25,7 @@ import computer.autonet.protocol.solver.SolverCommand;
 import computer.autonet.protocol.task.TaskCommand;
 import computer.autonet.protocol.task.VoidReason;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 
 /** Decides for projects: who takes part, whose turn it is, who is drawn, and who is paid. */
@@ -106,7 +107,7 @@ public final class ProjectRules implements Rules<ProjectState, ProjectCommand, P
         return progress.accepted();
     }
 
-    /** PROJ-07, PROJ-08: the reward is set aside; a solver takes part; a coordinator takes its seat. */
+    /** PROJ-07, PROJ-08: the reward is set aside; a solver takes part; a coordinator takes its seat; a slash is paid. */
     @Override
     public Decision.Accepted<ProjectEvent> onDone(
             ProjectState state, Command ours, List<Event> events, Context context) {
@@ -124,6 +125,8 @@ public final class ProjectRules implements Rules<ProjectState, ProjectCommand, P
                     .filter(CoordinatorEvent.Seated.class::isInstance)
                     .map(CoordinatorEvent.Seated.class::cast)
                     .forEach(seated -> draws.coordinatorAccepts(seat, seated.bonds()));
+        } else {
+            progress.charged(ours).ifPresent(progress::slashConfirmed);
         }
         return progress.accepted();
     }
@@ -144,7 +147,11 @@ public final class ProjectRules implements Rules<ProjectState, ProjectCommand, P
         var progress = new Progress((ProjectState.Founded) state, context);
         var draws = new Draws(progress);
         Stage stage = progress.state().stage();
-        if (ours instanceof AccountCommand.Lock && stage instanceof Stage.Funding) {
+        Optional<MemberKey> unbacked = progress.charged(ours);
+        if (unbacked.isPresent()) {
+            // PROJ-31
+            progress.leave(unbacked.get());
+        } else if (ours instanceof AccountCommand.Lock && stage instanceof Stage.Funding) {
             // PROJ-19: nothing was paid from the founding's money yet, so that it must be on its way if it is not
             // there.
             if (progress.state()

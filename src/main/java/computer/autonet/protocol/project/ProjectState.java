@@ -108,11 +108,18 @@ public sealed interface ProjectState {
             var places = new TreeMap<Identity, Roster.Place>();
             Amount least = terms.minimumStake(role, law);
             members.forEach((key, member) -> {
-                if (key.role() == role && member.eligible(least, law)) {
+                if (key.role() == role && member.eligible(least, law) && isBacked(key, member)) {
                     places.put(key.identity(), new Roster.Place(member.owner(), member.stake()));
                 }
             });
             return new Roster(places);
+        }
+
+        /** PROJ-31: an attempt opens in the entry that ends the last one, before any account can confirm that one's slashes. */
+        private boolean isBacked(MemberKey key, Member member) {
+            return member.unconfirmed() == 0
+                    || member.unconfirmed() == 1
+                            && summaries.get(summaries.size() - 1).wrong().contains(key);
         }
 
         /** PROJ-22: whom these belong to, as they had said in any of their roles when the attempt opened. */

@@ -44,6 +44,7 @@ class DeadlineTest {
                 new Recipe("mlp", 8, 8, 10, 7, 10, 16, 1_000, 32),
                 List.of(),
                 List.of(new Seat(ALICE.identity(), Tables.empty())),
+                List.of(),
                 List.of(ALICE.identity(), BOB.identity()),
                 TURN_MILLIS,
                 TURN_MILLIS);

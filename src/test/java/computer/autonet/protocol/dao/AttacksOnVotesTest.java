@@ -278,7 +278,7 @@ class AttacksOnVotesTest {
 
         var answer = new Context(
                 assembly.dao,
-                new Origin.Process(program, 1, 0),
+                new Origin.Process(program, 1, 0, 0),
                 102,
                 assembly.network.nowMillis,
                 assembly.network.genesis,
@@ -300,7 +300,7 @@ class AttacksOnVotesTest {
             Assembly assembly, DaoState.Founded before, ProcessId proposal, long number) {
         var context = new Context(
                 assembly.dao,
-                new Origin.Process(proposal, 1, 0),
+                new Origin.Process(proposal, 1, 0, 0),
                 100 + number,
                 assembly.network.nowMillis,
                 assembly.network.genesis,
@@ -323,7 +323,7 @@ class AttacksOnVotesTest {
         var conclusion = new DaoCommand.Conclude(1, 1, Majority.NONE);
         var now = new Context(
                 assembly.dao,
-                new Origin.Process(proposal, 1, 0),
+                new Origin.Process(proposal, 1, 0, 0),
                 100,
                 assembly.network.nowMillis,
                 assembly.network.genesis,

@@ -213,6 +213,18 @@ class AccountRulesTest {
         assertThat(alice.state.balance(GOLD)).isEqualTo(tokens(300));
     }
 
+    /** Attack: the host stamps the account past the end of a stake, so that no charge finds it. */
+    @Test
+    void acc07APaymentCountsByTheTimeOfItsHolderUntilTheLockIsWithdrawn() {
+        accepted(alice.ask(ALICE, lock(GOLD, "storage", 9_000)));
+        alice.nowMillis = 1_000_000;
+        refused(alice.ask(PROJECT, 9_000, pay(0, tokens(1))), Code.ALREADY_DONE);
+        accepted(alice.ask(PROJECT, 8_999, pay(0, tokens(1))));
+        accepted(alice.ask(ALICE, new AccountCommand.Withdraw(0)));
+        assertThat(alice.state.balance(GOLD)).isEqualTo(tokens(299));
+        refused(alice.ask(PROJECT, 8_999, pay(0, tokens(1))), Code.NO_SUCH_LOCK);
+    }
+
     /** Otherwise whoever makes an escrow's lock outlast its use, or its holder fall silent, would keep the money from all for ever. */
     @Test
     void acc05WhatAProcessHasLockedReturnsAfterTheEndThoughNobodySignsForIt() {

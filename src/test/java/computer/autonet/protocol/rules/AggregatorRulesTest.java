@@ -38,6 +38,8 @@ class AggregatorRulesTest {
     private static final List<Identity> AGGREGATORS = List.of(identity("a2"), identity("a1"));
     private static final List<Identity> COMMITTEE = List.of(identity("c1"), identity("c2"), identity("c3"));
 
+    private static final List<Identity> RESERVES = List.of(identity("r1"), identity("r2"));
+
     private final Bench<AggregatorState, AggregatorCommand, AggregatorEvent> aggregator =
             new Bench<>(new AggregatorRules(), Bench.owned(Kind.AGGREGATOR, PROJECT.hash()));
 
@@ -46,6 +48,11 @@ class AggregatorRulesTest {
     }
 
     private static AggregatorCommand.Aggregate job(List<Identity> committee, List<Identity> aggregators) {
+        return job(committee, List.of(), aggregators);
+    }
+
+    private static AggregatorCommand.Aggregate job(
+            List<Identity> committee, List<Identity> reserves, List<Identity> aggregators) {
         var seats = committee.stream().map(who -> new Seat(who, Tables.empty())).toList();
         return new AggregatorCommand.Aggregate(new AggregationTerms(
                 PROJECT,
@@ -55,6 +62,7 @@ class AggregatorRulesTest {
                 Bench.terms().recipe(),
                 List.of(),
                 seats,
+                reserves,
                 aggregators,
                 1_000,
                 1_000));
@@ -178,6 +186,99 @@ class AggregatorRulesTest {
         models.forEach((who, model) -> accepted(seal(identity(who), model)));
         models.forEach((who, model) -> accepted(open(identity(who), model)));
         assertThat(aggregator.sent()).containsExactly(new ProjectCommand.Unpublished(ROUND, List.of()));
+    }
+
+    private void sealAndOpen(Map<String, String> models) {
+        models.forEach((who, model) -> accepted(seal(identity(who), model)));
+        models.forEach((who, model) -> accepted(open(identity(who), model)));
+    }
+
+    private static List<MemberKey> coordinators(String... names) {
+        return Stream.of(names)
+                .map(name -> member(Role.COORDINATOR, name))
+                .sorted()
+                .toList();
+    }
+
+    /** Attack: two of three seats certify rubbish, so that it is published and all who are right are slashed. */
+    @Test
+    void agg07MostOfACommitteeThatCertifiesRubbishIsOutvotedByTheReservesAndSlashed() {
+        accepted(aggregator.ask(PROJECT, job(COMMITTEE, RESERVES, AGGREGATORS)));
+        sealAndOpen(Map.of("c1", "rubbish", "c2", "rubbish", "c3", "m", "a1", "m", "a2", "m"));
+        assertThat(aggregator.sent()).as("nothing is published yet").isEmpty();
+        sealAndOpen(Map.of("r1", "m", "r2", "m"));
+        assertThat(aggregator.sent())
+                .containsExactly(new ProjectCommand.Published(
+                        ROUND, blob("m"), Optional.of(identity("a2")), List.of(), coordinators("c1", "c2")));
+    }
+
+    @Test
+    void agg07AnAggregatorDisputesWhatAllSeatsCertify() {
+        var four = List.of(identity("r1"), identity("r2"), identity("r3"), identity("r4"));
+        accepted(aggregator.ask(PROJECT, job(COMMITTEE, four, List.of(identity("a1")))));
+        sealAndOpen(Map.of("c1", "rubbish", "c2", "rubbish", "c3", "rubbish", "a1", "m"));
+        sealAndOpen(Map.of("r1", "m", "r2", "m", "r3", "m", "r4", "m"));
+        assertThat(aggregator.sent())
+                .containsExactly(new ProjectCommand.Published(
+                        ROUND, blob("m"), Optional.of(identity("a1")), List.of(), coordinators("c1", "c2", "c3")));
+    }
+
+    /** Attack: one seat disputes, because its owner has most of the reserves, or hopes that they are silent. */
+    @Test
+    void agg07ADisputeInVainBlocksNothingAndCostsAllWhoWereWrongOrSilent() {
+        accepted(aggregator.ask(PROJECT, job(COMMITTEE, RESERVES, AGGREGATORS)));
+        sealAndOpen(Map.of("c1", "rubbish", "c2", "m", "c3", "m", "a1", "m", "a2", "m"));
+        accepted(seal(identity("r1"), "m"));
+        aggregator.deadline();
+        accepted(open(identity("r1"), "m"));
+        assertThat(aggregator.sent())
+                .containsExactly(new ProjectCommand.Published(
+                        ROUND, blob("m"), Optional.of(identity("a2")), coordinators("r2"), coordinators("c1")));
+    }
+
+    @Test
+    void agg07WhatTheReservesDoNotConfirmIsNotPublishedAndNobodyIsSlashed() {
+        accepted(aggregator.ask(PROJECT, job(COMMITTEE, RESERVES, AGGREGATORS)));
+        sealAndOpen(Map.of("c1", "rubbish", "c2", "rubbish", "c3", "m", "a1", "m", "a2", "m"));
+        aggregator.deadline();
+        assertThat(aggregator.sent()).containsExactly(new ProjectCommand.Unpublished(ROUND, coordinators("r1", "r2")));
+    }
+
+    @Test
+    void agg07WithoutADisputeReservesDoNothingAndAreNotSilent() {
+        accepted(aggregator.ask(PROJECT, job(COMMITTEE, RESERVES, AGGREGATORS)));
+        refused(seal(identity("r1"), "m"), Code.NOT_AUTHORISED);
+        assertThat(aggregator.state.job().orElseThrow().needs(identity("r1")))
+                .as("but none stops before it knows that")
+                .isTrue();
+        sealAndOpen(Map.of("c1", "m", "c2", "m", "c3", "m", "a1", "m", "a2", "m"));
+        assertThat(aggregator.sent())
+                .containsExactly(new ProjectCommand.Published(
+                        ROUND, blob("m"), Optional.of(identity("a2")), List.of(), List.of()));
+    }
+
+    @Test
+    void agg07AReserveThatIsAnAggregatorTooHasSpokenAlready() {
+        accepted(aggregator.ask(PROJECT, job(COMMITTEE, AGGREGATORS, AGGREGATORS)));
+        sealAndOpen(Map.of("c1", "rubbish", "c2", "rubbish", "c3", "m", "a1", "m", "a2", "m"));
+        assertThat(aggregator.sent())
+                .containsExactly(new ProjectCommand.Published(
+                        ROUND, blob("m"), Optional.of(identity("a2")), List.of(), coordinators("c1", "c2")));
+    }
+
+    /** Attack: an aggregator waits for a dispute, copies what was opened, and is paid. */
+    @Test
+    void agg07WhoWasSilentBeforeADisputeCannotJoinIt() {
+        accepted(aggregator.ask(PROJECT, job(COMMITTEE, RESERVES, AGGREGATORS)));
+        var models = Map.of("c1", "m", "c2", "m", "a1", "rubbish");
+        models.forEach((who, model) -> accepted(seal(identity(who), model)));
+        accepted(seal(identity("c3"), "m"));
+        aggregator.deadline();
+        models.forEach((who, model) -> accepted(open(identity(who), model)));
+        aggregator.deadline();
+        refused(seal(identity("a2"), "m"), Code.NOT_AUTHORISED);
+        RESERVES.forEach(who -> accepted(seal(who, "m")));
+        refused(open(identity("c3"), "m"), Code.NOT_AUTHORISED);
     }
 
     @Test

@@ -149,7 +149,11 @@ final class Bench<S, C extends Command, E extends Event> {
     }
 
     Decision<E> ask(ProcessId source, C command) {
-        return keep(rules.decide(state, command, context(new Origin.Process(source, 0, 0))));
+        return ask(source, nowMillis, command);
+    }
+
+    Decision<E> ask(ProcessId source, long sentMillis, C command) {
+        return keep(rules.decide(state, command, context(new Origin.Process(source, 0, 0, sentMillis))));
     }
 
     void bounce(ProcessId source, Command ours) {
@@ -157,12 +161,12 @@ final class Bench<S, C extends Command, E extends Event> {
     }
 
     void bounce(ProcessId source, Command ours, Refusal why) {
-        keep(rules.onBounce(state, ours, why, context(new Origin.Process(source, 0, 0))));
+        keep(rules.onBounce(state, ours, why, context(new Origin.Process(source, 0, 0, nowMillis))));
     }
 
     /** The receiver of a command that was awaited has accepted it, and recorded these events. */
     void done(ProcessId source, Command ours, Event... events) {
-        keep(rules.onDone(state, ours, List.of(events), context(new Origin.Process(source, 0, 0))));
+        keep(rules.onDone(state, ours, List.of(events), context(new Origin.Process(source, 0, 0, nowMillis))));
     }
 
     /** The network's committee answers what the process has just asked it for. */

@@ -53,7 +53,7 @@ class KernelTest {
     @Test
     void theTextOfAnOriginIsFixed() {
         var account = new ProcessId(Kind.ACCOUNT, Hash.digest("alice"));
-        assertThat(new Origin.Process(account, 7, 1))
+        assertThat(new Origin.Process(account, 7, 1, 0))
                 .hasToString("Process[id=account:" + account.hash().toHex() + ", slot=7, index=1]");
     }
 

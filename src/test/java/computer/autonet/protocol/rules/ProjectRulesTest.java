@@ -312,7 +312,8 @@ class ProjectRulesTest {
                 false,
                 false,
                 Amount.ZERO,
-                Amount.ZERO);
+                Amount.ZERO,
+                0);
         for (int i = 0; i < Law.FIRST.get(Parameter.MEMBERS); i++) {
             roster.put(new MemberKey(Role.SOLVER, identity("m" + i)), member);
         }
@@ -520,6 +521,91 @@ class ProjectRulesTest {
                         .map(p -> p.amount().toString()))
                 .as("the shares of the aggregator that did not deliver and of the only one with a dividend return")
                 .containsExactlyInAnyOrder("60", "10", "10", "100");
+    }
+
+    @Test
+    void agg07ReservesAreEightCoordinatorsThatAreThereAndHaveNoOtherPart() {
+        found(Bench.terms());
+        var others = IntStream.range(0, 9).mapToObj(i -> identity("other " + i)).toList();
+        others.forEach(who -> join(Role.COORDINATOR, who));
+        List.of(SOLVER, PROPOSER).forEach(who -> join(Role.COORDINATOR, who));
+        gather();
+        ProcessId task = run();
+        accepted(project.ask(task, new ProjectCommand.DrawCommittee(reference(), List.of(SOLVER, PROPOSER))));
+        project.beacon();
+        var seats =
+                COORDINATORS.stream().map(who -> new Seat(who, Tables.empty())).toList();
+        var decided = new ProjectCommand.Decided(reference(), result(seats, Optional.empty()));
+        var before = project.state;
+        accepted(project.ask(task, decided));
+        List<Identity> reserves =
+                project.sent(AggregatorCommand.Aggregate.class).get(0).terms().reserves();
+        assertThat(reserves).hasSize(8).isSubsetOf(others);
+
+        project.state = before;
+        accepted(project.ask(reserves.get(0), new ProjectCommand.Attend(Role.COORDINATOR, false)));
+        accepted(project.ask(task, decided));
+        assertThat(project.sent(AggregatorCommand.Aggregate.class)
+                        .get(0)
+                        .terms()
+                        .reserves())
+                .hasSize(8)
+                .isSubsetOf(others)
+                .startsWith(reserves.subList(1, 8).toArray(Identity[]::new));
+    }
+
+    /** Publishes a round in which this coordinator signed something false; what its account is asked to pay. */
+    private AccountCommand.Pay slash(Identity coordinator) {
+        average();
+        var wrong = List.of(new MemberKey(Role.COORDINATOR, coordinator));
+        accepted(project.ask(
+                aggregation,
+                new ProjectCommand.Published(reference(), blob("model"), Optional.of(AGGREGATOR), List.of(), wrong)));
+        return project.sent(AccountCommand.Pay.class).stream()
+                .filter(pay -> pay.payments().get(0).amount().equals(Amount.ofTokens(100)))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private List<Identity> nextCommittee() {
+        return seat(run(), List.of(SOLVER, PROPOSER)).stream()
+                .map(Seat::coordinator)
+                .toList();
+    }
+
+    /** Attack: the host of its account keeps the slash back, or stamps the answer so far ahead that it never arrives. */
+    @Test
+    void proj31WhoseAccountDoesNotConfirmASlashIsNotDrawnAfterTheNextAttempt() {
+        found(Bench.terms("mlp", 5, 1, Amount.ofTokens(1)));
+        gather();
+        Identity cheat = COORDINATORS.get(2);
+        var pay = slash(cheat);
+        assertThat(now().eligible(Role.COORDINATOR, Law.FIRST).places())
+                .as("the next attempt opens before any account can answer")
+                .containsKey(cheat);
+        publish();
+        var unconfirmed = project.state;
+        assertThat(nextCommittee()).hasSize(2).doesNotContain(cheat);
+
+        project.state = unconfirmed;
+        project.done(account(BOB), pay);
+        assertThat(project.state).as("another account has paid nothing").isEqualTo(unconfirmed);
+        project.done(account(cheat), pay);
+        publish();
+        assertThat(nextCommittee()).contains(cheat);
+    }
+
+    /** Attack: it has withdrawn its stake by a false clock, and serves with nothing at stake. */
+    @Test
+    void proj31WhoseChargeBouncesLeaves() {
+        found(Bench.terms("mlp", 5, 1, Amount.ofTokens(1)));
+        gather();
+        Identity cheat = COORDINATORS.get(2);
+        var key = new MemberKey(Role.COORDINATOR, cheat);
+        project.bounce(account(cheat), slash(cheat));
+        assertThat(now().roster().get(key).leaving()).isTrue();
+        publish();
+        assertThat(now().roster()).doesNotContainKey(key).hasSize(5);
     }
 
     /** The stages in which a project waits for another process. */

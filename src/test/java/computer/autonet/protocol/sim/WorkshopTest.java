@@ -7,6 +7,7 @@ import computer.autonet.base.Hash;
 import computer.autonet.base.ProcessId;
 import computer.autonet.base.Tables;
 import computer.autonet.engine.adversary.Behaviour;
+import computer.autonet.protocol.aggregator.AggregatorEvent;
 import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.law.Parameter;
 import java.util.Map;
@@ -28,6 +29,22 @@ class WorkshopTest {
             published += workshop.published();
         }
         assertThat(published).isGreaterThan(SEEDS);
+    }
+
+    @Test
+    void agg07Work10CoordinatorsWithoutASeatSettleADisputedAverageAndOnlyTheCheatPays() {
+        var workshop = new Workshop(3, 10, Behaviour.RUBBISH, 3);
+        workshop.run();
+        assertThat(workshop.published()).isEqualTo(3);
+        assertThat(workshop.honestPayOnlyForTheirOwnSilence()).isZero();
+        assertThat(workshop.state().summaries())
+                .anyMatch(summary -> !summary.wrong().isEmpty());
+        assertThat(workshop.world().all().stream()
+                        .flatMap(host -> host.journal.stream())
+                        .flatMap(stored -> stored.draft().events().stream()))
+                .as("two seats and three reserves")
+                .anyMatch(event -> event instanceof AggregatorEvent.Published published
+                        && published.certifiers().size() == 5);
     }
 
     @Test
