@@ -48,6 +48,9 @@ record Database(List<String> points) {
     private static final Config ONCE = ConfigFactory.parseString("""
             advanced {
               reconnect-on-init = false
+              # NODE-18: a refusal that came later would be missed. The node's own session tries again, and keeps the short time,
+              # after which it turns to another node of the database.
+              connection.init-query-timeout = 30s
               metadata.schema.enabled = false
               netty { io-group.shutdown.quiet-period = 0, admin-group.shutdown.quiet-period = 0 }
             }
@@ -85,9 +88,8 @@ record Database(List<String> points) {
                     "name a PEM file with the authorities of the database's certificates",
                     e);
         }
-        Config driver = ONCE.withFallback(config.getConfig("datastax-java-driver"));
         try (CqlSession session = CqlSession.builder()
-                .withConfigLoader(DriverConfigLoaderFromConfig.fromConfig(driver))
+                .withConfigLoader(DriverConfigLoaderFromConfig.fromConfig(once(config)))
                 .build()) {
             LOG.debug("{} lets this node in", session.getMetadata().getClusterName());
         } catch (AllNodesFailedException e) {
@@ -106,6 +108,11 @@ record Database(List<String> points) {
         } catch (DriverException e) {
             LOG.debug("the database ended the connection", e);
         }
+    }
+
+    /** The driver's settings for that one connection. */
+    static Config once(Config config) {
+        return ONCE.withFallback(config.getConfig("datastax-java-driver"));
     }
 
     /** Whether a node that tried again would find the same. */

@@ -9,6 +9,7 @@ import computer.autonet.adapter.keystore.Pkcs12Keys;
 import computer.autonet.adapter.lease.Leases;
 import computer.autonet.adapter.metrics.Metrics;
 import computer.autonet.app.settings.UserError;
+import computer.autonet.base.Hash;
 import computer.autonet.base.ProcessId;
 import computer.autonet.client.GatewayApi;
 import computer.autonet.client.NetworkClient;
@@ -213,7 +214,7 @@ public final class Node implements AutoCloseable {
         NodeFiles files = NodeFiles.of(config);
         Pkcs12Keys keys = NodeKeystore.open(files.keystore(), files.password());
         LogFile log = LogFile.open(files.data(), LogForm.of(config));
-        ActorSystem<Void> system = system(config, genesis, log);
+        ActorSystem<Void> system = system(config, genesis.networkId(), log);
         ExecutorService threads = Executors.newFixedThreadPool(2, work -> {
             var thread = new Thread(work, "autonet-node");
             thread.setDaemon(true);
@@ -270,17 +271,15 @@ public final class Node implements AutoCloseable {
         }
     }
 
-    private static ActorSystem<Void> system(Config config, Genesis genesis, LogFile log) {
+    static ActorSystem<Void> system(Config config, Hash network, LogFile log) {
         try {
             return ActorSystem.create(
                     Behaviors.empty(),
                     SYSTEM,
-                    config.withValue(
-                            NetworkCheck.NETWORK_ID,
-                            ConfigValueFactory.fromAnyRef(genesis.networkId().toHex())));
+                    config.withValue(NetworkCheck.NETWORK_ID, ConfigValueFactory.fromAnyRef(network.toHex())));
         } catch (RemoteTransportException e) {
             log.close();
-            throw Ports.taken(
+            throw Ports.failed(
                     "cluster", config.getString("autonet.cluster.host"), config.getInt("autonet.cluster.port"), e);
         }
     }
@@ -401,7 +400,7 @@ public final class Node implements AutoCloseable {
         try {
             return binding.toCompletableFuture().join();
         } catch (CompletionException e) {
-            throw Ports.taken(topic, host, port, e);
+            throw Ports.failed(topic, host, port, e);
         }
     }
 

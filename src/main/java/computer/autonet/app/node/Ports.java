@@ -3,6 +3,7 @@ package computer.autonet.app.node;
 import com.typesafe.config.Config;
 import computer.autonet.app.settings.Setting;
 import computer.autonet.app.settings.UserError;
+import computer.autonet.cli.CliException;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.InetAddress;
@@ -90,21 +91,22 @@ final class Ports {
         } catch (UnknownHostException e) {
             throw notHere(place, e);
         } catch (BindException e) {
-            if (String.valueOf(e.getMessage()).contains("Permission denied")) {
-                throw new UserError(
-                        "PORT_FORBIDDEN",
-                        "the " + place.topic() + " may not listen at " + place.host() + ":" + place.port(),
-                        "choose a port above 1023 with " + place.remedy(place.key()),
-                        e);
-            }
-            // With a port that anybody may choose only the address can be at fault.
-            if (place.port() == 0 || !isTaken(place)) {
-                throw notHere(place, e);
-            }
-            throw taken(place.topic(), place.host(), place.port(), e);
+            throw refused(place, e);
         } catch (IOException e) {
             throw notHere(place, e);
         }
+    }
+
+    private static UserError refused(Place place, BindException cause) {
+        if (String.valueOf(cause.getMessage()).contains("Permission denied")) {
+            return new UserError(
+                    "PORT_FORBIDDEN",
+                    "the " + place.topic() + " may not listen at " + place.host() + ":" + place.port(),
+                    "choose a port above 1023 with " + place.remedy(place.key()),
+                    cause);
+        }
+        // With a port that anybody may choose only the address can be at fault.
+        return place.port() == 0 || !isTaken(place) ? notHere(place, cause) : taken(place, cause);
     }
 
     /** Whether the address is one of this machine's, so that its port must be what another has. */
@@ -125,12 +127,30 @@ final class Ports {
                 cause);
     }
 
-    /** Also where another program was faster than the try. */
-    static UserError taken(String topic, String host, int port, Throwable cause) {
-        var place = new Place(topic, host, port);
+    /**
+     * NODE-08: why a server did not begin to listen although its address was tried. Another program may have been faster; but only
+     * the operating system's refusal shows that.
+     */
+    static RuntimeException failed(String topic, String host, int port, Throwable failure) {
+        Throwable innermost = failure;
+        for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+            if (cause instanceof BindException refusal) {
+                return refused(new Place(topic, host, port), refusal);
+            }
+            innermost = cause;
+        }
+        return CliException.ours(
+                "LISTEN_FAILED",
+                "the " + topic + " did not begin to listen at " + host + ":" + port + " ("
+                        + innermost.toString().lines().findFirst().orElse("") + ")",
+                "start the node again; if that does not help, read its node.log");
+    }
+
+    private static UserError taken(Place place, BindException cause) {
         return new UserError(
                 "PORT_IN_USE",
-                "the " + topic + " cannot listen at " + host + ":" + port + ", where another program does",
+                "the " + place.topic() + " cannot listen at " + place.host() + ":" + place.port()
+                        + ", where another program does",
                 "choose another port, or 0 for any free one, with " + place.remedy(place.key()),
                 cause);
     }
