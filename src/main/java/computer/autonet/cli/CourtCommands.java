@@ -140,7 +140,7 @@ final class CourtCommands implements Runnable {
     }
 
     static CourtState.Founded founded(Session session, ProcessId court) {
-        return session.await(session.client().state(court, CourtState.Founded.class))
+        return session.created(court, CourtState.Founded.class)
                 .orElseThrow(() -> CliException.users("NO_SUCH_PROCESS", "nobody founded " + court, "see court list"));
     }
 

@@ -186,7 +186,7 @@ final class DaoCommands implements Runnable {
     }
 
     static DaoState.Founded founded(Session session, ProcessId dao) {
-        return session.await(session.client().state(dao, DaoState.Founded.class))
+        return session.created(dao, DaoState.Founded.class)
                 .orElseThrow(() -> CliException.users("NO_SUCH_PROCESS", "nobody founded " + dao, "see dao list"));
     }
 

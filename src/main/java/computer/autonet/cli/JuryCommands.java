@@ -145,7 +145,7 @@ final class JuryCommands implements Runnable {
     }
 
     static TrialState.Opened read(Session session, ProcessId trial) {
-        return session.await(session.client().state(trial, TrialState.Opened.class))
+        return session.created(trial, TrialState.Opened.class)
                 .orElseThrow(() -> CliException.users("NO_SUCH_PROCESS", "nobody opened " + trial, "see court show"));
     }
 

@@ -91,7 +91,7 @@ final class ProblemCommands implements Runnable {
     }
 
     static Posed posed(Session session, ProcessId problem) {
-        return session.await(session.client().state(problem, Posed.class))
+        return session.created(problem, Posed.class)
                 .orElseThrow(
                         () -> CliException.users("NO_SUCH_PROCESS", "nobody posed " + problem, "see problem list"));
     }

@@ -129,7 +129,7 @@ final class ProposalCommands implements Runnable {
     }
 
     static ProposalState.Put read(Session session, ProcessId proposal) {
-        return session.await(session.client().state(proposal, ProposalState.Put.class))
+        return session.created(proposal, ProposalState.Put.class)
                 .orElseThrow(() -> CliException.users(
                         "NO_SUCH_PROCESS",
                         "nobody put " + proposal,

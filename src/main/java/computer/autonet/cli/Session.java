@@ -9,12 +9,17 @@ import computer.autonet.client.Failures;
 import computer.autonet.client.Folded;
 import computer.autonet.client.GatewayApi;
 import computer.autonet.client.NetworkClient;
+import computer.autonet.client.RefusedException;
+import computer.autonet.client.Timer;
 import computer.autonet.client.UnreachableException;
 import computer.autonet.codec.EntryCodec;
 import computer.autonet.codec.Ids;
+import computer.autonet.codec.KindCodec;
 import computer.autonet.codec.SealedEntry;
 import computer.autonet.protocol.crypto.SigningKey;
+import computer.autonet.protocol.process.Code;
 import computer.autonet.protocol.process.Command;
+import computer.autonet.protocol.process.Existence;
 import computer.autonet.protocol.process.Receipt;
 import computer.autonet.v1.GetNetworkRequest;
 import computer.autonet.v1.ListProcessesRequest;
@@ -23,11 +28,13 @@ import io.grpc.StatusRuntimeException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Flow.Publisher;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
 /** One command's connection to a gateway: questions that wait for their answer, and end the command if there is none. */
@@ -35,13 +42,25 @@ public final class Session implements AutoCloseable {
     /** An id that is not whole, with at least as many digits as tables show. */
     private static final Pattern SHORT = Pattern.compile("[a-z0-9]+:[0-9a-f]{8,63}");
 
+    /** CLI-05: the pauses between questions for a process that is not there, three seconds in all. */
+    private static final List<Integer> PAUSES_MILLIS = List.of(25, 50, 100, 200, 400, 800, 1_500);
+
     private final GatewayApi gateway;
     private final NetworkClient client;
     private final HostPort address;
     private final Duration timeout;
     private final Runnable onClose;
 
+    /** None once something has not come: a command waits in vain only once. */
+    private List<Integer> pausesMillis;
+
     public Session(GatewayApi gateway, HostPort address, Duration timeout, Runnable onClose) {
+        this(gateway, address, timeout, PAUSES_MILLIS, onClose);
+    }
+
+    /** @param pausesMillis between questions for a process that is not there */
+    Session(GatewayApi gateway, HostPort address, Duration timeout, List<Integer> pausesMillis, Runnable onClose) {
+        this.pausesMillis = List.copyOf(pausesMillis);
         this.gateway = gateway;
         this.client = new NetworkClient(gateway);
         this.address = address;
@@ -115,15 +134,57 @@ public final class Session implements AutoCloseable {
         return await(gateway.getNetwork(GetNetworkRequest.getDefaultInstance())).getNowMillis();
     }
 
+    /**
+     * CLI-05: asks until there is an answer, or the pauses are used up. A process is named by the entry of its creator, and begins
+     * when that entry's message has arrived.
+     */
+    private <T> Optional<T> soon(Supplier<Optional<T>> question) {
+        for (int pause : pausesMillis) {
+            Optional<T> answer = question.get();
+            if (answer.isPresent()) {
+                return answer;
+            }
+            CompletableFuture.runAsync(() -> {}, Timer.MACHINE.after(pause)).join();
+        }
+        Optional<T> last = question.get();
+        if (last.isEmpty()) {
+            pausesMillis = List.of();
+        }
+        return last;
+    }
+
+    /** Empty where the gateway says that nobody created the process. */
+    private <T> Optional<T> ifCreated(CompletionStage<T> answer) {
+        try {
+            return Optional.of(await(answer));
+        } catch (RefusedException e) {
+            if (e.is(Code.NO_SUCH_PROCESS)) {
+                return Optional.empty();
+            }
+            throw e;
+        }
+    }
+
+    /** The state of a process that another one has created and named; empty if it is of another type, or does not begin. */
+    <S> Optional<S> created(ProcessId id, Class<S> type) {
+        return soon(() -> ifCreated(client.state(id, type)).flatMap(state -> state));
+    }
+
+    /** Waits briefly for a process that another one creates. If it does not begin, the command's own question says so. */
+    private ProcessId awaited(ProcessId id) {
+        if (!pausesMillis.isEmpty() && KindCodec.of(id.kind()).existence() instanceof Existence.CreatedBy) {
+            soon(() -> ifCreated(client.process(id, 0, 1)).filter(seen -> seen.nextSlot() > 0));
+        }
+        return id;
+    }
+
     /** {@code KIND:HEX} with all digits, or with the first ones as tables show them. */
     ProcessId process(String text) {
         if (!SHORT.matcher(text).matches()) {
-            return Parse.process(text);
+            return awaited(Parse.process(text));
         }
-        List<ProcessId> found = all(gateway.listProcesses(ListProcessesRequest.getDefaultInstance())).stream()
-                .map(response -> Ids.fromProto(response.getProcess()))
-                .filter(id -> id.toString().startsWith(text))
-                .toList();
+        List<ProcessId> found = soon(() -> Optional.of(beginningWith(text)).filter(ids -> !ids.isEmpty()))
+                .orElse(List.of());
         if (found.size() == 1) {
             return found.get(0);
         }
@@ -137,12 +198,19 @@ public final class Session implements AutoCloseable {
                         : "write more digits of it, or all 64; --json prints whole ids");
     }
 
+    private List<ProcessId> beginningWith(String text) {
+        return all(gateway.listProcesses(ListProcessesRequest.getDefaultInstance())).stream()
+                .map(response -> Ids.fromProto(response.getProcess()))
+                .filter(id -> id.toString().startsWith(text))
+                .toList();
+    }
+
     /** {@code KIND:HEX} or the digits alone, all or the first ones. */
     ProcessId process(Kind kind, String text) {
         String named = text.contains(":") ? text : kind.label() + ":" + text;
         return SHORT.matcher(named).matches() && named.startsWith(kind.label() + ":")
                 ? process(named)
-                : Parse.process(kind, text);
+                : awaited(Parse.process(kind, text));
     }
 
     /** The account of an identity or, as escrow, of a process. */

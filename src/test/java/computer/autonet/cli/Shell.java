@@ -104,8 +104,9 @@ final class Shell implements AutoCloseable {
                 guardians.stream().map(this::identity).toList());
         var materializer = SystemMaterializer.get(system).materializer();
         network = new InMemoryNetwork(genesis, materializer);
+        // In memory a process begins with the entry that names it, so one that is not there is not waited for.
         Connector connector = (place, timeout) ->
-                new Session(new NodeGateway(network, materializer), place.address(), timeout, () -> {});
+                new Session(new NodeGateway(network, materializer), place.address(), timeout, List.of(), () -> {});
         equipment = new Equipment(
                 new Counted(files, opened),
                 () -> new PyTorchTrainer(folder.resolve("engine")),

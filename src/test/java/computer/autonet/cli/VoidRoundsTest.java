@@ -41,18 +41,7 @@ class VoidRoundsTest {
                 Amount.ZERO);
     }
 
-    @Test
-    void projectShowNamesTheReasonOfARound() {
-        Report ended = ProjectReport.round(round(Optional.of(VoidReason.NO_TRUTH)));
-        assertThat(ended.json()).contains("\"result\":\"" + SAID + "\"", NAMED);
-        assertThat(ended.text()).contains(SAID).doesNotContain("void  ");
-        assertThat(ProjectReport.round(round(Optional.empty())).json())
-                .contains("\"result\":\"published\"")
-                .doesNotContain("void");
-    }
-
-    @Test
-    void taskShowNamesTheReasonOfItsEnd() {
+    static TaskState voidTask() {
         var terms = new TaskTerms(
                 PROJECT,
                 1,
@@ -69,7 +58,22 @@ class VoidRoundsTest {
                 3,
                 new PhaseTimes(1, 1, 1, 1, 1, 1),
                 Law.FIRST);
-        Report ended = TaskCommands.report(TASK, new TaskState.Void(terms, VoidReason.NO_TRUTH));
+        return new TaskState.Void(terms, VoidReason.NO_TRUTH);
+    }
+
+    @Test
+    void projectShowNamesTheReasonOfARound() {
+        Report ended = ProjectReport.round(round(Optional.of(VoidReason.NO_TRUTH)));
+        assertThat(ended.json()).contains("\"result\":\"" + SAID + "\"", NAMED);
+        assertThat(ended.text()).contains(SAID).doesNotContain("void  ");
+        assertThat(ProjectReport.round(round(Optional.empty())).json())
+                .contains("\"result\":\"published\"")
+                .doesNotContain("void");
+    }
+
+    @Test
+    void taskShowNamesTheReasonOfItsEnd() {
+        Report ended = TaskCommands.report(TASK, voidTask());
         assertThat(ended.json()).contains("\"phase\":\"" + SAID + "\"", NAMED);
         assertThat(ended.text()).contains(SAID).doesNotContain("void  ");
     }
