@@ -18,6 +18,7 @@
     <filter class="ch.qos.logback.classic.filter.ThresholdFilter">
       <level>${AUTONET_LOG:-ERROR}</level>
     </filter>
+    <filter class="computer.autonet.app.node.JoinAdviceFilter"/>
     <encoder>
       <pattern>%d{HH:mm:ss.SSS} %-5level %logger{24} %msg%n</pattern>
     </encoder>

@@ -47,7 +47,9 @@ class NodeCommandTest {
             assertThat(status).as(stranger.text()).isEqualTo(2);
             assertThat(stranger.text())
                     .contains("NETWORK_DIFFERS: ")
-                    .contains("start with that network's genesis file");
+                    .contains("start with that network's genesis file")
+                    .as("Pekko's advice, such as to switch the check off")
+                    .doesNotContain("incompatible", "enforce-on-join");
             assertThat(Files.readString(folder.resolve("data-one").resolve("node.log")))
                     .contains("NETWORK_DIFFERS: this cluster is of network");
 
@@ -57,12 +59,25 @@ class NodeCommandTest {
                     .contains("autonet_entities", "autonet_shards", "autonet_certified_timestamp_seconds")
                     .contains("autonet_blobs_bytes", "jvm_memory_used_bytes")
                     .contains("autonet_tls_end_timestamp_seconds NaN")
+                    .as("before the first event")
+                    .contains(
+                            "autonet_rounds_total{outcome=\"published\"} 0.0",
+                            "autonet_rounds_total{outcome=\"void\"} 0.0")
+                    .contains("autonet_projects_total{outcome=\"joined\"} 0.0")
+                    .contains(
+                            "autonet_atn_total{flow=\"staked\"} 0.0",
+                            "autonet_atn_total{flow=\"charged\"} 0.0",
+                            "autonet_atn_total{flow=\"earned\"} 0.0")
                     .as("each has a description")
                     .doesNotContainPattern("(?m)^# HELP autonet_\\w+ *$");
 
+            int before = founder.text().length();
             founder.terminate();
             assertThat(founder.status(LIMIT_SECONDS)).isZero();
-            assertThat(founder.text()).contains("stopped");
+            assertThat(founder.text().substring(before)).contains("stopped").doesNotContain("ERROR", "pekko");
+            assertThat(founder.text().substring(before).lines().filter(line -> line.contains("WARN")))
+                    .as("a busy machine may make the node say whether it serves; the stop itself warns of nothing")
+                    .allSatisfy(line -> assertThat(line).containsAnyOf("this node does not serve", "this node serves"));
         }
     }
 
