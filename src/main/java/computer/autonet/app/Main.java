@@ -46,6 +46,7 @@ import picocli.CommandLine.Spec;
                 "A network whose parties need not trust one another to train, check, pay for and serve AI models.")
 public final class Main implements Runnable {
     private static final Set<String> VERSION = Set.of("-V", "--version");
+    private static final Set<String> HELP = Set.of("-h", "--help");
     private static final int OUR_FAULT = 1;
     private static final int THEIR_FAULT = 2;
 
@@ -90,7 +91,23 @@ public final class Main implements Runnable {
     }
 
     public static int run(String... arguments) {
-        return ClientCommands.execute(line(arguments.length == 0 ? "" : arguments[0]), arguments);
+        boolean asksWhich = arguments.length == 0 || arguments.length == 1 && HELP.contains(arguments[0]);
+        return ClientCommands.execute(asksWhich ? overview() : line(arguments[0]), arguments);
+    }
+
+    /** All commands with their descriptions, and without their options and what stands below them. */
+    private static CommandLine overview() {
+        var line = new CommandLine(new Main());
+        commands().forEach((name, command) -> {
+            CommandSpec listed = CommandSpec.create();
+            listed.usageMessage()
+                    .description(command.get()
+                            .getClass()
+                            .getAnnotation(Command.class)
+                            .description());
+            line.addSubcommand(name, listed);
+        });
+        return ClientCommands.shape(line);
     }
 
     /** All commands. */
@@ -98,8 +115,8 @@ public final class Main implements Runnable {
         return line("");
     }
 
-    /** Only the named command if there is one: to read the annotations of all takes longer than most commands do. */
-    private static CommandLine line(String name) {
+    /** What makes the annotated object of each command, by its name, in the order of help. */
+    private static Map<String, Supplier<Object>> commands() {
         Map<String, Supplier<Object>> commands = new LinkedHashMap<>();
         commands.put("demo", DemoCommand::new);
         commands.put("test", TestCommand::new);
@@ -109,7 +126,7 @@ public final class Main implements Runnable {
         commands.put("cassandra", CassandraCommand::new);
         commands.put("chain", ChainCommand::new);
         commands.put("worker", WorkerCommand::new);
-        commands.put("node", NodeCommand::line);
+        commands.put("node", NodeCommand::new);
         commands.put("cluster", ClusterCommand::new);
         commands.put("operator", OperatorCommand::new);
         commands.put("restore", RestoreCommand::new);
@@ -120,6 +137,13 @@ public final class Main implements Runnable {
                 new NamedImages(),
                 (endpoint, model, key, patience) -> new ChatWriter(new ChatEndpoint(endpoint, model, key, patience)),
                 new Zstandard())));
+        return commands;
+    }
+
+    /** Only the named command if there is one: to read the annotations of all takes longer than most commands do. */
+    private static CommandLine line(String name) {
+        Map<String, Supplier<Object>> commands = commands();
+        commands.put("node", NodeCommand::line);
         commands.computeIfPresent(
                 "judge", (group, client) -> () -> new CommandLine(client.get()).addSubcommand(new JudgeCommand()));
         commands.computeIfPresent(

@@ -19,6 +19,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Maps one protocol type to one protobuf message: a record by the names of its components, a sealed interface by a
@@ -37,6 +38,9 @@ final class RecordMapper<T> {
     private final Map<Integer, Variant> byNumber = new HashMap<>();
     private final SortedMap<String, Variant> byName = new TreeMap<>();
     private MethodHandle constructor = MethodHandles.constant(Object.class, "unset");
+
+    /** Made at the first reading: each makes the JVM generate classes, and a short command reads few kinds of records. */
+    private volatile @Nullable MethodHandle spreader;
 
     /** One component of a record. */
     private record Column(String name, MethodHandle accessor, FieldDescriptor field, FieldMapper mapper) {}
@@ -124,13 +128,23 @@ final class RecordMapper<T> {
                         field,
                         FieldMapper.of(components[i].getGenericType(), field)));
             }
-            constructor = lookup.unreflectConstructor(type.getDeclaredConstructor(types))
-                    .asSpreader(Object[].class, types.length)
-                    .asType(MethodType.methodType(Object.class, Object[].class));
+            constructor = lookup.unreflectConstructor(type.getDeclaredConstructor(types));
         } catch (ReflectiveOperationException e) {
             throw new IllegalStateException(type + " cannot be read", e);
         }
         requireNoMore(descriptor, components.length);
+    }
+
+    /** The constructor, with its arguments in an array. */
+    private MethodHandle spreader() {
+        MethodHandle known = spreader;
+        if (known == null) {
+            known = constructor
+                    .asSpreader(Object[].class, columns.size())
+                    .asType(MethodType.methodType(Object.class, Object[].class));
+            spreader = known;
+        }
+        return known;
     }
 
     private void requireNoMore(Descriptor descriptor, int expected) {
@@ -271,7 +285,7 @@ final class RecordMapper<T> {
             }
         }
         try {
-            return (Object) constructor.invokeExact(values);
+            return (Object) spreader().invokeExact(values);
         } catch (IllegalArgumentException | NullPointerException e) {
             throw new CodecException(message.getDescriptorForType().getFullName() + ": " + e.getMessage(), e);
         } catch (RuntimeException | Error e) {

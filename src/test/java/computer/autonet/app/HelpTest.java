@@ -2,6 +2,7 @@ package computer.autonet.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import computer.autonet.testkit.Printed;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,6 +32,14 @@ class HelpTest {
 
     private static String help(String name) {
         return Objects.requireNonNull(LINE.getSubcommands().get(name)).getUsageMessage();
+    }
+
+    /** It is made without reading the options of any command. */
+    @Test
+    void withoutACommandOrWithHelpAloneAllCommandsAreListed() {
+        assertThat(List.of(Printed.by(), Printed.by("--help"), Printed.by("-h")))
+                .containsOnly(LINE.getUsageMessage())
+                .allSatisfy(help -> assertThat(help).contains("Commands:", "  demo ", "  node ", "  verify-proof "));
     }
 
     @Test

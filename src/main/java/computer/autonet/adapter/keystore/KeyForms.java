@@ -40,16 +40,25 @@ import org.bouncycastle.util.BigIntegers;
 
 /** The standard forms of our keys: PKCS#8 (RFC 5958), SubjectPublicKeyInfo and the self-signed certificate that PKCS#12 asks for. */
 final class KeyForms {
-    /** Passed to each call and registered nowhere, so that the rest of the program keeps the JDK's own providers. */
-    static final Provider BOUNCY_CASTLE = new BouncyCastleProvider();
-
-    private static final ECNamedDomainParameters SECP256K1 = new ECNamedDomainParameters(
-            SECObjectIdentifiers.secp256k1, CustomNamedCurves.getByOID(SECObjectIdentifiers.secp256k1));
-
     /** RFC 5280's date for "no end": what ends an identity is the protocol, not a certificate. */
     private static final Date NO_END = Date.from(Instant.parse("9999-12-31T23:59:59Z"));
 
     private KeyForms() {}
+
+    /** Made at its first use, like the curve: it loads hundreds of classes, and to sign with an Ed25519 key needs none of them. */
+    private static final class BouncyCastle {
+        static final Provider PROVIDER = new BouncyCastleProvider();
+    }
+
+    private static final class Curve {
+        static final ECNamedDomainParameters SECP256K1 = new ECNamedDomainParameters(
+                SECObjectIdentifiers.secp256k1, CustomNamedCurves.getByOID(SECObjectIdentifiers.secp256k1));
+    }
+
+    /** Passed to each call and registered nowhere, so that the rest of the program keeps the JDK's own providers. */
+    static Provider bouncyCastle() {
+        return BouncyCastle.PROVIDER;
+    }
 
     /** The key of a PKCS#8 structure, or nothing if Autonet does not sign with its sort. */
     static Optional<SigningKey> ofPkcs8(byte[] pkcs8) {
@@ -58,7 +67,7 @@ final class KeyForms {
             if (key instanceof Ed25519PrivateKeyParameters ed) {
                 return Optional.of(Ed25519Key.ofSeed(ed.getEncoded()));
             }
-            if (key instanceof ECPrivateKeyParameters ec && ec.getParameters().equals(SECP256K1)) {
+            if (key instanceof ECPrivateKeyParameters ec && ec.getParameters().equals(Curve.SECP256K1)) {
                 return Optional.of(
                         Secp256k1Key.ofSecret(BigIntegers.asUnsignedByteArray(Secp256k1Key.SIZE, ec.getD())));
             }
@@ -82,7 +91,7 @@ final class KeyForms {
     static PrivateKey privateKey(SigningKey key) {
         try {
             PrivateKeyInfo info = PrivateKeyInfoFactory.createPrivateKeyInfo(secretParameters(key));
-            return new JcaPEMKeyConverter().setProvider(BOUNCY_CASTLE).getPrivateKey(info);
+            return new JcaPEMKeyConverter().setProvider(bouncyCastle()).getPrivateKey(info);
         } catch (IOException e) {
             throw new IllegalStateException("a signing key has a PKCS#8 form", e);
         }
@@ -105,9 +114,9 @@ final class KeyForms {
                 subject, serial, Date.from(Instant.EPOCH), NO_END, subject, publicKey(key));
         try {
             var signer = new JcaContentSignerBuilder(signatureName(key))
-                    .setProvider(BOUNCY_CASTLE)
+                    .setProvider(bouncyCastle())
                     .build(privateKey(key));
-            return new JcaX509CertificateConverter().setProvider(BOUNCY_CASTLE).getCertificate(builder.build(signer));
+            return new JcaX509CertificateConverter().setProvider(bouncyCastle()).getCertificate(builder.build(signer));
         } catch (OperatorCreationException | GeneralSecurityException e) {
             throw new IllegalStateException("a signing key signs its own certificate", e);
         }
@@ -126,7 +135,7 @@ final class KeyForms {
             return new Ed25519PrivateKeyParameters(ed.seed());
         }
         if (key instanceof Secp256k1Key secp) {
-            return new ECPrivateKeyParameters(new BigInteger(1, secp.secret()), SECP256K1);
+            return new ECPrivateKeyParameters(new BigInteger(1, secp.secret()), Curve.SECP256K1);
         }
         RsaKey.Numbers n = ((RsaKey) key).numbers();
         return new RSAPrivateCrtKeyParameters(
@@ -139,7 +148,7 @@ final class KeyForms {
         }
         if (key instanceof Secp256k1Key secp) {
             return new ECPublicKeyParameters(
-                    SECP256K1.getCurve().decodePoint(secp.owner().toArray()), SECP256K1);
+                    Curve.SECP256K1.getCurve().decodePoint(secp.owner().toArray()), Curve.SECP256K1);
         }
         RsaKey.Numbers n = ((RsaKey) key).numbers();
         return new RSAKeyParameters(false, n.modulus(), n.publicExponent());

@@ -26,7 +26,7 @@ import org.bouncycastle.pkcs.PKCSException;
  * A PKCS#12 file (RFC 7292) of named identities under one password, which keytool and openssl read too.
  *
  * <p>Each identity is a private key with a self-signed certificate, because the format stores keys beside certificates.
- * The JDK writes the file (AES-256, PBKDF2), Bouncy Castle reads the keys, since newer JDKs no longer know secp256k1. Every
+ * The JDK writes the file (AES-256, PBKDF2), Bouncy Castle reads the keys that the JDK cannot: newer ones no longer know secp256k1. Every
  * change re-reads the file under a lock and replaces it at once, so that two programs lose nothing of each other and a
  * crash leaves the old file or the new.
  */
@@ -165,12 +165,12 @@ public final class Pkcs12Keys implements KeyFiles.Store {
                 keys++;
             }
         }
-        Optional<SealedKeys> found = SealedKeys.of(content, keys, password);
+        Optional<SealedKeys> found = SealedKeys.of(content, store, keys, password);
         return found.isPresent() ? found.get() : unsealed(content);
     }
 
     private SealedKeys unsealed(byte[] content) throws GeneralSecurityException {
-        return SealedKeys.opened(loaded(KeyStore.getInstance(TYPE, KeyForms.BOUNCY_CASTLE), content), password);
+        return SealedKeys.opened(loaded(KeyStore.getInstance(TYPE, KeyForms.bouncyCastle()), content), password);
     }
 
     /** Programs encode other characters in different ways, so that one would not open what another made. */

@@ -3,6 +3,7 @@ package computer.autonet.adapter.keystore;
 import computer.autonet.protocol.crypto.SigningKey;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
+import java.security.Key;
 import java.security.KeyStore;
 import java.util.Collections;
 import java.util.List;
@@ -22,6 +23,7 @@ import org.bouncycastle.pkcs.PKCS12SafeBagFactory;
 import org.bouncycastle.pkcs.PKCS8EncryptedPrivateKeyInfo;
 import org.bouncycastle.pkcs.PKCSException;
 import org.bouncycastle.pkcs.jcajce.JcePKCSPBEInputDecryptorProviderBuilder;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The keys in one state of a PKCS#12 file. Each is decrypted when it is first used: to make a password costly to guess, the format
@@ -30,25 +32,30 @@ import org.bouncycastle.pkcs.jcajce.JcePKCSPBEInputDecryptorProviderBuilder;
 final class SealedKeys {
     private final SortedMap<String, PKCS8EncryptedPrivateKeyInfo> sealed;
     private final Map<String, Optional<SigningKey>> opened;
-    private final InputDecryptorProvider password;
+    private final @Nullable KeyStore jdk;
+    private final char[] password;
 
     private SealedKeys(
             SortedMap<String, PKCS8EncryptedPrivateKeyInfo> sealed,
             Map<String, Optional<SigningKey>> opened,
+            @Nullable KeyStore jdk,
             char[] password) {
         this.sealed = sealed;
         this.opened = opened;
-        this.password = new JcePKCSPBEInputDecryptorProviderBuilder()
-                .setProvider(KeyForms.BOUNCY_CASTLE)
-                .build(password);
+        this.password = password;
+        this.jdk = jdk;
     }
 
     static SealedKeys none() {
-        return new SealedKeys(Collections.emptySortedMap(), Map.of(), new char[0]);
+        return new SealedKeys(Collections.emptySortedMap(), Map.of(), null, new char[0]);
     }
 
-    /** Nothing if some key has no name of its own in the file, or is encrypted together with others: other programs may do that. */
-    static Optional<SealedKeys> of(byte[] file, int keys, char[] password) throws IOException {
+    /**
+     * Nothing if some key has no name of its own in the file, or is encrypted together with others: other programs may do that.
+     *
+     * @param jdk what the JDK has read from the file
+     */
+    static Optional<SealedKeys> of(byte[] file, KeyStore jdk, int keys, char[] password) throws IOException {
         SortedMap<String, PKCS8EncryptedPrivateKeyInfo> found = new TreeMap<>();
         for (ContentInfo part : new PKCS12PfxPdu(file).getContentInfos()) {
             if (part.getContentType().equals(PKCSObjectIdentifiers.data)) {
@@ -59,7 +66,9 @@ final class SealedKeys {
                 }
             }
         }
-        return found.size() == keys ? Optional.of(new SealedKeys(found, new TreeMap<>(), password)) : Optional.empty();
+        return found.size() == keys
+                ? Optional.of(new SealedKeys(found, new TreeMap<>(), jdk, password))
+                : Optional.empty();
     }
 
     /** Of whatever Bouncy Castle reads, all decrypted at once. */
@@ -70,7 +79,7 @@ final class SealedKeys {
                 found.put(name, KeyForms.ofPkcs8(store.getKey(name, password).getEncoded()));
             }
         }
-        return new SealedKeys(Collections.emptySortedMap(), found, password);
+        return new SealedKeys(Collections.emptySortedMap(), found, null, password);
     }
 
     private static Optional<String> name(PKCS12SafeBag bag) {
@@ -95,11 +104,36 @@ final class SealedKeys {
     synchronized Optional<SigningKey> key(String name) throws IOException, PKCSException {
         Optional<SigningKey> known = opened.get(name);
         if (known == null) {
-            known = KeyForms.ofPkcs8(Objects.requireNonNull(sealed.get(name), name)
-                    .decryptPrivateKeyInfo(password)
-                    .getEncoded());
+            known = KeyForms.ofPkcs8(decrypted(name));
             opened.put(name, known);
         }
         return known;
+    }
+
+    /** By the JDK where it can: Bouncy Castle's provider takes longer to start than the key to decrypt. */
+    private byte[] decrypted(String name) throws IOException, PKCSException {
+        Optional<Key> read = byJdk(name);
+        if (read.isPresent()) {
+            return read.get().getEncoded();
+        }
+        InputDecryptorProvider decryptor = new JcePKCSPBEInputDecryptorProviderBuilder()
+                .setProvider(KeyForms.bouncyCastle())
+                .build(password);
+        return Objects.requireNonNull(sealed.get(name), name)
+                .decryptPrivateKeyInfo(decryptor)
+                .getEncoded();
+    }
+
+    /** The JDK ignores capitals in names, so it is asked only for a name that no other equals in that way. */
+    private Optional<Key> byJdk(String name) {
+        if (jdk == null
+                || sealed.keySet().stream().filter(name::equalsIgnoreCase).count() != 1) {
+            return Optional.empty();
+        }
+        try {
+            return Optional.ofNullable(jdk.getKey(name, password));
+        } catch (GeneralSecurityException unknownToIt) {
+            return Optional.empty();
+        }
     }
 }

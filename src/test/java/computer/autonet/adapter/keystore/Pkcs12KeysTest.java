@@ -222,7 +222,7 @@ class Pkcs12KeysTest {
         char[] password = "p\u00e4ssw\u00f6rd".toCharArray();
         assertProblem(Reason.PASSWORD_NOT_ASCII, () -> Pkcs12Keys.create(file(), password));
         assertThat(file()).doesNotExist();
-        KeyStore foreign = KeyStore.getInstance("PKCS12", KeyForms.BOUNCY_CASTLE);
+        KeyStore foreign = KeyStore.getInstance("PKCS12", KeyForms.bouncyCastle());
         foreign.load(null, null);
         foreign.setKeyEntry("alice", KeyForms.privateKey(ed("alice")), password, new Certificate[] {
             KeyForms.certificate("alice", ed("alice"))
@@ -241,7 +241,7 @@ class Pkcs12KeysTest {
     void aKeyWithoutANameOpensToo() throws Exception {
         var sha256 = new DefaultDigestAlgorithmIdentifierFinder().find("SHA-256");
         var encryptor = new JcePKCSPBEOutputEncryptorBuilder(NISTObjectIdentifiers.id_aes256_CBC)
-                .setProvider(KeyForms.BOUNCY_CASTLE)
+                .setProvider(KeyForms.bouncyCastle())
                 .build(PASSWORD);
         var key = new JcaPKCS12SafeBagBuilder(KeyForms.privateKey(ed("alice")), encryptor);
         var certificate = new JcaPKCS12SafeBagBuilder(KeyForms.certificate("alice", ed("alice")));
@@ -251,7 +251,7 @@ class Pkcs12KeysTest {
         var parts = new PKCS12PfxPduBuilder();
         parts.addData(key.build());
         parts.addData(certificate.build());
-        var mac = new JcePKCS12MacCalculatorBuilder(sha256.getAlgorithm()).setProvider(KeyForms.BOUNCY_CASTLE);
+        var mac = new JcePKCS12MacCalculatorBuilder(sha256.getAlgorithm()).setProvider(KeyForms.bouncyCastle());
         Files.write(file(), parts.build(mac, PASSWORD).getEncoded());
 
         Pkcs12Keys keys = Pkcs12Keys.open(file(), PASSWORD);
