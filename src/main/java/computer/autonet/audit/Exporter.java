@@ -30,6 +30,9 @@ import java.util.function.Consumer;
  * Entries go to the folder part by part; what stays in memory is one state for each process.
  */
 public final class Exporter {
+    /** Entries that are decoded and hashed at a time, on all cores; they are followed in their order. */
+    private static final int DECODED = 256;
+
     private final LogSource source;
     private final Consumer<String> progress;
     private final Map<ProcessId, Replay<?, ?, ?>> logs = new TreeMap<>();
@@ -188,18 +191,24 @@ public final class Exporter {
         }
         Replay<?, ?, ?> log =
                 logs.computeIfAbsent(process, p -> Replay.of(genesis, LawSchedule.unchanged(genesis.law()), p));
-        for (Bytes bytes : stored) {
-            SealedEntry entry = EntryCodec.read(process, bytes);
-            log.follow(entry);
-            NamedBlobs.of(entry).forEach(blobs::add);
-            if (certified) {
-                requireCertified(entry);
-            }
-            messages += entry.draft().input() instanceof Input.Signed ? 1 : 0;
-            if (entry.draft().input() instanceof Input.FromProcess from && read(from.source()) <= from.slot()) {
-                needed.merge(from.source(), from.slot(), Math::max);
-            }
+        for (int from = 0; from < stored.size(); from += DECODED) {
+            stored.subList(from, Math.min(stored.size(), from + DECODED)).parallelStream()
+                    .map(bytes -> EntryCodec.read(process, bytes))
+                    .toList()
+                    .forEach(entry -> follow(log, entry));
         }
         out.append(process, stored);
+    }
+
+    private void follow(Replay<?, ?, ?> log, SealedEntry entry) {
+        log.follow(entry);
+        NamedBlobs.of(entry).forEach(blobs::add);
+        if (certified) {
+            requireCertified(entry);
+        }
+        messages += entry.draft().input() instanceof Input.Signed ? 1 : 0;
+        if (entry.draft().input() instanceof Input.FromProcess from && read(from.source()) <= from.slot()) {
+            needed.merge(from.source(), from.slot(), Math::max);
+        }
     }
 }
