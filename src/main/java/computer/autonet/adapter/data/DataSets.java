@@ -1,6 +1,7 @@
 package computer.autonet.adapter.data;
 
 import computer.autonet.adapter.data.DataException.Reason;
+import computer.autonet.base.Hash;
 import computer.autonet.port.Examples;
 import computer.autonet.port.TrainingException;
 import java.io.IOException;
@@ -8,10 +9,13 @@ import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.Set;
 import java.util.zip.GZIPInputStream;
 
 /** The data sets that a user can name: two inside the program (docs/data.md), or a folder of IDX files (DATA-05). */
 public final class DataSets {
+    static final Set<String> INSIDE = Set.of("digits", "fashion");
+
     private static final int OPTDIGITS_MAGIC = 0x4F504431;
     private static final int FASHION_MAGIC = 0x464D3134;
 
@@ -28,6 +32,15 @@ public final class DataSets {
             case "fashion" -> fashion();
             default -> IdxFolder.read(Path.of(name));
         };
+    }
+
+    /** A name that no other images have: that of a set inside the program, or that of a folder with a hash of what it holds. */
+    public static String distinctName(String name, DataSet set) {
+        if (INSIDE.contains(name)) {
+            return name;
+        }
+        String test = set.test().map(images -> images.id().toString()).orElse("");
+        return name + "@" + Hash.digest(set.examples().id() + " " + test).brief();
     }
 
     /** 1,797 handwritten digits of 8x8 pixels. */

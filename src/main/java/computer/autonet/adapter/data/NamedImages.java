@@ -6,7 +6,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.Set;
 
 /** Finds the images of a named set for queries: its test part, or all of it if it has none, in the order of its files. */
 public final class NamedImages implements ImageSets {
@@ -23,7 +22,7 @@ public final class NamedImages implements ImageSets {
     }
 
     private static Optional<DataSet> named(String name) {
-        boolean known = Set.of("digits", "fashion").contains(name) || Files.isDirectory(Path.of(name));
+        boolean known = DataSets.INSIDE.contains(name) || Files.isDirectory(Path.of(name));
         return known ? Optional.of(DataSets.named(name)) : Optional.empty();
     }
 }

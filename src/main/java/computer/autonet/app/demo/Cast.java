@@ -158,9 +158,9 @@ final class Cast {
      * A network in which everyone has what the part needs, and a week of lock time is a minute. Another data set makes another
      * network, so that what was learnt from one is never taken for the other.
      */
-    Genesis genesis(String dataset) {
+    Genesis genesis(Lesson lesson) {
         return new Genesis(
-                "demo-" + dataset + "-" + seed,
+                "demo-" + lesson.data() + "-" + seed,
                 KnownVersions.latest(),
                 10_080,
                 allocations(),

@@ -115,7 +115,7 @@ final class Demo {
         var cast = new Cast(options.seed, options.solvers, options.coordinators, options.parsedAdversaries());
         Config config = config();
         Node.check(config);
-        claimDataDir();
+        claimDataDir(options.fingerprint(lesson));
         screen.line(
                 "Autonet demo: %s on %s, %s, %d participants, journal in %s",
                 lesson.model(),
@@ -126,7 +126,7 @@ final class Demo {
         screen.status("loading the training library");
         CompletionStage<Void> able = trainer.warmUp();
         screen.status("starting the node");
-        Genesis genesis = cast.genesis(options.dataset);
+        Genesis genesis = cast.genesis(lesson);
         Hash network = genesis.networkId();
         try (Node node = Node.start(config, genesis, trainer, process -> cast.clock(process, network))) {
             DemoResult result = run(node, lesson, cast, able);
@@ -170,16 +170,16 @@ final class Demo {
         new CountDownLatch(1).await();
     }
 
-    /** A folder of a demo with other flags is refused: its journal holds another project. */
-    private void claimDataDir() throws IOException {
+    /** A folder of a demo with other flags or images is refused: its journal holds another project. */
+    private void claimDataDir(String fingerprint) throws IOException {
         Path marker = dataDir.resolve("demo");
         if (Files.exists(marker)) {
             String before = Files.readString(marker, StandardCharsets.UTF_8).strip();
-            if (!before.equals(options.fingerprint())) {
+            if (!before.equals(fingerprint)) {
                 throw new UserError(
                         "DATA_DIR_OF_ANOTHER_DEMO",
                         dataDir + " holds the demo " + before,
-                        "use the same flags, or another --data-dir");
+                        "use the same flags and images, or another --data-dir");
             }
         } else {
             try {
@@ -187,7 +187,7 @@ final class Demo {
             } catch (IOException e) {
                 throw new UserError("DATA_DIR_UNUSABLE", dataDir + " cannot be made", "name another --data-dir", e);
             }
-            Files.writeString(marker, options.fingerprint() + "\n", StandardCharsets.UTF_8);
+            Files.writeString(marker, fingerprint + "\n", StandardCharsets.UTF_8);
         }
     }
 

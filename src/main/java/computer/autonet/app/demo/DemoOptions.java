@@ -247,13 +247,13 @@ final class DemoOptions {
     }
 
     /** The settings that must be the same when a demo continues in its folder. */
-    String fingerprint() {
+    String fingerprint(Lesson lesson) {
         return String.join(
                 " ",
                 "rounds=" + rounds,
                 "solvers=" + solvers,
                 "coordinators=" + coordinators,
-                "dataset=" + dataset,
+                "dataset=" + lesson.data(),
                 "model=" + model,
                 "split=" + split,
                 "private=" + privateData,

@@ -1,6 +1,7 @@
 package computer.autonet.app.demo;
 
 import computer.autonet.adapter.data.DataException;
+import computer.autonet.adapter.data.DataSet;
 import computer.autonet.adapter.data.DataSets;
 import computer.autonet.adapter.data.Partition;
 import computer.autonet.adapter.data.Split;
@@ -30,8 +31,19 @@ import computer.autonet.protocol.role.Role;
 import java.math.BigInteger;
 import java.util.List;
 
-/** What a demo trains: a model, its data, and the project in which its cast does so. */
-record Lesson(Partition partition, List<Examples> shares, ModelSpec model, TrainingPlan recipe, int rounds, long seed) {
+/**
+ * What a demo trains: a model, its data, and the project in which its cast does so.
+ *
+ * @param data a name that other images do not have
+ */
+record Lesson(
+        String data,
+        Partition partition,
+        List<Examples> shares,
+        ModelSpec model,
+        TrainingPlan recipe,
+        int rounds,
+        long seed) {
     private static final Amount REWARD = Amount.ofTokens(1_000);
     private static final int ATTEMPTS = 20;
 
@@ -41,13 +53,21 @@ record Lesson(Partition partition, List<Examples> shares, ModelSpec model, Train
 
     static Lesson of(String dataset, String architecture, String split, int solvers, int rounds, long seed) {
         try {
-            Partition partition = Partition.of(DataSets.named(dataset), seed);
+            DataSet set = DataSets.named(dataset);
+            Partition partition = Partition.of(set, seed);
             partition.checkRounds(rounds);
             Examples test = partition.test();
             var model = new ModelSpec(
                     ModelSpec.Architecture.ofLabel(architecture), test.rows(), test.cols(), test.classes());
             List<Examples> shares = partition.shares(solvers, Split.parse(split));
-            return new Lesson(partition, shares, model, TrainingPlan.standard(model, seed), rounds, seed);
+            return new Lesson(
+                    DataSets.distinctName(dataset, set),
+                    partition,
+                    shares,
+                    model,
+                    TrainingPlan.standard(model, seed),
+                    rounds,
+                    seed);
         } catch (DataException e) {
             throw new UserError(e);
         } catch (TrainingException e) {
@@ -57,7 +77,7 @@ record Lesson(Partition partition, List<Examples> shares, ModelSpec model, Train
 
     /** The same with so many times the steps in each training. */
     Lesson stretched(int times) {
-        return new Lesson(partition, shares, model, recipe.withSteps(recipe.steps() * times), rounds, seed);
+        return new Lesson(data, partition, shares, model, recipe.withSteps(recipe.steps() * times), rounds, seed);
     }
 
     /** The project of the cast's owner, with what its rounds cost. */

@@ -76,7 +76,7 @@ class DemoFlagsTest {
         Files.writeString(folder.resolve("demo"), "rounds=7 of another demo\n");
         assertThat(refused("demo", "--data-dir", folder.toString()))
                 .contains("DATA_DIR_OF_ANOTHER_DEMO")
-                .contains("use the same flags, or another --data-dir");
+                .contains("use the same flags and images, or another --data-dir");
     }
 
     @Test
