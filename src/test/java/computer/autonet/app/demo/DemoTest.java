@@ -84,17 +84,13 @@ class DemoTest {
                 .isEqualTo(again.exportedLogs());
     }
 
+    /** So two runs of a seed pay the same for the same models, on whatever machine and in whatever folder. */
     @Tag("slow")
     @Test
-    void twoRunsOfASeedPayTheSameForTheSameModels() throws Exception {
-        DemoResult result = Ran.demo(options(1)).result();
-        var elsewhere = options(1);
-        elsewhere.dataDir = folder.resolve("elsewhere");
-        DemoResult anew = Ran.demo(elsewhere).result();
-        assertThat(anew.participants()).isEqualTo(result.participants());
-        assertThat(anew.rounds())
-                .extracting(DemoResult.Round::model)
-                .isEqualTo(result.rounds().stream().map(DemoResult.Round::model).toList());
+    void theWholeDemoPrintsWhatReadmeShowsToTheLastDigit() throws Exception {
+        String shown = Ran.demo(options(new DemoOptions().rounds)).all(folder).replace(folder.toString(), "FOLDER");
+        assertThat(ShownDemo.ofTheSeed(shown)).isEqualTo(ShownDemo.ofTheSeed(ShownDemo.inReadme()));
+        assertThat(shown).as("without a terminal").contains("(rejected: solver-");
     }
 
     /** Short runs: adversaries of different roles do not disturb one another, so they share one. */

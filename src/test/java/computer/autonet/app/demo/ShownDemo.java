@@ -30,6 +30,13 @@ final class ShownDemo {
         return shown.lines().filter(ROUND.asMatchPredicate()).toList();
     }
 
+    /** All of it but what differs between two runs of a seed: ports, times, and the counts of the log. */
+    static String ofTheSeed(String shown) {
+        return shown.replaceAll("(?m)(gateway |http://)127\\.0\\.0\\.1:\\d+", "$1ADDRESS")
+                .replaceAll("(?m)^(log|time) +\\d.*$", "$1")
+                .replaceAll("export-[\\d-]+", "export");
+    }
+
     /** Words, columns and their order, without values. */
     static List<String> form(String shown) {
         List<String> forms = new ArrayList<>();
