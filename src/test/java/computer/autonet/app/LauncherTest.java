@@ -1,6 +1,7 @@
 package computer.autonet.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import computer.autonet.testkit.Patience;
 import java.io.BufferedReader;
@@ -94,6 +95,14 @@ class LauncherTest {
         assertThat(status.exitValue()).isEqualTo(2);
         assertThat(status.inputReader().readLine()).isNull();
         assertThat(checkout.resolve("err")).content().endsWith("\nKIND_UNFIT: counter: no field\n");
+    }
+
+    @Test
+    void theFirstLineOfProgressComesBeforeMavenStarts() throws Exception {
+        script("bin/mvn", "cd \"$(dirname \"$0\")/..\" && cp err told-before", "exit 1");
+        assertThat(launch("demo").waitFor(Patience.seconds(30), TimeUnit.SECONDS))
+                .isTrue();
+        assertThat(checkout.resolve("told-before")).content().startsWith("building (once; later starts do not); log: ");
     }
 
     @Test
@@ -200,10 +209,7 @@ class LauncherTest {
                 "./autonet first >&2",
                 "command -v script >/dev/null || exit 0",
                 "script -q -e -c 'stty cols 60; ./autonet demo' /dev/null </dev/null");
-        if (flags.isEmpty()) {
-            System.out.println("skipped: there is no command script, which would make a terminal");
-            return;
-        }
+        assumeTrue(!flags.isEmpty(), "there is no command script, which would make a terminal");
         assertThat(flags).contains("-Dautonet.terminal=true", "-Dautonet.columns=60");
     }
 

@@ -1,6 +1,7 @@
 package computer.autonet.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import computer.autonet.adapter.training.PyTorchTrainer;
 import computer.autonet.testkit.Forked;
@@ -53,12 +54,10 @@ class UnwritablePlacesTest {
         return process.exitValue();
     }
 
-    private boolean mounted(String options) throws Exception {
-        boolean mounted = run("mount", "-t", "tmpfs", "-o", options, "tmpfs", disk.toString()) == 0;
-        if (!mounted) {
-            System.out.println("skipped: only root may mount a small disk for " + options);
-        }
-        return mounted;
+    private void mount(String options) throws Exception {
+        assumeTrue(
+                run("mount", "-t", "tmpfs", "-o", options, "tmpfs", disk.toString()) == 0,
+                "only root may mount a small disk");
     }
 
     private void refused(List<String> prefix, String... arguments) throws Exception {
@@ -106,30 +105,23 @@ class UnwritablePlacesTest {
         return List.of("setpriv", "--bounding-set=" + none, "--inh-caps=" + none);
     }
 
-    private static boolean obeysRights(List<String> prefix, Path locked) throws Exception {
+    private static void assumeRightsCount(List<String> prefix, Path locked) throws Exception {
         List<String> looking = new ArrayList<>(prefix);
         looking.addAll(List.of("ls", locked.toString()));
-        boolean obeys = run(looking.toArray(String[]::new)) != 0;
-        if (!obeys) {
-            System.out.println("skipped: this user may read what nobody may");
-        }
-        return obeys;
+        assumeTrue(run(looking.toArray(String[]::new)) != 0, "this user may read what nobody may");
     }
 
     @Test
     void aFolderInWhichAnOrdinaryUserMayOnlyRead() throws Exception {
         Path locked = Files.createDirectory(folder.resolve("locked"), rights("---------"));
-        if (obeysRights(ordinary(), locked)) {
-            tryAll(ordinary(), Files.createDirectory(folder.resolve("readable"), rights("r-xr-xr-x")) + "");
-        }
+        assumeRightsCount(ordinary(), locked);
+        tryAll(ordinary(), Files.createDirectory(folder.resolve("readable"), rights("r-xr-xr-x")) + "");
     }
 
     @Test
     void filesAndFoldersThatAnOrdinaryUserMayNotEvenRead() throws Exception {
         Path locked = Files.createDirectory(folder.resolve("locked"), rights("---------"));
-        if (!obeysRights(ordinary(), locked)) {
-            return;
-        }
+        assumeRightsCount(ordinary(), locked);
         Path secret = Files.createFile(folder.resolve("secret"), rights("---------"));
         refused(ordinary(), "demo", "--rounds", "1", "--data-dir", locked + "/demo");
         refused(ordinary(), "node", "--config", secret + "");
@@ -144,27 +136,24 @@ class UnwritablePlacesTest {
 
     @Test
     void aDiskThatIsReadOnly() throws Exception {
-        if (mounted("size=1m,ro")) {
-            tryAll(disk.toString());
-        }
+        mount("size=1m,ro");
+        tryAll(disk.toString());
     }
 
     @Test
     void aDiskThatIsFull() throws Exception {
-        if (mounted("size=1m")) {
-            Files.write(disk.resolve("filler"), new byte[(1 << 20) - (8 << 10)]);
-            tryAll(disk.toString());
-        }
+        mount("size=1m");
+        Files.write(disk.resolve("filler"), new byte[(1 << 20) - (8 << 10)]);
+        tryAll(disk.toString());
     }
 
     /** Libraries in machine code are unpacked there, and the system refuses to load them. */
     @Test
     void aTemporaryFolderFromWhichNothingMayRun() throws Exception {
-        if (mounted("size=64m,noexec")) {
-            List<String> there = List.of("env", "JAVA_TOOL_OPTIONS=-Djava.io.tmpdir=" + disk);
-            refused(there, "demo", "--rounds", "1", "--data-dir", folder.resolve("demo") + "");
-            refused(there, "node", "--data-dir", folder.resolve("node") + "");
-        }
+        mount("size=64m,noexec");
+        List<String> there = List.of("env", "JAVA_TOOL_OPTIONS=-Djava.io.tmpdir=" + disk);
+        refused(there, "demo", "--rounds", "1", "--data-dir", folder.resolve("demo") + "");
+        refused(there, "node", "--data-dir", folder.resolve("node") + "");
     }
 
     @Test
@@ -181,10 +170,8 @@ class UnwritablePlacesTest {
                 disk.toString());
         List<String> nothing = new ArrayList<>(there);
         nothing.add("true");
-        if (run(nothing.toArray(String[]::new)) != 0) {
-            System.out.println("skipped: only root may mount a folder so that nothing in it may run");
-            return;
-        }
+        assumeTrue(
+                run(nothing.toArray(String[]::new)) == 0, "only root may mount a folder so that nothing in it may run");
         refused(there, "demo", "--rounds", "1", "--data-dir", folder.resolve("demo") + "");
     }
 }

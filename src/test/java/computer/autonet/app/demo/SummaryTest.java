@@ -2,6 +2,7 @@ package computer.autonet.app.demo;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import computer.autonet.audit.ExportException;
 import computer.autonet.audit.KernelNetwork;
@@ -84,10 +85,7 @@ class SummaryTest {
     @Test
     void whoWasPaidWhatIsToldAlsoWhereTheDiskIsFullWhenTheLogIsWritten(@TempDir Path folder) throws IOException {
         Path full = Path.of("/dev/full");
-        if (!Files.exists(full)) {
-            System.out.println("skipped: there is no " + full);
-            return;
-        }
+        assumeTrue(Files.exists(full), "there is no " + full);
         Path export = folder.resolve("export");
         var filling = new RelayedLogs(new KernelNetwork(List.of(KernelNetwork.key("owner")))) {
             @Override
