@@ -3,8 +3,11 @@ package computer.autonet.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Keystores from the command line: made, listed, shown, exported, and opened no oftener than needed. */
@@ -43,5 +46,21 @@ class KeyCommandsTest extends AtAShell {
         int before = shell.opened();
         ok("mandate", "grant", "--as", "alice", "--to", "bob", "--only-to", "alice", "--cap", "1");
         assertThat(shell.opened()).isEqualTo(before + 1);
+    }
+
+    @Test
+    void aPasswordFileMayBeginWithAByteOrderMarkAndAnotherEncodingIsNamed() throws IOException {
+        String text = "\uFEFFa long password\r\n";
+        Path file = Files.writeString(temp.resolve("from an editor"), text);
+        String[] list = {"key", "list", "--keystore=" + temp.resolve("keys.p12"), "--password-file=" + file};
+        assertThat(ok(list).out()).contains("alice");
+        for (Charset wide : List.of(StandardCharsets.UTF_16LE, StandardCharsets.UTF_16BE)) {
+            Files.writeString(file, text, wide);
+            Shell.Ran ran = shell.run(list);
+            assertThat(ran.exit()).isEqualTo(2);
+            assertThat(ran.err()).startsWith("PASSWORD_UNREADABLE: " + file + " is in UTF-16; save it as UTF-8");
+        }
+        Files.writeString(file, "M\u00fcller\n", StandardCharsets.ISO_8859_1);
+        assertThat(shell.run(list).err()).startsWith("PASSWORD_UNREADABLE: " + file + " is not in UTF-8");
     }
 }

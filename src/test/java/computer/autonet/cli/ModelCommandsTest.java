@@ -8,12 +8,14 @@ import computer.autonet.base.ProcessId;
 import computer.autonet.codec.Ids;
 import computer.autonet.port.ModelSpec;
 import computer.autonet.protocol.learning.Parameters;
+import computer.autonet.testkit.IdxFiles;
 import computer.autonet.v1.Model;
 import computer.autonet.v1.Recipe;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** Published models from the command line: listed, fetched and asked. */
@@ -79,6 +81,38 @@ class ModelCommandsTest extends AtAShell {
         assertThat(shell.run("infer", "--project", project, "--input", "digits:1797")
                         .exit())
                 .isEqualTo(2);
+    }
+
+    @Test
+    void inferTakesNothingButNumbersInOneDocumentAndNamesTheLine() throws IOException {
+        String project = project();
+        publish(project);
+        String rest = ",0".repeat(63) + "]]";
+        Map<String, String> errors = Map.of(
+                "[[\nnull" + rest, "line 2 has 'null' where a number belongs",
+                "[\n[\n\"\"" + rest, "line 3 has '' where a number belongs",
+                "[[0" + rest + "\n[[0" + rest, "line 2 has '[' where the input has ended");
+        for (var error : errors.entrySet()) {
+            Path json = Files.writeString(temp.resolve("in.json"), error.getKey());
+            Shell.Ran ran = shell.run("infer", "--project", project, "--input", json.toString());
+            assertThat(ran.exit()).isEqualTo(2);
+            assertThat(ran.err()).startsWith("INPUT_INVALID: " + error.getValue());
+        }
+    }
+
+    /** As the demo suggests it after training on such a folder. */
+    @Test
+    void inferTakesTheTestImagesOfAFolderByTheirNumbers() throws IOException {
+        String project = project();
+        publish(project);
+        Path images = temp.resolve("my images");
+        IdxFiles.write(images, "train", 3, 1);
+        IdxFiles.write(images, "t10k", 12, 2);
+        assertThat(ok("infer", "--project", project, "--input", images + ":0-9", "--json")
+                        .json()
+                        .get("predictions"))
+                .extracting(prediction -> prediction.get("truth").asInt())
+                .containsExactly(0, 1, 2, 3, 4, 5, 6, 7, 8, 9);
     }
 
     @Test

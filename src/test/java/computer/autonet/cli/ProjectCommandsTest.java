@@ -6,6 +6,7 @@ import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
 import computer.autonet.client.NodeGateway;
 import java.time.Duration;
+import java.util.List;
 import org.apache.pekko.stream.SystemMaterializer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -104,6 +105,27 @@ class ProjectCommandsTest extends AtAShell {
         assertThat(shell.run("task", "show", "task:" + shell.genesis.networkId())
                         .err())
                 .startsWith("NO_SUCH_TASK: ");
+    }
+
+    @Test
+    void projectsAreListedWithTheirStagesAndCountedInTheStatus() {
+        assertThat(ok("project", "list").out()).contains("projects: none");
+        List<String> projects = List.of(project(), project());
+        assertThat(ok("project", "list").out().lines().filter(line -> line.contains("project:")))
+                .hasSize(2)
+                .allSatisfy(line -> assertThat(line).containsPattern("digits +1 of 2 +0 .*waiting for proposers"));
+        assertThat(ok("project", "list", "--json").json().get("projects"))
+                .extracting(row -> row.get("project").asText())
+                .containsExactlyInAnyOrderElementsOf(projects);
+        Shell.Ran limited = ok("project", "list", "--limit", "1", "--json");
+        assertThat(limited.json().get("projects")).hasSize(1);
+        assertThat(ok("status").out())
+                .containsPattern("(?m)^serves +true$")
+                .containsPattern("(?m)^network +" + shell.genesis.networkId() + "$")
+                .containsPattern("(?m)^name +shell$")
+                .as("the account of alice, and each project with its escrow")
+                .containsPattern("(?m)^processes +5$")
+                .containsPattern("(?m)^projects +2$");
     }
 
     @Test

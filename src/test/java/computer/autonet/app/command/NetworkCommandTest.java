@@ -3,7 +3,9 @@ package computer.autonet.app.command;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.typesafe.config.Config;
 import computer.autonet.app.Main;
+import computer.autonet.app.settings.Settings;
 import computer.autonet.app.settings.UserError;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Asset;
@@ -50,6 +52,18 @@ class NetworkCommandTest {
 
     private Genesis genesis() throws IOException {
         return GenesisCodec.fromJson(Files.readString(out().resolve("genesis.json")));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"a \"quoted\" name", "back\\slash", "${HOME} # and more"})
+    void theSettingsNameTheGenesisFileWhateverItsFolderIsCalled(String name) {
+        Path out = folder.resolve(name);
+        assertThat(Main.run("network", "create", "--out", out + "", "--nodes", "a"))
+                .isZero();
+        Config settings = Settings.load(Settings.parseFile(out.resolve("network.conf")), Map.of(), Map.of());
+        assertThat(Path.of(settings.getString("autonet.genesis")))
+                .isEqualTo(out.resolve("genesis.json"))
+                .exists();
     }
 
     @Test
