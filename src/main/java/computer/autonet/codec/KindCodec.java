@@ -19,30 +19,39 @@ import computer.autonet.protocol.process.Kernel;
 import computer.autonet.protocol.process.Rules;
 import computer.autonet.v1.AnyCommand;
 import computer.autonet.v1.AnyEvent;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.ServiceLoader;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** A kind for code that handles all kinds alike: runs its rules, and reads and writes its states, commands and events. */
 public final class KindCodec<S, C extends Command, E extends Event> {
-    private static final Map<Kind, KindCodec<?, ?, ?>> ALL = new HashMap<>();
+    /** Each is built at its first use: a short command reads one or two kinds. */
+    private static final Map<Kind, KindCodec<?, ?, ?>> BUILT = new ConcurrentHashMap<>();
 
-    /** Those that take the data items of another protocol, by its name. */
-    private static final Map<String, KindCodec<?, ?, ?>> BY_PROTOCOL = new HashMap<>();
+    /** All kinds, for what concerns more than one. */
+    private static final class All {
+        static final List<KindCodec<?, ?, ?>> CODECS = new ArrayList<>();
 
-    static {
-        for (Kind kind : Kind.all()) {
-            KindCodec<?, ?, ?> codec = load(kind);
-            ALL.put(kind, codec);
-            if (codec.admission instanceof Admission.ByItem items
-                    && (items.protocol().equals(computer.autonet.protocol.message.Message.PROTOCOL)
-                            || BY_PROTOCOL.put(items.protocol(), codec) != null)) {
-                throw new IllegalStateException("the data items of protocol '" + items.protocol()
-                        + "' have a kind already: let " + kind + " take another's");
+        /** Those that take the data items of another protocol, by its name. */
+        static final Map<String, KindCodec<?, ?, ?>> BY_PROTOCOL = new HashMap<>();
+
+        static {
+            for (Kind kind : Kind.all()) {
+                KindCodec<?, ?, ?> codec = of(kind);
+                CODECS.add(codec);
+                if (codec.admission instanceof Admission.ByItem items
+                        && (items.protocol().equals(computer.autonet.protocol.message.Message.PROTOCOL)
+                                || BY_PROTOCOL.put(items.protocol(), codec) != null)) {
+                    throw new IllegalStateException("the data items of protocol '" + items.protocol()
+                            + "' have a kind already: let " + kind + " take another's");
+                }
             }
         }
     }
@@ -99,21 +108,32 @@ public final class KindCodec<S, C extends Command, E extends Event> {
      * @throws ExceptionInInitializerError because of an {@link UnfitKindException}
      */
     public static void requireComplete() {
-        Kind.all().forEach(KindCodec::of);
+        All.CODECS.forEach(Objects::requireNonNull);
     }
 
     public static KindCodec<?, ?, ?> of(Kind kind) {
-        KindCodec<?, ?, ?> codec = ALL.get(kind);
-        if (codec == null) {
+        KindCodec<?, ?, ?> known = BUILT.get(kind);
+        if (known != null) {
+            return known;
+        }
+        if (!Kind.all().contains(kind)) {
             throw new IllegalStateException(kind + " is not declared: name its KindDefinition in"
                     + " META-INF/services/computer.autonet.base.DeclaredKind");
         }
-        return codec;
+        synchronized (KindCodec.class) {
+            KindCodec<?, ?, ?> codec = BUILT.get(kind);
+            if (codec == null) {
+                codec = load(kind);
+                BUILT.put(kind, codec);
+            }
+            return codec;
+        }
     }
 
     /** The codec of the kind that a command belongs to. */
     static KindCodec<?, ?, ?> ofCommand(Command command) {
-        for (KindCodec<?, ?, ?> codec : ALL.values()) {
+        for (Kind kind : Kind.all()) {
+            KindCodec<?, ?, ?> codec = of(kind);
             if (codec.commands.type().isInstance(command)) {
                 return codec;
             }
@@ -123,15 +143,14 @@ public final class KindCodec<S, C extends Command, E extends Event> {
 
     /** The kind that takes the data items of a protocol, if one does. */
     static Optional<KindCodec<?, ?, ?>> ofProtocol(String protocol) {
-        return Optional.ofNullable(BY_PROTOCOL.get(protocol));
+        return protocol.equals(computer.autonet.protocol.message.Message.PROTOCOL)
+                ? Optional.empty()
+                : Optional.ofNullable(All.BY_PROTOCOL.get(protocol));
     }
 
     /** The last version in which the rules of any kind changed; all before it are here, too. */
     static int latestRules() {
-        return ALL.values().stream()
-                .mapToInt(codec -> codec.rules.latest())
-                .max()
-                .orElseThrow();
+        return All.CODECS.stream().mapToInt(codec -> codec.rules.latest()).max().orElseThrow();
     }
 
     public Kind kind() {
