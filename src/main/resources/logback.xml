@@ -19,6 +19,7 @@
       <level>${AUTONET_LOG:-ERROR}</level>
     </filter>
     <filter class="computer.autonet.app.node.StalledJournalFilter"/>
+    <filter class="computer.autonet.app.node.JoinAdviceFilter"/>
     <encoder>
       <pattern>%d{HH:mm:ss.SSS} %-5level %logger{24} %msg%n</pattern>
     </encoder>
