@@ -1,6 +1,7 @@
 package computer.autonet.protocol.crypto;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import cafe.cryptography.curve25519.CompressedEdwardsY;
 import cafe.cryptography.curve25519.Constants;
@@ -188,10 +189,7 @@ class VrfTest {
     @Test
     void vrf03ProofsOfTheDraftAreRefused() throws Exception {
         Path file = Path.of("../shared/vectors/rfc9381_tai.json");
-        if (Files.notExists(file)) {
-            System.out.println("skipped: the draft's proofs, because there is no " + file);
-            return;
-        }
+        assumeTrue(Files.exists(file), "the draft's proofs, because there is no " + file);
         List<String> proofs = Pattern.compile("\"draft_negative_pi\": \"([0-9a-f]{160})\"")
                 .matcher(Files.readString(file, StandardCharsets.UTF_8))
                 .results()
