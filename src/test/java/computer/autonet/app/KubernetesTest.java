@@ -7,7 +7,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import computer.autonet.adapter.cassandra.CassandraServer;
 import computer.autonet.app.node.NodeKeystore;
-import computer.autonet.base.Amount;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
 import computer.autonet.base.ProcessId;
@@ -18,7 +17,6 @@ import computer.autonet.protocol.account.AccountState;
 import computer.autonet.protocol.crypto.Ed25519Key;
 import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.project.PhaseTimes;
-import computer.autonet.protocol.project.ProjectState;
 import computer.autonet.testkit.Course;
 import computer.autonet.testkit.Guide;
 import computer.autonet.testkit.Kubernetes;
@@ -26,8 +24,10 @@ import computer.autonet.testkit.Local;
 import computer.autonet.testkit.Patience;
 import computer.autonet.testkit.Payments;
 import computer.autonet.testkit.TestCassandra;
+import computer.autonet.testkit.ThreeNodes;
 import computer.autonet.testkit.TinyProject;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -67,6 +67,7 @@ class KubernetesTest {
     private static final long WINDOW_SECONDS = 60;
 
     private static final int GATEWAY = 9090;
+    private static final int METRICS = 9092;
     private static final int MEMBERS = 25520;
     /** Another name of the same image. */
     private static final String NEXT = "next";
@@ -189,12 +190,14 @@ class KubernetesTest {
     /** Says how long a change took, how far the project is, and how long payments waited for their receipts. */
     private static void during(String what, List<Payments> senders, Course course, Change change) throws Exception {
         long begun = System.nanoTime();
+        int rounds = course.published.size();
         change.make();
         long took = TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - begun);
         TimeUnit.SECONDS.sleep(WINDOW_SECONDS - took);
         long waited = Payments.almostAll(senders, begun).toMillis();
-        System.out.println(what + " after " + took + " s, " + course.published.size()
-                + " rounds, 99 of 100 payments within " + waited + " ms");
+        System.out.println(what + " after " + took + " s, rounds " + rounds + " to " + course.published.size()
+                + ", 99 of 100 payments within " + waited + " ms");
+        assertThat(senders).as("payments given up until %s", what).allMatch(sender -> sender.failed() == 0);
     }
 
     private static void rolledOut() throws Exception {
@@ -229,6 +232,7 @@ class KubernetesTest {
                             eviction.toString())
                     .text();
         } while (!answer.contains("disruption budget"));
+        assertThat(answer).as("status 429").contains("TooManyRequests");
     }
 
     /** What an end that nobody expected needs: the last lines of all nodes, and what their libraries warned of. */
@@ -274,12 +278,13 @@ class KubernetesTest {
         assertThat(guide.does("helm test")).contains("Succeeded");
 
         AccountState before;
+        String version;
         try (var stranger = new Local()) {
             var gateway = stranger.gateway(service(), GATEWAY);
             NetworkClient client = stranger.client(gateway);
             ProcessId project = new TinyProject(ROUNDS, 3, 3, PHASES).found(client, owner);
             List<Payments> senders = senders(() -> stranger.client(gateway));
-            String image = kubernetes.does(
+            String name = kubernetes.does(
                     "kubectl",
                     "-n",
                     SPACE,
@@ -287,7 +292,8 @@ class KubernetesTest {
                     "statefulset/autonet",
                     "-o",
                     "jsonpath={.spec.template.spec.containers[0].image}");
-            kubernetes.tag(image, image.replaceFirst("[^:]*$", NEXT));
+            kubernetes.tag(name, name.replaceFirst("[^:]*$", NEXT));
+            version = name.substring(name.lastIndexOf(':') + 1);
             try (var course = new Course(client, project)) {
                 Local.await(course.training, 120);
                 during("all replaced one by one", senders, course, () -> {
@@ -295,11 +301,16 @@ class KubernetesTest {
                     refusesEviction(0);
                     rolledOut();
                 });
+                double ofThree = entities(NODES);
                 during("two more", senders, course, () -> {
                     guide.does("kubectl scale statefulset");
                     rolledOut();
                 });
                 even(MOST_NODES);
+                double ofFive = entities(MOST_NODES);
+                System.out.println("processes in a node's memory: " + ofThree + " of three, " + ofFive + " of five");
+                assertThat(ofFive).as("what an autoscaler follows").isLessThan(ofThree);
+                TinyProject.requireChargedNoneBut(client, project, Set.of());
                 // It made its own.
                 assertThat(guide.does("key list")).contains("solver-1");
                 guide.does("kubectl apply -f");
@@ -317,6 +328,10 @@ class KubernetesTest {
                     kubernetes.signal("apiserver", "STOP");
                     long until = System.nanoTime() + TimeUnit.SECONDS.toNanos(API_AWAY_SECONDS);
                     kubernetes.cut(cut, CUT_SECONDS);
+                    // For later, while there is little else to do.
+                    image = new ProcessBuilder("nice", "deploy/image/build", "--gateway")
+                            .inheritIO()
+                            .start();
                     TimeUnit.NANOSECONDS.sleep(until - System.nanoTime());
                     kubernetes.signal("apiserver", "CONT");
                     even(NODES);
@@ -327,15 +342,17 @@ class KubernetesTest {
             }
             Payments.stop(senders);
             System.out.println(senders.stream().mapToInt(Payments::count).sum() + " payments acknowledged");
-            chargedIsNoneBut(client, project, identities(KILLED, CUT));
+            TinyProject.requireChargedNoneBut(client, project, identities(KILLED, CUT));
             Payments.check(
                     GatewayLogSource.of(new NodeGateway(gateway, stranger.materializer())),
                     folder.resolve("export"),
                     senders);
             before = state(client);
         }
+        step("all payments found", begun);
         strangersStayOut();
-        again(before);
+        step("strangers stay out", begun);
+        again(before, version);
         // What needs a database that asks who calls, and an image of it.
         Files.writeString(folder.resolve("password"), "secret");
         Files.copy(network("authority/ca.crt"), folder.resolve("ca.crt"));
@@ -345,8 +362,8 @@ class KubernetesTest {
         assertThat(guide.left()).isEmpty();
     }
 
-    /** The network goes on with the same database after the chart was removed. */
-    private static void again(AccountState before) throws Exception {
+    /** The network goes on with the same database after the chart was removed; this time a gateway of the small image answers. */
+    private static void again(AccountState before, String version) throws Exception {
         long begun = System.nanoTime();
         assertThat(guide.does("kubectl logs")).contains("works for");
         guide.does("helm rollback");
@@ -356,8 +373,14 @@ class KubernetesTest {
         for (int node = 0; node < NODES; node++) {
             kubernetes.does("kubectl", "-n", SPACE, "wait", "--for=delete", "pod/autonet-" + node, "--timeout=600s");
         }
-        guide.does("helm install autonet k8s/chart --values");
+        assertThat(image.waitFor()).isZero();
+        kubernetes.load(Path.of("target", "autonet-gateway.tar"));
+        guide.does(
+                "helm install autonet k8s/chart --values",
+                "--set=gateways.replicas=1,gateways.resources.requests.cpu=100m,gateways.image.tag=" + version
+                        + "-gateway");
         rolledOut();
+        kubernetes.does("kubectl", "-n", SPACE, "rollout", "status", "deployment/autonet-gateway", "--timeout=600s");
         step("removed and installed again", begun);
         try (var stranger = new Local()) {
             assertThat(state(stranger.client(stranger.gateway(service(), GATEWAY))))
@@ -427,16 +450,18 @@ class KubernetesTest {
                 .collect(Collectors.toSet());
     }
 
-    private static void chargedIsNoneBut(NetworkClient client, ProcessId project, Set<Identity> killed) {
-        var state =
-                (ProjectState.Founded) Local.await(client.project(project), 60).state();
-        state.roster().forEach((key, member) -> {
-            if (!killed.contains(key.identity())) {
-                assertThat(member.charged())
-                        .as("charged of %s, after\n%s", key, state.summaries())
-                        .isEqualTo(Amount.ZERO);
-            }
-        });
+    /** The mean of the series by which the chart's autoscaler adds nodes. */
+    private static double entities(int nodes) throws Exception {
+        double sum = 0;
+        for (int node = 0; node < nodes; node++) {
+            var metrics = URI.create("http://" + address("autonet-" + node) + ":" + METRICS + "/metrics");
+            sum += ThreeNodes.read(metrics)
+                    .lines()
+                    .filter(line -> line.matches("autonet_entities[ {].*"))
+                    .mapToDouble(line -> Double.parseDouble(line.substring(line.lastIndexOf(' ') + 1)))
+                    .sum();
+        }
+        return sum / nodes;
     }
 
     /** A minute after a change all nodes are there, and each hosts as many shards as any other, within a tenth. */

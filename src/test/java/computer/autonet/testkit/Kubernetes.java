@@ -214,8 +214,12 @@ public final class Kubernetes implements AutoCloseable {
 
     @Override
     public void close() throws IOException, InterruptedException {
-        if (!isGiven()) {
-            script("down");
+        if (isGiven()) {
+            return;
+        }
+        Ran down = script("down");
+        if (down.status() != 0) {
+            throw new AssertionError(down.text());
         }
     }
 }
