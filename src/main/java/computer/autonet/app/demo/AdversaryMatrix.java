@@ -97,6 +97,9 @@ final class AdversaryMatrix {
         screen.line(
                 "%d runs of %d rounds on seed %d; their results are kept in %s",
                 groups(options.quick).size() + 1, options.rounds, options.seed, folder);
+        if (options.privateData) {
+            screen.line("solvers' data is %s", Summary.PRIVATE);
+        }
         screen.line("");
         ExecutorService machine = Executors.newFixedThreadPool(AT_ONCE);
         try {

@@ -119,7 +119,7 @@ final class Demo {
         screen.line(
                 "Autonet demo: %s on %s, %s, %d participants, journal in %s",
                 lesson.model(),
-                options.dataset,
+                options.dataset + (options.privateData ? " as private data" : ""),
                 Report.count(options.rounds, "round"),
                 cast.players().size(),
                 dataDir);

@@ -164,7 +164,7 @@ public final class DemoCommand implements Callable<Integer> {
                 throw new IllegalStateException("a result has no JSON", e);
             }
         } else {
-            new Summary(out).print(result, options.command(demo.dataDir()), options.dataset);
+            new Summary(out).print(result, options.command(demo.dataDir()), options.dataset, options.privateData);
         }
     }
 }

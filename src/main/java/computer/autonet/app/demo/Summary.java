@@ -9,6 +9,9 @@ import java.util.Locale;
 final class Summary {
     private static final int ROUNDS_PER_LINE = 5;
 
+    /** What a table of a demo with private data says of it (LEARN-07, REWARD-05). */
+    static final String PRIVATE = "private, so nobody checks the training: it counts and earns less";
+
     private final PrintStream out;
 
     Summary(PrintStream out) {
@@ -16,11 +19,14 @@ final class Summary {
     }
 
     /** @param again the command that starts a node in this demo's folder */
-    void print(DemoResult result, String again, String dataset) {
+    void print(DemoResult result, String again, String dataset, boolean privateData) {
         accuracies(result);
         participants(result);
         String model = result.rounds().get(result.rounds().size() - 1).model();
         line("");
+        if (privateData) {
+            line("solvers' data    %s", PRIVATE);
+        }
         line("published model  %s", model);
         line(
                 "ledger           issued %s ATN = held %s ATN",

@@ -11,8 +11,9 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A matrix whose runs have all ended: it runs none again, and judges each beside the honest one. */
 class AdversaryMatrixFilesTest {
@@ -39,9 +40,11 @@ class AdversaryMatrixFilesTest {
                 1);
     }
 
-    @Test
-    void eachAdversaryStandsBesideTheHonestOneInItsRoleThatEarnedLeast() throws Exception {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void eachAdversaryStandsBesideTheHonestOneInItsRoleThatEarnedLeast(boolean privateData) throws Exception {
         var options = new DemoOptions();
+        options.privateData = privateData;
         options.adversaryMatrix = true;
         options.dataDir = folder;
         var bytes = new ByteArrayOutputStream();
@@ -78,5 +81,7 @@ class AdversaryMatrixFilesTest {
         assertThat(bytes.toString(StandardCharsets.UTF_8))
                 .contains("3 solver:silent")
                 .contains("90.00%");
+        assertThat(bytes.toString(StandardCharsets.UTF_8).contains("solvers' data is private"))
+                .isEqualTo(privateData);
     }
 }

@@ -36,7 +36,7 @@ record Ran(DemoResult result, String screen) {
         var bytes = new ByteArrayOutputStream();
         var usual = new DemoOptions();
         new Summary(new PrintStream(bytes, true, StandardCharsets.UTF_8))
-                .print(result, usual.command(folder), usual.dataset);
+                .print(result, usual.command(folder), usual.dataset, usual.privateData);
         return screen + bytes.toString(StandardCharsets.UTF_8);
     }
 

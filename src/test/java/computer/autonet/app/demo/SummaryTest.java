@@ -56,7 +56,7 @@ class SummaryTest {
     void itTellsAccuraciesParticipantsMoneyLogAndHowToCheckAndUseThem() {
         var bytes = new ByteArrayOutputStream();
         new Summary(new PrintStream(bytes, true, StandardCharsets.UTF_8))
-                .print(result(), "autonet demo --data-dir 'demo folder'", "my images");
+                .print(result(), "autonet demo --data-dir 'demo folder'", "my images", false);
         assertThat(bytes.toString(StandardCharsets.UTF_8).lines())
                 .containsExactly(
                         "",
@@ -79,6 +79,18 @@ class SummaryTest {
                         "query the model  autonet demo --data-dir 'demo folder' --serve --gateway-port 9090",
                         "                 autonet infer --gateway 127.0.0.1:9090 --project " + "b".repeat(64)
                                 + " --input 'my images':0-9");
+    }
+
+    @Test
+    void itSaysBelowThePayThatDataIsPrivate() {
+        var bytes = new ByteArrayOutputStream();
+        new Summary(new PrintStream(bytes, true, StandardCharsets.UTF_8))
+                .print(result(), "autonet demo", "digits", true);
+        assertThat(bytes.toString(StandardCharsets.UTF_8).lines())
+                .containsSequence(
+                        "solver-4         silent          12.3457     100.5000     -88.1543",
+                        "",
+                        "solvers' data    private, so nobody checks the training: it counts and earns less");
     }
 
     @Test
