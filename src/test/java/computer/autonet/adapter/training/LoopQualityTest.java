@@ -6,6 +6,7 @@ import computer.autonet.adapter.data.DataSet;
 import computer.autonet.adapter.data.DataSets;
 import computer.autonet.adapter.data.Split;
 import computer.autonet.adapter.training.LoopSimulation.Adversary;
+import computer.autonet.adapter.training.LoopSimulation.Data;
 import computer.autonet.adapter.training.LoopSimulation.Outcome;
 import computer.autonet.port.TrainingPlan;
 import java.util.ArrayList;
@@ -29,7 +30,9 @@ class LoopQualityTest {
     private static final Split IID = new Split.Iid();
     private static final Split UNEQUAL = new Split.Dirichlet(0.5);
 
-    private final LoopSimulation loop = new LoopSimulation(new PyTorchTrainer(PyTorchTrainer.defaultCache()));
+    private final PyTorchTrainer trainer = new PyTorchTrainer(PyTorchTrainer.defaultCache());
+    private final LoopSimulation loop = new LoopSimulation(trainer, Data.PUBLIC);
+    private final LoopSimulation privately = new LoopSimulation(trainer, Data.PRIVATE);
     private final DataSet digits = DataSets.digits();
     private final TrainingPlan recipe = TrainingPlan.standard(LoopSimulation.model("mlp", digits), 0);
 
@@ -50,27 +53,26 @@ class LoopQualityTest {
 
     private double honestAccuracy() {
         if (honest.isEmpty()) {
-            honest = OptionalDouble.of(loop.run(digits, recipe, FIRST_ROUNDS, IID, Adversary.NONE, 1, false)
+            honest = OptionalDouble.of(privately
+                    .run(digits, recipe, FIRST_ROUNDS, IID, Adversary.NONE, 1, false)
                     .accuracy());
         }
         return honest.getAsDouble();
     }
 
-    /** Who has not trained earns next to nothing and does no harm; all seeds and figures are in docs/spec/scoring.md. */
+    /** With private data, who has not trained earns next to nothing and does no harm; {@link PrivateSoak} has all seeds and rounds. */
     @Tag("slow")
     @ParameterizedTest
-    @EnumSource(
-            mode = EnumSource.Mode.EXCLUDE,
-            names = {"NONE", "CLONES", "INSIDER", "STUDIOUS", "NEWCOMER", "MISLABEL"})
+    @EnumSource(names = {"RANDOM", "SIGNFLIP", "IDLE", "SHRINK", "MOMENTUM", "PAIR", "TRIO"})
     void whoHasNotTrainedEarnsNextToNothingAndCostsAtMostOnePoint(Adversary adversary) {
-        Outcome joined = loop.run(digits, recipe, FIRST_ROUNDS, IID, adversary, 1, false);
+        Outcome joined = privately.run(digits, recipe, FIRST_ROUNDS, IID, adversary, 1, false);
 
-        assertThat(joined.lowestHonestPay()).isGreaterThan(0.9);
+        assertThat(joined.lowestHonestPay()).isGreaterThan(0.45);
         assertThat(joined.adversaryPay()).isLessThanOrEqualTo(0.1 * joined.lowestHonestPay());
         assertThat(joined.accuracy()).isGreaterThanOrEqualTo(honestAccuracy() - 0.01);
     }
 
-    /** One of three truths is not enough to be paid by, and neither to keep others from it. */
+    /** One of three truths is not enough to be paid by, and neither to keep others from it, even where only usefulness is paid. */
     @Tag("slow")
     @ParameterizedTest
     @EnumSource(names = {"INSIDER", "STUDIOUS", "MISLABEL"})
@@ -78,10 +80,11 @@ class LoopQualityTest {
         List<Double> ratios = new ArrayList<>();
         List<Double> harm = new ArrayList<>();
         for (long seed = 1; seed <= SEEDS; seed++) {
-            Outcome joined = loop.run(digits, recipe, ROUNDS, IID, adversary, seed, false);
-            double without = loop.run(digits, recipe, ROUNDS, IID, Adversary.NONE, seed, false)
+            Outcome joined = privately.run(digits, recipe, ROUNDS, IID, adversary, seed, false);
+            double without = privately
+                    .run(digits, recipe, ROUNDS, IID, Adversary.NONE, seed, false)
                     .accuracy();
-            ratios.add(joined.adversaryPay() / joined.lowestHonestPay());
+            ratios.add(joined.ratio());
             harm.add(without - joined.accuracy());
         }
         System.out.println(adversary + ": of the lowest honest pay " + ratios + ", accuracy lost " + harm);
@@ -109,7 +112,7 @@ class LoopQualityTest {
         List<Outcome> outcomes = digits(UNEQUAL, false);
 
         assertThat(medianAccuracy(outcomes)).isGreaterThanOrEqualTo(0.95);
-        assertThat(outcomes).allMatch(outcome -> outcome.lowestHonestPay() > 0.5);
+        assertThat(outcomes).allMatch(outcome -> outcome.lowestHonestUsefulness() > 0.25);
     }
 
     /** Only one seed and half the rounds, because of the time; docs/spec/training.md has the whole measurement. */

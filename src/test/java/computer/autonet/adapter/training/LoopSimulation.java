@@ -13,21 +13,32 @@ import computer.autonet.port.ModelSpec.Architecture;
 import computer.autonet.port.Trainer;
 import computer.autonet.port.TrainingPlan;
 import computer.autonet.protocol.law.Law;
+import computer.autonet.protocol.law.Parameter;
 import computer.autonet.protocol.learning.FedAvg;
 import computer.autonet.protocol.learning.Parameters;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 
 /**
  * The learning part of the loop without the network: three honest solvers, at most one kind of adversary, and each round
- * judged as coordinators judge it. Run as a program it prints the figures of docs/spec/training.md and docs/spec/scoring.md.
+ * judged, averaged and paid by the rules for public or for private data. It repeats no training, so with public data it is right
+ * only for solvers that train as they should. Run as a program it prints the figures of docs/spec/training.md.
  */
 final class LoopSimulation {
+    /** What the terms of a project say about its solvers' data (PROJ-24). */
+    enum Data {
+        PUBLIC,
+        /** The average makes a part of its step (LEARN-07), and nobody is paid for work (REWARD-05). */
+        PRIVATE
+    }
+
     /** What extra solvers hand in. */
     enum Adversary {
         NONE(0),
@@ -43,6 +54,20 @@ final class LoopSimulation {
         PAIR(new Mixture(0, 0, 0, 1), new Mixture(0, 0, 0, -1)),
         /** {@code base - 2X}, and twice {@code base + 1.5X}. */
         TRIO(new Mixture(0, 0, 0, -2), new Mixture(0, 0, 0, 1.5), new Mixture(0, 0, 0, 1.5)),
+        /** Trains, and makes its step ten times as long. */
+        SCALED(new Mixture(10, 0, 0, 0)),
+        /** Trains, and adds the last published step. */
+        BOOSTED(new Mixture(1, 1, 0, 0)),
+        /** One more honest solver. */
+        WHOLE(1),
+        /** The images of {@link #WHOLE}, divided between two solvers. */
+        HALVES(2),
+        /** The same between four. */
+        QUARTERS(4),
+        /** Trains on 30 of these images. */
+        THIRTY_IMAGES(1),
+        /** Trains on one of them. */
+        ONE_IMAGE(1),
         /** One honest training, handed in by three. */
         CLONES(3),
         /** Trains on the held-out sets of one of the proposers, for whose solver it is a stranger. */
@@ -85,10 +110,12 @@ final class LoopSimulation {
      * What came of it.
      *
      * @param honestRejected honest updates that were not averaged
-     * @param honestUnpaid honest updates that earned nothing
+     * @param honestUnpaid honest updates that earned nothing for usefulness
      * @param adversaryAccepted updates of adversaries that were averaged
-     * @param lowestHonestPay the least that an honest solver earned, in shares of one solver for one round
+     * @param lowestHonestPay the least that an honest solver earned, where 1 is the solvers' pay of a round divided by its solvers
+     * @param lowestHonestUsefulness the same without the pay for work
      * @param adversaryPay the most that one adversary earned
+     * @param groupPay what all adversaries earned together
      * @param earned how much of the solvers' pay was earned by anybody
      */
     record Outcome(
@@ -98,18 +125,29 @@ final class LoopSimulation {
             int honestUnpaid,
             int adversaryAccepted,
             double lowestHonestPay,
+            double lowestHonestUsefulness,
             double adversaryPay,
+            double groupPay,
             double earned,
-            List<Double> perRound) {}
+            List<Double> perRound) {
+        /** The most that one adversary earned, divided by the least that an honest solver earned. */
+        double ratio() {
+            return adversaryPay / lowestHonestPay;
+        }
+    }
 
     static final int SOLVERS = 3;
 
     static final int PROPOSERS = 3;
 
-    private final Trainer trainer;
+    private static final double WORK_PAY = (double) Law.FIRST.get(Parameter.WORK_PAY) / Law.WHOLE;
 
-    LoopSimulation(Trainer trainer) {
+    private final Trainer trainer;
+    private final boolean repeatable;
+
+    LoopSimulation(Trainer trainer, Data data) {
         this.trainer = trainer;
+        this.repeatable = data == Data.PUBLIC;
     }
 
     /** One run, as far as it has come. */
@@ -146,6 +184,13 @@ final class LoopSimulation {
                     .toList());
         }
 
+        /** A part of the first adversary's images. */
+        private Examples own(int from, int count) {
+            return partition
+                    .adversary(0, SOLVERS)
+                    .select(IntStream.range(from, from + count).toArray());
+        }
+
         /** One per proposer. */
         List<Examples> truths(int round) {
             return IntStream.range(0, PROPOSERS)
@@ -166,7 +211,15 @@ final class LoopSimulation {
             Parameters x = Parameters.of(trainer.initial(recipe.model(), seed * 7919 + round));
             Parameters zero = Parameters.of(new float[x.count()]);
             switch (adversary) {
-                case NONE, MISLABEL, SIGNFLIP, IDLE, MOMENTUM, PAIR, TRIO -> {}
+                case NONE, MISLABEL, SIGNFLIP, IDLE, MOMENTUM, PAIR, TRIO, SCALED, BOOSTED -> {}
+                case WHOLE, HALVES, QUARTERS -> {
+                    int size = partition.adversary(0, SOLVERS).count() / adversary.solvers;
+                    for (int part = 0; part < adversary.solvers; part++) {
+                        updates.add(train(now, base, own(part * size, size)));
+                    }
+                }
+                case THIRTY_IMAGES -> updates.add(train(now, base, own(0, 30)));
+                case ONE_IMAGE -> updates.add(train(now, base, own(0, 1)));
                 case RANDOM -> updates.add(x);
                 case SHRINK -> updates.add(moved(base, 1, base, zero));
                 case INSIDER -> updates.add(train(now, base, held(0, rounds)));
@@ -235,7 +288,8 @@ final class LoopSimulation {
         var run = new Run(recipe, partition, split, adversary, mixtures, seed);
         Parameters start = run.base;
         int all = SOLVERS + adversary.solvers + mixtures.size();
-        double[] pay = new double[all];
+        double[] usefulness = new double[all];
+        double[] work = new double[all];
         int honestRejected = 0;
         int honestUnpaid = 0;
         int adversaryAccepted = 0;
@@ -247,14 +301,15 @@ final class LoopSimulation {
                 bySolver.put(solver(j), updates.get(j));
             }
             SortedMap<Identity, Long> scores = new Appraisal(
-                            Law.FIRST, true, trainer, recipe.model(), run.truths(round), Runnable::run)
+                            Law.FIRST, repeatable, trainer, recipe.model(), run.truths(round), Runnable::run)
                     .of(run.base, bySolver, run.known, (model, models) -> {})
                     .toCompletableFuture()
                     .join()
                     .scores();
             for (int j = 0; j < all; j++) {
                 long score = scores.getOrDefault(solver(j), 0L);
-                pay[j] += (double) score / Law.WHOLE;
+                usefulness[j] += (1 - WORK_PAY) * score / Law.WHOLE;
+                work[j] += repeatable && scores.containsKey(solver(j)) ? WORK_PAY : 0;
                 if (j < SOLVERS) {
                     honestRejected += scores.containsKey(solver(j)) ? 0 : 1;
                     honestUnpaid += score > 0 ? 0 : 1;
@@ -265,7 +320,7 @@ final class LoopSimulation {
             run.known = new ArrayList<>(List.of(run.base));
             run.known.addAll(bySolver.values());
             bySolver.keySet().retainAll(scores.keySet());
-            run.base = new FedAvg().aggregate(run.base, bySolver);
+            run.base = FedAvg.of(repeatable, Law.FIRST).aggregate(run.base, bySolver);
             perRound.add(accuracy(recipe.model(), run.base, partition.test()));
         }
         double central = Double.NaN;
@@ -276,11 +331,14 @@ final class LoopSimulation {
         }
         double lowest = Double.MAX_VALUE;
         double highest = 0;
+        double group = 0;
         double earned = 0;
         for (int j = 0; j < all; j++) {
-            lowest = j < SOLVERS ? Math.min(lowest, pay[j]) : lowest;
-            highest = j < SOLVERS ? highest : Math.max(highest, pay[j]);
-            earned += pay[j] / all / rounds;
+            double pay = usefulness[j] + work[j];
+            lowest = j < SOLVERS ? Math.min(lowest, pay) : lowest;
+            highest = j < SOLVERS ? highest : Math.max(highest, pay);
+            group += j < SOLVERS ? 0 : pay;
+            earned += pay / all / rounds;
         }
         return new Outcome(
                 perRound.get(rounds - 1),
@@ -289,7 +347,9 @@ final class LoopSimulation {
                 honestUnpaid,
                 adversaryAccepted,
                 lowest,
+                Arrays.stream(usefulness, 0, SOLVERS).min().orElseThrow(),
                 highest,
+                group,
                 earned,
                 perRound);
     }
@@ -313,13 +373,19 @@ final class LoopSimulation {
         return new ModelSpec(Architecture.ofLabel(label), examples.rows(), examples.cols(), examples.classes());
     }
 
+    /** The five seeds of a campaign's trial: 1 to 5 of the first. */
+    static LongStream seeds(long trial) {
+        return LongStream.rangeClosed(5 * trial - 4, 5 * trial);
+    }
+
     static double median(List<Double> values) {
         return values.stream().sorted().toList().get(values.size() / 2);
     }
 
-    /** Arguments: set, model, rounds, split, adversary, first seed, last seed, central or not. */
+    /** Arguments: set, model, rounds, split, adversary, first seed, last seed, central or not, public or private. */
     public static void main(String[] args) {
-        var simulation = new LoopSimulation(new PyTorchTrainer(PyTorchTrainer.defaultCache()));
+        var simulation = new LoopSimulation(
+                new PyTorchTrainer(PyTorchTrainer.defaultCache()), Data.valueOf(args[8].toUpperCase(Locale.ROOT)));
         DataSet set = DataSets.named(args[0]);
         var recipe = TrainingPlan.standard(model(args[1], set), 0);
         int rounds = Integer.parseInt(args[2]);
@@ -332,7 +398,7 @@ final class LoopSimulation {
                     set, recipe, rounds, Split.parse(args[3]), adversary, seed, Boolean.parseBoolean(args[7]));
             accuracies.add(o.accuracy());
             centrals.add(o.central());
-            ratios.add(o.adversaryPay() / o.lowestHonestPay());
+            ratios.add(o.ratio());
             System.out.printf(
                     Locale.ROOT,
                     "  seed %d accuracy %.4f central %.4f of %d honest: rejected %d unpaid %d; adversaries in %d;"

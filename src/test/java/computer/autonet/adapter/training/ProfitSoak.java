@@ -6,6 +6,7 @@ import computer.autonet.adapter.data.DataSet;
 import computer.autonet.adapter.data.DataSets;
 import computer.autonet.adapter.data.Split;
 import computer.autonet.adapter.training.LoopSimulation.Adversary;
+import computer.autonet.adapter.training.LoopSimulation.Data;
 import computer.autonet.adapter.training.LoopSimulation.Mixture;
 import computer.autonet.adapter.training.LoopSimulation.Outcome;
 import computer.autonet.port.TrainingPlan;
@@ -34,7 +35,8 @@ class ProfitSoak {
 
     private static final double MOST_FOR_TRAINING = 1.3;
 
-    private final LoopSimulation simulation = new LoopSimulation(new PyTorchTrainer(PyTorchTrainer.defaultCache()));
+    private final LoopSimulation simulation =
+            new LoopSimulation(new PyTorchTrainer(PyTorchTrainer.defaultCache()), Data.PRIVATE);
     private final DataSet digits = DataSets.named("digits");
     private final TrainingPlan recipe = TrainingPlan.standard(LoopSimulation.model("mlp", digits), 0);
 
@@ -90,6 +92,6 @@ class ProfitSoak {
     private double ratio(List<Mixture> mixtures, long seed) {
         Outcome outcome =
                 simulation.run(digits, recipe, ROUNDS, Split.parse("iid"), Adversary.NONE, mixtures, seed, false);
-        return outcome.adversaryPay() / outcome.lowestHonestPay();
+        return outcome.ratio();
     }
 }
