@@ -204,8 +204,8 @@ public final class Town implements AutoCloseable {
         return added(engine.aggregator(key(person), project, STAKE, Duties.OWED));
     }
 
-    Participant solver(WorkEngine engine, int person, Behaviour behaviour) {
-        return added(engine.solver(key(person), project, STAKE, stripes(person, 400), behaviour));
+    Participant solver(WorkEngine engine, int person, Duties duties) {
+        return added(engine.solver(key(person), project, STAKE, stripes(person, 400), duties));
     }
 
     Participant coordinator(WorkEngine engine, int person, Behaviour behaviour) {

@@ -44,8 +44,10 @@ import computer.autonet.protocol.task.TaskCommand;
 import computer.autonet.protocol.task.TaskState;
 import computer.autonet.protocol.task.TaskTerms;
 import computer.autonet.protocol.task.VoidReason;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
@@ -374,6 +376,66 @@ class WorkEngineTest {
                 assertThat(town.member(Role.SOLVER, honest).earned()).isGreaterThan(Amount.ZERO);
                 assertThat(town.member(Role.SOLVER, honest).charged()).isEqualTo(Amount.ZERO);
             }
+        }
+    }
+
+    /** Trains and keeps its true trace; hands in {@code scale} times its step, and {@code shared} times one that all partners know. */
+    private record Mixing(float scale, float shared) implements Duties {
+        @Override
+        public Duty solver(ParticipantContext context, Examples data) {
+            return new SolverDuty(context, data) {
+                @Override
+                protected CompletionStage<Trainer.Trained> train(ProcessId task, TaskTerms terms, Parameters base) {
+                    return super.train(task, terms, base).thenApply(trained -> {
+                        var random = new SplittableRandom(1);
+                        float[] values = trained.parameters().clone();
+                        for (int i = 0; i < values.length; i++) {
+                            values[i] +=
+                                    (scale - 1) * (values[i] - base.at(i)) + shared * random.nextFloat(-0.05f, 0.05f);
+                        }
+                        return new Trainer.Trained(values, trained.trace());
+                    });
+                }
+
+                @Override
+                protected boolean appeals() {
+                    return false;
+                }
+            };
+        }
+    }
+
+    /** Neighbours of the attacks: other scales, a group of four that cancels out, and a pair that hides in real training. */
+    @Test
+    void work18NoOtherScaleOrMixtureOfATrainingRepeats() {
+        var cheats = List.of(
+                new Mixing(0.5f, 0),
+                new Mixing(1.0001f, 0),
+                new Mixing(100, 0),
+                new Mixing(0, 3),
+                new Mixing(0, -1),
+                new Mixing(0, -1),
+                new Mixing(0, -1),
+                new Mixing(1, 0.001f),
+                new Mixing(1, -0.001f));
+        try (var town = new Town(1, 1 + cheats.size(), 3)) {
+            var engine = town.engine();
+            staff(town, engine, 0, 3);
+            var solvers = new ArrayList<>(List.of(new Mixing(1, 0)));
+            solvers.addAll(cheats);
+            for (int i = 0; i < solvers.size(); i++) {
+                town.solver(engine, 3 + i, solvers.get(i));
+            }
+            finishes(town);
+            assertThat(town.state().summaries().get(0).wrong()).hasSameSizeAs(cheats);
+            for (int i = 0; i < cheats.size(); i++) {
+                Member member = town.member(Role.SOLVER, 4 + i);
+                assertThat(member.earned()).as("%s", cheats.get(i)).isEqualTo(Amount.ZERO);
+                assertThat(member.charged()).as("%s", cheats.get(i)).isGreaterThan(Amount.ZERO);
+            }
+            Member unchanged = town.member(Role.SOLVER, 3);
+            assertThat(unchanged.earned()).isGreaterThan(Amount.ZERO);
+            assertThat(unchanged.charged()).isEqualTo(Amount.ZERO);
         }
     }
 
