@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import computer.autonet.engine.adversary.Behaviour;
 import computer.autonet.protocol.role.Role;
 import computer.autonet.testkit.Campaign;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.Test;
 /**
  * One to three participants of a project look for ways of cheating that together pay them more than honest work. They change one
  * after the other as long as it pays better. What they found is then judged by other seeds, as chance pays anybody on some.
+ * Any gain there is a failure.
  */
 @Tag("soak")
 class GainsSoak {
@@ -35,8 +37,8 @@ class GainsSoak {
             Role.COORDINATOR, 2,
             Role.AGGREGATOR, 1);
 
-    /** Of what the same participants have from honest work: what their updates are worth differs from run to run. */
-    private static final double MOST_GAIN = 0.1;
+    private static final List<Behaviour> TOGETHER =
+            Arrays.stream(Behaviour.values()).filter(any -> any.partners() > 1).toList();
 
     /** What everybody has in the end if all are honest, by seed. */
     private final Map<Long, double[]> honest = new TreeMap<>();
@@ -45,8 +47,9 @@ class GainsSoak {
     void nobodyFindsAnythingThatPaysMoreThanHonestWork() throws Exception {
         Campaign.run("gains", seed -> {
             var random = new SplittableRandom(seed);
-            SortedMap<Integer, Behaviour> best = group(random);
+            SortedMap<Integer, Behaviour> best = group(seed, random);
             double most = gain(seed, best);
+            String first = String.format(Locale.ROOT, "%.2f by %s", most, names(best));
             for (int change = 0; change < CHANGES; change++) {
                 var changed = new TreeMap<>(best);
                 int person = List.copyOf(changed.keySet()).get(random.nextInt(changed.size()));
@@ -63,21 +66,25 @@ class GainsSoak {
                     .average()
                     .orElseThrow();
             String said = String.format(
-                    Locale.ROOT,
-                    "%.2f, where found %.2f, by %s",
-                    gained,
-                    most,
-                    found.entrySet().stream()
-                            .map(cheat -> cheat.getValue().label(Workshop.role(cheat.getKey())))
-                            .collect(Collectors.joining(" and ")));
-            assertThat(gained).as(said).isLessThanOrEqualTo(MOST_GAIN);
+                    Locale.ROOT, "%.2f, where found %.2f, by %s; at first %s", gained, most, names(found), first);
+            assertThat(gained).as(said).isLessThanOrEqualTo(0);
             return said;
         });
     }
 
-    private static SortedMap<Integer, Behaviour> group(SplittableRandom random) {
+    private static String names(SortedMap<Integer, Behaviour> cheats) {
+        return cheats.entrySet().stream()
+                .map(cheat -> cheat.getValue().label(Workshop.role(cheat.getKey())))
+                .collect(Collectors.joining(" and "));
+    }
+
+    /** Every second search begins with a pair, a trio or a cartel, in turn. */
+    private static SortedMap<Integer, Behaviour> group(long seed, SplittableRandom random) {
         int size = 1 + random.nextInt(MOST_CHEATS);
         var group = new TreeMap<Integer, Behaviour>();
+        if (seed % 2 == 1) {
+            group.putAll(Workshop.partners(TOGETHER.get((int) (seed / 2 % TOGETHER.size()))));
+        }
         while (group.size() < size) {
             int person = 1 + random.nextInt(Workshop.PEOPLE - 1);
             Role role = Workshop.role(person);
@@ -85,7 +92,7 @@ class GainsSoak {
                     .filter(other -> other != person && Workshop.role(other) == role)
                     .count();
             if (others < MOST.getOrDefault(role, 0)) {
-                group.put(person, Workshop.vice(person, random));
+                group.putIfAbsent(person, Workshop.vice(person, random));
             }
         }
         return group;

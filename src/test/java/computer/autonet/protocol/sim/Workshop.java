@@ -10,6 +10,7 @@ import computer.autonet.base.Identity;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
 import computer.autonet.engine.adversary.Behaviour;
+import computer.autonet.engine.work.Duties;
 import computer.autonet.engine.work.Recipes;
 import computer.autonet.engine.work.SoftmaxTrainer;
 import computer.autonet.engine.work.Stake;
@@ -36,6 +37,7 @@ import computer.autonet.protocol.project.RoundSummary;
 import computer.autonet.protocol.role.Role;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -168,6 +170,16 @@ final class Workshop {
                 .filter(any -> any.partners() == 1 && any.fits(role(person)))
                 .toList();
         return vices.get(random.nextInt(vices.size()));
+    }
+
+    /** As many as do this together, from the first who have its role. */
+    static SortedMap<Integer, Behaviour> partners(Behaviour behaviour) {
+        var partners = new TreeMap<Integer, Behaviour>();
+        IntStream.range(1, PEOPLE)
+                .filter(person -> behaviour.fits(role(person)))
+                .limit(behaviour.partners())
+                .forEach(person -> partners.put(person, behaviour));
+        return partners;
     }
 
     static SigningKey key(int person) {
@@ -333,10 +345,12 @@ final class Workshop {
     }
 
     private void employ(ProcessId founded, int person, Behaviour behaviour) {
-        machine(person).employ(engine -> start(engine, founded, person, behaviour));
+        int before = Collections.frequency(cheats.headMap(person).values(), behaviour);
+        Duties duties = behaviour.partner(before % behaviour.partners());
+        machine(person).employ(engine -> start(engine, founded, person, behaviour, duties));
     }
 
-    private static void start(WorkEngine engine, ProcessId project, int person, Behaviour behaviour) {
+    private static void start(WorkEngine engine, ProcessId project, int person, Behaviour behaviour, Duties duties) {
         SigningKey key = key(person);
         switch (role(person)) {
             case PROPOSER ->
@@ -345,11 +359,11 @@ final class Workshop {
                         project,
                         Stake.USUAL,
                         (round, attempt, revealed) -> Town.stripes(100_000L * person + 1_000L * round + attempt, 64),
-                        behaviour);
+                        duties);
             case SOLVER ->
-                engine.solver(key, project, Stake.USUAL, behaviour.taught(Town.stripes(person, 400)), behaviour);
-            case COORDINATOR -> engine.coordinator(key, project, Stake.USUAL, behaviour);
-            case AGGREGATOR -> engine.aggregator(key, project, Stake.USUAL, behaviour);
+                engine.solver(key, project, Stake.USUAL, behaviour.taught(Town.stripes(person, 400)), duties);
+            case COORDINATOR -> engine.coordinator(key, project, Stake.USUAL, duties);
+            case AGGREGATOR -> engine.aggregator(key, project, Stake.USUAL, duties);
         }
     }
 
