@@ -84,8 +84,12 @@ class DemoTest {
                 .isEqualTo(again.exportedLogs());
     }
 
-    /** So two runs of a seed pay the same for the same models, on whatever machine and in whatever folder. */
+    /**
+     * So two runs of a seed pay the same for the same models, on whatever machine and in whatever folder. Alone, because a node that
+     * stands still for seconds logs that (PROC-24), and later tasks then have other ids and other orders of data.
+     */
     @Tag("slow")
+    @Tag("alone")
     @Test
     void theWholeDemoPrintsWhatReadmeShowsToTheLastDigit() throws Exception {
         String shown = Ran.demo(options(new DemoOptions().rounds)).all(folder).replace(folder.toString(), "FOLDER");
