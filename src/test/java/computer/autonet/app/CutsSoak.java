@@ -6,7 +6,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Each of three nodes in turn cut off from the others, both ways on odd seeds and one way on even ones. */
+/** Each of three nodes in turn cut off from the others, one way on three seeds of four and both ways on the fourth. */
 @Tag("soak")
 class CutsSoak {
     @TempDir
@@ -15,7 +15,7 @@ class CutsSoak {
     @Test
     void nothingAcknowledgedIsLostHoweverOftenTheNetworkIsCut() throws Exception {
         try (var cluster = CutCluster.start(folder, "cuts")) {
-            Campaign.run("cuts", seed -> "acknowledged " + cluster.cut((int) (seed / 2 % 3), seed % 2 == 1));
+            Campaign.run("cuts", seed -> "acknowledged " + cluster.cut((int) (seed % 3), seed % 4 == 0));
         }
     }
 }
