@@ -6,16 +6,20 @@ import computer.autonet.base.Identity;
 import computer.autonet.port.Examples;
 import computer.autonet.port.ImageSets;
 import computer.autonet.port.ModelSpec;
+import computer.autonet.protocol.law.Unit;
 import computer.autonet.protocol.project.PhaseTimes;
 import computer.autonet.protocol.project.ProjectTerms;
 import computer.autonet.protocol.project.Recipe;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.TypeConversionException;
 
 /** The terms of a new project. */
 @Topic("Project")
@@ -105,6 +109,25 @@ final class NewProjectOptions {
     boolean privateData;
 
     @Option(
+            names = "--work-pay",
+            paramLabel = "PERCENT",
+            converter = Share.class,
+            description =
+                    "Of the solvers' pay, the part for work that a committee has repeated; the rest is for usefulness. "
+                            + "25%% to 100%%, not with --private-data; default: 50%%.")
+    @Nullable
+    Long workPay;
+
+    @Option(
+            names = "--private-weight",
+            paramLabel = "PERCENT",
+            converter = Share.class,
+            description = "With --private-data: what an update keeps of its step in the average, and of its pay. "
+                    + "25%% to 100%%; default: 50%%.")
+    @Nullable
+    Long privateWeight;
+
+    @Option(
             names = "--samples",
             paramLabel = "N",
             defaultValue = "0",
@@ -141,6 +164,18 @@ final class NewProjectOptions {
     @Option(names = "--fund", paramLabel = "ATN", description = "Also send this to the escrow.")
     @Nullable
     String fund;
+
+    /** Reads percent as millionths. */
+    static final class Share implements ITypeConverter<Long> {
+        @Override
+        public Long convert(String text) {
+            try {
+                return Unit.SHARE.parse(text);
+            } catch (IllegalArgumentException e) {
+                throw new TypeConversionException(e.getMessage());
+            }
+        }
+    }
 
     Amount funds() {
         return fund == null ? Amount.ZERO : Parse.amount(fund);
@@ -206,6 +241,8 @@ final class NewProjectOptions {
                 attempts,
                 new PhaseTimes(phase, phase, phase, phase, phase, phase),
                 privateData,
-                samples);
+                samples,
+                Objects.requireNonNullElse(workPay, privateData ? 0 : ProjectTerms.USUAL_SHARE),
+                Objects.requireNonNullElse(privateWeight, privateData ? ProjectTerms.USUAL_SHARE : 0));
     }
 }

@@ -33,7 +33,11 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 /** {@code autonet project}: AI projects, from founding to their end. */
-@Command(name = "project", mixinStandardHelpOptions = true, description = "Found, fund, show and watch AI projects.")
+@Command(
+        name = "project",
+        addMethodSubcommands = false,
+        mixinStandardHelpOptions = true,
+        description = "Found, fund, show and watch AI projects.")
 final class ProjectCommands implements Runnable {
     private final Equipment equipment;
 

@@ -4,6 +4,7 @@ import computer.autonet.base.Amount;
 import computer.autonet.base.Identity;
 import computer.autonet.base.ProcessId;
 import computer.autonet.protocol.law.Law;
+import computer.autonet.protocol.law.Unit;
 import computer.autonet.protocol.project.ProjectState;
 import computer.autonet.protocol.project.ProjectTerms;
 import computer.autonet.protocol.project.RoundSummary;
@@ -67,15 +68,17 @@ final class ProjectReport {
 
     /** REWARD-05, SCORE-09. */
     private static String pay(ProjectTerms terms) {
-        return (terms.privateData() ? "for what an update improves" : "for work, and for what an update improves")
-                + "; that falls as the model converges, and the rest returns to the escrow";
+        return (terms.privateData() ? "at most " : Unit.SHARE.write(terms.workPay()) + " for work, ")
+                + Unit.SHARE.write(terms.usefulnessPay())
+                + " for what an update improves; that falls as the model converges, and the rest returns to the escrow";
     }
 
     /** Whether committees can repeat what solvers did. */
     private static String data(ProjectState.Founded state) {
         int samples = state.terms().samples();
         if (state.terms().privateData()) {
-            return "private, so nobody checks the training: it counts and earns less";
+            return "private, so nobody checks the training: it counts and earns "
+                    + Unit.SHARE.write(state.terms().privateWeight());
         }
         return samples == 0
                 ? "public to committees, which repeat each training"

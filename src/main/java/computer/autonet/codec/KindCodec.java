@@ -141,6 +141,12 @@ public final class KindCodec<S, C extends Command, E extends Event> {
         throw new IllegalStateException(command.getClass() + " is no kind's command");
     }
 
+    /** The same, without building the codecs of other kinds if it is the likely one's. */
+    static KindCodec<?, ?, ?> ofCommand(Command command, Kind likely) {
+        KindCodec<?, ?, ?> codec = of(likely);
+        return codec.commands.type().isInstance(command) ? codec : ofCommand(command);
+    }
+
     /** The kind that takes the data items of a protocol, if one does. */
     static Optional<KindCodec<?, ?, ?>> ofProtocol(String protocol) {
         return protocol.equals(computer.autonet.protocol.message.Message.PROTOCOL)
@@ -225,7 +231,7 @@ public final class KindCodec<S, C extends Command, E extends Event> {
         return ofCommand(command).actionOf(command);
     }
 
-    private String actionOf(Command command) {
+    String actionOf(Command command) {
         return commands.name(commands.type().cast(command));
     }
 
@@ -234,7 +240,7 @@ public final class KindCodec<S, C extends Command, E extends Event> {
         return ofCommand(command).bodyOf(command);
     }
 
-    private Bytes bodyOf(Command command) {
+    Bytes bodyOf(Command command) {
         return commands.body(commands.type().cast(command));
     }
 

@@ -148,14 +148,15 @@ public final class MessageCodec {
     /** Signs a command. */
     public static Message sign(
             SigningKey key, Hash network, ProcessId target, Command command, long nonce, long expiresMillis) {
+        KindCodec<?, ?, ?> codec = KindCodec.ofCommand(command, target.kind());
         return Message.sign(
                 key,
                 network,
                 target,
-                KindCodec.action(command),
+                codec.actionOf(command),
                 nonce,
                 expiresMillis,
-                KindCodec.body(command),
+                codec.bodyOf(command),
                 Optional.empty());
     }
 

@@ -8,7 +8,9 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An immutable set of labelled grey images, and their one form in bytes (TRAIN-03): what a private data set or a
@@ -26,12 +28,20 @@ public final class Examples {
     private static final int MAGIC = 0x41455831;
     private static final int HEADER_SIZE = 4 + 4 + 2 + 2 + 2 + 1;
 
+    /** A hash, its place, and a node of a tree. */
+    private static final int LEAF_MEMORY = 128;
+
     private final int rows;
     private final int cols;
     private final int classes;
     private final int brightest;
     private final byte[] labels;
     private final byte[] pixels;
+
+    /** Made at its first use: whoever repeats a training asks for order, root and leaves of the same set. */
+    private volatile @Nullable SortedMap<Hash, Integer> hashed;
+
+    private volatile @Nullable Hash root;
 
     private Examples(int rows, int cols, int classes, int brightest, byte[] labels, byte[] pixels) {
         this.rows = rows;
@@ -149,6 +159,11 @@ public final class Examples {
         return BlobId.of(toBytes());
     }
 
+    /** About how many bytes of the heap it takes once its leaves are hashed. */
+    public long memory() {
+        return size(count(), rows, cols) + (long) count() * LEAF_MEMORY;
+    }
+
     public int count() {
         return labels.length;
     }
@@ -209,12 +224,18 @@ public final class Examples {
      * form of the set that has this example alone.
      */
     public Examples canonical() {
-        return select(leaves().values().stream().mapToInt(Integer::intValue).toArray());
+        int[] order = leaves().values().stream().mapToInt(Integer::intValue).toArray();
+        return Arrays.equals(order, IntStream.range(0, count()).toArray()) ? this : select(order);
     }
 
     /** TRAIN-11: the Merkle root over the leaves of {@link #canonical}. */
     public Hash root() {
-        return MerkleTree.of(List.copyOf(leaves().keySet())).root();
+        Hash known = root;
+        if (known == null) {
+            known = MerkleTree.of(List.copyOf(leaves().keySet())).root();
+            root = known;
+        }
+        return known;
     }
 
     /** TRAIN-11: the leaves of {@link #canonical}. */
@@ -224,9 +245,13 @@ public final class Examples {
 
     /** The place of each example by the hash of its leaf. */
     private SortedMap<Hash, Integer> leaves() {
-        var leaves = new TreeMap<Hash, Integer>();
-        for (int i = 0; i < labels.length; i++) {
-            leaves.putIfAbsent(MerkleTree.leaf(select(new int[] {i}).toBytes()), i);
+        SortedMap<Hash, Integer> leaves = hashed;
+        if (leaves == null) {
+            leaves = new TreeMap<>();
+            for (int i = 0; i < labels.length; i++) {
+                leaves.putIfAbsent(MerkleTree.leaf(select(new int[] {i}).toBytes()), i);
+            }
+            hashed = leaves;
         }
         return leaves;
     }

@@ -99,6 +99,7 @@ class StateSizeTest {
                 List.of(),
                 shares,
                 shares,
+                shares,
                 seats,
                 seats,
                 Optional.empty());

@@ -87,7 +87,13 @@ class RoundTest {
             var incentives = named(COLUMNS, decided.incentive());
             incentives.remove(ESCROW);
             var payout = Payout.of(
-                    Law.FIRST, REWARD, Tables.empty(), Tables.empty(), incentives, named(rows, decided.dividend()));
+                    Law.FIRST,
+                    REWARD,
+                    Law.WHOLE / 2,
+                    Tables.empty(),
+                    Tables.empty(),
+                    incentives,
+                    named(rows, decided.dividend()));
             assertThat(payout.total()).as(at).isEqualTo(REWARD);
             assertThat(payout.solvers().keySet()).as(at).containsExactlyElementsOf(SOLVERS.subList(0, 3));
             assertThat(payout.coordinators().keySet()).as(at).containsExactlyElementsOf(COORDINATORS.subList(0, 3));

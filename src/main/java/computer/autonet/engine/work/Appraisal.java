@@ -63,10 +63,9 @@ public final class Appraisal {
     private final AggregationRule rule;
     private final List<int[]> predicted = new ArrayList<>();
 
-    /** @param repeatable whether the updates were made with data that committees see */
-    public Appraisal(
-            Law law, boolean repeatable, Trainer trainer, ModelSpec model, List<Examples> truths, Executor executor) {
-        this.rule = FedAvg.of(repeatable, law);
+    /** @param weight millionths of its step that the average keeps (LEARN-07) */
+    public Appraisal(Law law, long weight, Trainer trainer, ModelSpec model, List<Examples> truths, Executor executor) {
+        this.rule = FedAvg.of(weight);
         this.law = law;
         this.trainer = trainer;
         this.model = model;

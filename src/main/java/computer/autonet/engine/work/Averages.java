@@ -88,12 +88,10 @@ class Averages {
     }
 
     private CompletionStage<byte[]> computed(Situation situation, AggregationTerms terms) {
-        if (!(situation.project().stage() instanceof Stage.Averaging averaging)) {
+        if (!(situation.project().stage() instanceof Stage.Averaging)) {
             throw new IllegalStateException("round " + terms.round() + " is not being averaged");
         }
-        AggregationRule rule = FedAvg.of(
-                !situation.project().terms().privateData(),
-                averaging.task().proposal().law());
+        AggregationRule rule = FedAvg.of(situation.project().terms().weight());
         ModelSpec spec = Recipes.model(terms.recipe());
         int count = context.trainer().parameterCount(spec);
         List<Update> updates = terms.updates();

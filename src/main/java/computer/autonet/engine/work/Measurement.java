@@ -71,9 +71,9 @@ final class Measurement {
             ProcessId task, TaskState.Evidence evidence, ModelSpec model, SortedMap<Identity, Examples> truths) {
         TaskTerms terms = evidence.terms();
         int count = context.trainer().parameterCount(model);
-        // In the order in which they joined: images count for whoever had them first (TASK-20).
+        // In the order in which they joined: images count for whoever had them first (TASK-20, TASK-21).
         List<Update> updates = terms.solvers().stream()
-                .filter(evidence.solutions()::containsKey)
+                .filter(solver -> evidence.solutions().containsKey(solver))
                 .map(solver -> Tables.at(evidence.solutions(), solver))
                 .toList();
         var seen = new SeenImages();
@@ -82,8 +82,15 @@ final class Measurement {
                         .thenCompose(known -> Sequentially.each(
                                         updates, update -> checked(task, evidence, update, base, count, seen))
                                 .thenComposeAsync(
-                                        checked ->
-                                                measure(evidence, model, truths, base, known, sorted(updates, checked)),
+                                        checked -> measure(
+                                                task,
+                                                evidence,
+                                                model,
+                                                truths,
+                                                base,
+                                                known,
+                                                sorted(updates, checked),
+                                                seen),
                                         context.executor())));
     }
 
@@ -123,27 +130,33 @@ final class Measurement {
     }
 
     private CompletionStage<Vote> measure(
+            ProcessId task,
             TaskState.Evidence evidence,
             ModelSpec model,
             SortedMap<Identity, Examples> truths,
             Parameters base,
             List<Parameters> known,
-            Sorted sorted) {
+            Sorted sorted,
+            SeenImages seen) {
         TaskTerms terms = evidence.terms();
         SortedMap<Identity, Parameters> updates = sorted.standing();
         List<Identity> proposers = List.copyOf(truths.keySet());
-        return new Appraisal(
-                        terms.law(),
-                        terms.isPublic(),
-                        context.trainer(),
-                        model,
-                        List.copyOf(truths.values()),
-                        context.executor())
-                .of(
-                        base,
-                        updates,
-                        known,
-                        (n, models) -> context.tell(new WorkEvent.Measuring(terms.round(), n, models)))
+        var readable = new Outcomes.Readable(
+                task,
+                proposers,
+                List.copyOf(updates.keySet()),
+                known.stream().map(Parameters::id).toList());
+        var appraisal = new Appraisal(
+                terms.law(),
+                terms.weight(),
+                context.trainer(),
+                model,
+                List.copyOf(truths.values()),
+                context.executor());
+        Appraisal.Progress progress = (n, models) -> context.tell(new WorkEvent.Measuring(terms.round(), n, models));
+        return context.outcomes()
+                .appraisals
+                .get(readable, () -> appraisal.of(base, updates, known, progress))
                 .thenApply(found -> {
                     var rejected = new TreeSet<>(updates.keySet());
                     rejected.removeAll(found.scores().keySet());
@@ -159,6 +172,7 @@ final class Measurement {
                             List.copyOf(rejected),
                             unreadable,
                             forged,
+                            seen.copied(found.scores().keySet()),
                             found.evidence());
                 });
     }

@@ -15,16 +15,12 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * One identity in one role of one project: it reads the state, does the next step that is due, and reads again when a log that
  * it follows has grown (WORK-05). It keeps no memory that it could not rebuild.
  */
 public final class Participant implements AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(Participant.class);
-
     private final ParticipantContext context;
     private final Enrolment enrolment;
     private final Duty duty;

@@ -39,7 +39,7 @@ import java.util.stream.Stream;
 /**
  * What one participant works with: its key, the network, the trainer.
  *
- * @param updates that this engine's participants have read: committees and aggregators all read the same ones
+ * @param outcomes which it shares with the other participants of its engine
  * @param executor where it computes; never the trainer's thread or the network's
  * @param working false once it is closed, and training then stops
  * @param recorded called with each recorded act, so that the next reading includes it
@@ -51,7 +51,7 @@ public record ParticipantContext(
         NetworkClient network,
         Trainer trainer,
         WorkStore store,
-        Once<Update, Optional<Parameters>> updates,
+        Outcomes outcomes,
         Executor executor,
         WorkListener listener,
         BooleanSupplier working,
@@ -158,7 +158,7 @@ public record ParticipantContext(
 
     /** WORK-09: a revealed update; nothing if it is not what was committed to, or no parameters of the model. */
     CompletionStage<Optional<Parameters>> update(Update update, int parameters) {
-        return updates.get(update, () -> read(update, parameters));
+        return outcomes.updates.get(update, () -> read(update, parameters));
     }
 
     private CompletionStage<Optional<Parameters>> read(Update update, int parameters) {

@@ -55,7 +55,9 @@ final class Repetition {
                         : repeated(task, evidence, update, base, read.get())
                                 .thenApplyAsync(
                                         finding -> finding == Finding.STANDS
-                                                        && !seen.add(read.get().examples())
+                                                        && !seen.add(
+                                                                update.solver(),
+                                                                read.get().examples())
                                                 ? Finding.COPIED
                                                 : finding,
                                         context.executor()));

@@ -1,40 +1,73 @@
 package computer.autonet.engine.work;
 
+import computer.autonet.base.Identity;
 import computer.autonet.port.Examples;
+import computer.autonet.protocol.law.Law;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /**
  * The images of a round's solvers, each known by the first eight bytes of its leaf (TRAIN-11): those of 64 solvers with as many as a
  * set can have are 32 MiB. For one thread at a time.
  */
 final class SeenImages {
-    private final List<long[]> sets = new ArrayList<>();
+    /** In the order in which they joined; each set ascending. */
+    private final Map<Identity, long[]> sets = new LinkedHashMap<>();
 
-    /** TASK-20: takes the images of one more solver, unless they are much the same as those of another. */
-    boolean add(Examples data) {
+    /** TASK-20: takes the images of the solver that joined next, unless they are much the same as those of another. */
+    boolean add(Identity solver, Examples data) {
         long[] images = data.images()
                 .mapToLong(leaf -> ByteBuffer.wrap(leaf.toArray()).getLong())
                 .sorted()
                 .toArray();
-        for (long[] set : sets) {
-            int common = common(images, set);
+        for (long[] set : sets.values()) {
+            int common = common(images, set, new BitSet());
             if (2 * common > images.length + set.length - common) {
                 return false;
             }
         }
-        sets.add(images);
+        sets.put(solver, images);
         return true;
     }
 
-    private static int common(long[] some, long[] others) {
+    /**
+     * TASK-21: per accepted solver, the millionths of its images that accepted solvers have who joined before it, if there are any.
+     * Who is not accepted takes nothing from others: its images would then count for nobody.
+     */
+    SortedMap<Identity, Long> copied(Set<Identity> accepted) {
+        var copied = new TreeMap<Identity, Long>();
+        List<long[]> earlier = new ArrayList<>();
+        sets.forEach((solver, images) -> {
+            if (accepted.contains(solver)) {
+                var taken = new BitSet(images.length);
+                earlier.forEach(set -> common(images, set, taken));
+                if (!taken.isEmpty()) {
+                    copied.put(solver, taken.cardinality() * Law.WHOLE / images.length);
+                }
+                earlier.add(images);
+            }
+        });
+        return copied;
+    }
+
+    /** How many of some images the others have, too; their places are set in {@code places}. */
+    private static int common(long[] some, long[] others, BitSet places) {
         int common = 0;
         int i = 0;
         int k = 0;
         while (i < some.length && k < others.length) {
             int order = Long.compare(some[i], others[k]);
-            common += order == 0 ? 1 : 0;
+            if (order == 0) {
+                common++;
+                places.set(i);
+            }
             i += order <= 0 ? 1 : 0;
             k += order >= 0 ? 1 : 0;
         }

@@ -5,8 +5,10 @@ import computer.autonet.base.Bytes;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
 import computer.autonet.base.Kind;
+import computer.autonet.base.Newest;
 import computer.autonet.base.ProcessId;
 import computer.autonet.base.Tables;
+import computer.autonet.engine.work.Outcomes.SealedSet;
 import computer.autonet.port.Examples;
 import computer.autonet.protocol.account.KeyUse;
 import computer.autonet.protocol.account.RegisteredKey;
@@ -19,6 +21,7 @@ import computer.autonet.protocol.project.Recipe;
 import computer.autonet.protocol.task.DataShare;
 import computer.autonet.protocol.task.TaskState;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -28,7 +31,22 @@ import java.util.function.Supplier;
 
 /** A solver's data on its way to the seats of a committee, and to nobody else (WORK-17). */
 final class SharedData {
+    /** As many as a round can have solvers. */
+    private static final int SALTS_KEPT = 64;
+
+    /** Shares of a salt, and the hash of each holder's key. */
+    private record Shares(BlobId id, List<Hash> holders) {}
+
+    /** A salt, and the hash of the key of each who is to have it. */
+    private record Sharing(Salt salt, List<Hash> holders) {}
+
     private final ParticipantContext context;
+
+    /** Making or checking shares takes a key exchange for each seat, and the same seats get the same shares in every round. */
+    private final Map<Shares, Optional<Salt>> salts = Collections.synchronizedMap(new Newest<>(SALTS_KEPT));
+
+    private final Once<Sharing, Bytes> made = new Once<>(1, shares -> 1);
+    private final Once<Hash, HybridKey> own = new Once<>(1, key -> 1);
 
     SharedData(ParticipantContext context) {
         this.context = context;
@@ -53,8 +71,7 @@ final class SharedData {
     CompletionStage<DataShare> store(Examples data, TaskState.Evidence evidence, Optional<byte[]> run) {
         Salt salt = context.key().salt(context.project(), 0, "data/" + data.root());
         // All at once: the time to share is short, and a node that does not answer costs each blob much of it.
-        var shares = Sequentially.each(List.copyOf(evidence.keys().entrySet()), this::key)
-                .thenComposeAsync(keys -> put(SaltShares.of(salt, keys)), context.executor());
+        var shares = shares(salt, evidence).thenComposeAsync(bytes -> put(bytes.toArray()), context.executor());
         var sealed = sealed(() -> Sealing.seal(salt, data.toBytes()));
         CompletionStage<Optional<BlobId>> shown = run.isEmpty()
                 ? CompletableFuture.completedFuture(Optional.empty())
@@ -62,6 +79,13 @@ final class SharedData {
                         .thenApply(Optional::of);
         return sealed.thenCombine(shares, DataShare::new)
                 .thenCombine(shown, (share, id) -> new DataShare(share.ciphertext(), share.keys(), id));
+    }
+
+    private CompletionStage<Bytes> shares(Salt salt, TaskState.Evidence evidence) {
+        return made.get(
+                new Sharing(salt, List.copyOf(evidence.keys().values())),
+                () -> Sequentially.each(List.copyOf(evidence.keys().entrySet()), this::key)
+                        .thenApplyAsync(keys -> Bytes.of(SaltShares.of(salt, keys)), context.executor()));
     }
 
     private CompletionStage<BlobId> sealed(Supplier<byte[]> bytes) {
@@ -100,22 +124,33 @@ final class SharedData {
                                 "the account of " + seat.getKey().brief() + " does not have the key of its seat")));
     }
 
-    /** WORK-09: the data that a solver shared with this seat; nothing if not all seats can read it. */
+    /**
+     * WORK-09: the data that a solver shared with this seat; nothing if not all seats can read it. What it has read before it
+     * fetches again, so that it finds what other seats find and has it for them.
+     */
     CompletionStage<Optional<Read>> read(TaskState.Evidence evidence, DataShare share) {
         Recipe form = evidence.terms().recipe();
-        return own(Tables.at(evidence.keys(), context.me()))
-                .thenCompose(own -> context.fetch(
-                        share.keys(),
-                        SaltShares.size(evidence.keys().size()),
-                        shares ->
-                                SaltShares.open(own, List.copyOf(evidence.keys().values()), shares)))
+        var shares = new Shares(share.keys(), List.copyOf(evidence.keys().values()));
+        Hash registered = Tables.at(evidence.keys(), context.me());
+        return own.get(registered, () -> derived(registered))
+                .thenCompose(key -> context.fetch(
+                        shares.id(),
+                        SaltShares.size(shares.holders().size()),
+                        bytes -> salts.computeIfAbsent(shares, first -> SaltShares.open(key, first.holders(), bytes))))
                 .thenCompose(salt -> salt.isEmpty()
                         ? CompletableFuture.completedFuture(Optional.empty())
-                        : context.fetch(
-                                share.ciphertext(),
-                                Examples.size(Examples.most(form.rows(), form.cols()), form.rows(), form.cols()),
-                                ciphertext -> opened(salt.get(), ciphertext)
-                                        .map(examples -> new Read(examples, salt.get()))));
+                        : examples(new SealedSet(share.ciphertext(), salt.get()), form)
+                                .thenApply(read -> read.map(examples -> new Read(examples, salt.get()))));
+    }
+
+    private CompletionStage<Optional<Examples>> examples(SealedSet set, Recipe form) {
+        return context.fetch(
+                        set.ciphertext(),
+                        Examples.size(Examples.most(form.rows(), form.cols()), form.rows(), form.cols()),
+                        ciphertext -> Optional.of(context.outcomes()
+                                .sets
+                                .get(set, () -> CompletableFuture.completedFuture(opened(set.salt(), ciphertext)))))
+                .thenCompose(fetched -> fetched.orElse(CompletableFuture.completedFuture(Optional.empty())));
     }
 
     private static Optional<Examples> opened(Salt salt, byte[] ciphertext) {
@@ -125,7 +160,7 @@ final class SharedData {
     }
 
     /** KEY-06: the key that this seat joined with, also if it has registered another one since. */
-    private CompletionStage<HybridKey> own(Hash registered) {
+    private CompletionStage<HybridKey> derived(Hash registered) {
         return context.network().network().thenCompose(info -> {
             ProcessId account = info.owned(Kind.ACCOUNT, context.me().address());
             return context.network()

@@ -37,6 +37,7 @@ public class SolverDuty implements Duty {
 
     protected final ParticipantContext context;
     private final Examples data;
+    private final SharedData shared;
     private volatile @Nullable SealedUpdate prepared;
     private volatile @Nullable WholeRun kept;
 
@@ -46,6 +47,7 @@ public class SolverDuty implements Duty {
     public SolverDuty(ParticipantContext context, Examples data) {
         this.context = context;
         this.data = data;
+        this.shared = new SharedData(context);
     }
 
     @Override
@@ -162,7 +164,7 @@ public class SolverDuty implements Duty {
 
     protected CompletionStage<Void> share(ProcessId task, TaskState.Evidence evidence) {
         return Duty.done(run(task, evidence)
-                .thenCompose(run -> new SharedData(context).store(data, evidence, run))
+                .thenCompose(run -> shared.store(data, evidence, run))
                 .thenCompose(share -> context.submit(task, new TaskCommand.ShareData(share))));
     }
 

@@ -8,9 +8,7 @@ import computer.autonet.port.Examples;
 import computer.autonet.port.Trainer;
 import computer.autonet.port.WorkStore;
 import computer.autonet.protocol.crypto.SigningKey;
-import computer.autonet.protocol.learning.Parameters;
 import computer.autonet.protocol.role.Role;
-import computer.autonet.protocol.task.Update;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -26,15 +24,11 @@ import java.util.function.Function;
 
 /** The Work engine of one node or laptop: all its participants, one trainer, one way to the network. */
 public final class WorkEngine implements AutoCloseable {
-    /** Parameters of updates, 64 MiB of them: more than two rounds of ordinary models have. */
-    private static final long MOST_KEPT = 1 << 24;
-
     private final NetworkClient network;
     private final Trainer trainer;
     private final WorkStore store;
     private final Executor executor;
-    private final Once<Update, Optional<Parameters>> updates =
-            new Once<>(MOST_KEPT, read -> read.map(Parameters::count).orElse(0));
+    private final Outcomes outcomes = new Outcomes();
     private final BooleanSupplier fresh;
     private final WorkListener listener;
     private final Declarations declarations = new Declarations();
@@ -111,7 +105,7 @@ public final class WorkEngine implements AutoCloseable {
             Function<ParticipantContext, Duty> maker) {
         var open = new AtomicBoolean(true);
         var context = new ParticipantContext(
-                key, role, project, network, trainer, store, updates, executor, listener, open::get, logs::recorded);
+                key, role, project, network, trainer, store, outcomes, executor, listener, open::get, logs::recorded);
         Duty duty = maker.apply(context);
         var enrolment = new Enrolment(
                 context,
@@ -170,9 +164,11 @@ public final class WorkEngine implements AutoCloseable {
     /** Ends all participants; they find their duties again when they are restarted. */
     @Override
     public void close() {
+        // Only what is closed is forgotten: one that starts meanwhile is there for the next call.
         participants.forEach(Participant::close);
-        participants.clear();
-        seats.values().forEach(CommitteeSeat::close);
-        seats.clear();
+        seats.forEach((who, seat) -> {
+            seats.remove(who, seat);
+            seat.close();
+        });
     }
 }

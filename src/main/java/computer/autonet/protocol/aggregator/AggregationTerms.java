@@ -1,12 +1,15 @@
 package computer.autonet.protocol.aggregator;
 
+import computer.autonet.base.Amount;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
 import computer.autonet.base.ProcessId;
+import computer.autonet.base.Tables;
 import computer.autonet.protocol.project.Recipe;
 import computer.autonet.protocol.task.Seat;
 import computer.autonet.protocol.task.Update;
 import java.util.List;
+import java.util.SortedMap;
 
 /**
  * What is to be averaged, by whom, and who certifies it.
@@ -14,6 +17,7 @@ import java.util.List;
  * @param updates the accepted ones; they weigh equally, in this order
  * @param certifiers the committee
  * @param reserves other coordinators, which join it if its model is disputed (AGG-07)
+ * @param weights of each seat and each reserve in a dispute; empty if all weigh the same
  * @param aggregators in the drawn order; the first one that delivers is paid
  * @param sealMillis how long all have to compute the model and seal its name
  * @param openMillis how long they have to open it
@@ -27,6 +31,7 @@ public record AggregationTerms(
         List<Update> updates,
         List<Seat> certifiers,
         List<Identity> reserves,
+        SortedMap<Identity, Amount> weights,
         List<Identity> aggregators,
         long sealMillis,
         long openMillis) {
@@ -34,6 +39,12 @@ public record AggregationTerms(
         updates = List.copyOf(updates);
         certifiers = List.copyOf(certifiers);
         reserves = List.copyOf(reserves);
+        weights = Tables.copyOf(weights);
         aggregators = List.copyOf(aggregators);
+    }
+
+    /** AGG-07: what a seat or a reserve weighs in a dispute. */
+    Amount weight(Identity coordinator) {
+        return weights.isEmpty() ? Amount.ofTokens(1) : Tables.at(weights, coordinator);
     }
 }

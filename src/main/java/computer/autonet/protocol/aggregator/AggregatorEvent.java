@@ -51,7 +51,7 @@ public sealed interface AggregatorEvent extends Event {
         }
     }
 
-    /** Somebody opened another model than most of the committee: the reserves seal theirs. */
+    /** Different models were opened: the reserves seal theirs. */
     record Disputed(long deadlineMillis) implements AggregatorEvent {
         @Override
         public AggregatorState evolve(AggregatorState state) {

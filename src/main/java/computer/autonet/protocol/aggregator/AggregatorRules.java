@@ -1,5 +1,6 @@
 package computer.autonet.protocol.aggregator;
 
+import computer.autonet.base.Amount;
 import computer.autonet.base.BlobId;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
@@ -23,7 +24,10 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Decides for a project's aggregation: a model is published when more than half of the committee computed the same. */
+/**
+ * Decides for a project's aggregation: a model is published when more than half of the committee computed it and nobody another
+ * one, or else when more than half of the coordinators' stake did.
+ */
 public final class AggregatorRules implements Rules<AggregatorState, AggregatorCommand, AggregatorEvent> {
     @Override
     public Kind kind() {
@@ -85,6 +89,15 @@ public final class AggregatorRules implements Rules<AggregatorState, AggregatorC
     /** AGG-03, AGG-04, AGG-05, AGG-06, AGG-07. */
     private static void conclude(Acts<AggregatorEvent> acts, AggregatorState.Job job, Context context) {
         AggregationTerms terms = job.terms();
+        if (!job.disputed() && job.models().values().stream().distinct().count() > 1) {
+            long deadline = context.timestampMillis() + terms.sealMillis();
+            acts.event(new AggregatorEvent.Disputed(deadline));
+            AggregatorState.Job disputed = job.disputes(deadline);
+            if (disputed.members().isEmpty()) {
+                conclude(acts, disputed, context);
+            }
+            return;
+        }
         var silent = members(job, who -> !job.models().containsKey(who));
         Optional<BlobId> certified = certified(job);
         if (certified.isEmpty()) {
@@ -95,15 +108,6 @@ public final class AggregatorRules implements Rules<AggregatorState, AggregatorC
         BlobId model = certified.get();
         Predicate<Identity> right = who -> model.equals(job.models().get(who));
         var wrong = members(job, who -> job.models().containsKey(who) && !right.test(who));
-        if (!wrong.isEmpty() && !job.disputed() && !terms.reserves().isEmpty()) {
-            long deadline = context.timestampMillis() + terms.sealMillis();
-            acts.event(new AggregatorEvent.Disputed(deadline));
-            AggregatorState.Job disputed = job.disputes(deadline);
-            if (disputed.members().isEmpty()) {
-                conclude(acts, disputed, context);
-            }
-            return;
-        }
         var certifiers = job.coordinators().stream().filter(right).toList();
         acts.event(new AggregatorEvent.Published(terms.reference(), terms.round(), model, certifiers));
         acts.send(
@@ -126,18 +130,22 @@ public final class AggregatorRules implements Rules<AggregatorState, AggregatorC
                 .toList();
     }
 
-    /** AGG-03: the model that more than half of the committee computed, if there is one. */
+    /** AGG-03, AGG-07: the model that has more than half of the weight, if there is one; who is silent is against all. */
     private static Optional<BlobId> certified(AggregatorState.Job job) {
-        var behind = new TreeMap<BlobId, Integer>();
+        var behind = new TreeMap<BlobId, Amount>();
         List<Identity> coordinators = job.coordinators();
         for (Identity coordinator : coordinators) {
             BlobId model = job.models().get(coordinator);
             if (model != null) {
-                behind.merge(model, 1, Integer::sum);
+                behind.merge(model, job.weight(coordinator), Amount::plus);
             }
         }
+        Amount half = coordinators.stream()
+                .map(job::weight)
+                .reduce(Amount.ZERO, Amount::plus)
+                .share(1, 2);
         return behind.entrySet().stream()
-                .filter(model -> 2 * model.getValue() > coordinators.size())
+                .filter(model -> !half.covers(model.getValue()))
                 .map(Map.Entry::getKey)
                 .findFirst();
     }

@@ -1,5 +1,6 @@
 package computer.autonet.protocol.aggregator;
 
+import computer.autonet.base.Amount;
 import computer.autonet.base.BlobId;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
@@ -51,6 +52,11 @@ public record AggregatorState(
                             terms.certifiers().stream().map(Seat::coordinator),
                             disputed ? terms.reserves().stream() : Stream.empty())
                     .toList();
+        }
+
+        /** AGG-03, AGG-07: a seat is one vote, except in a dispute. */
+        Amount weight(Identity coordinator) {
+            return disputed ? terms.weight(coordinator) : Amount.ofTokens(1);
         }
 
         /** Who computes the model now: all aggregators and certifiers or, in a dispute, the reserves. */

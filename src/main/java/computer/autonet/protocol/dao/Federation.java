@@ -48,7 +48,7 @@ public record Federation(long askedMillis, SortedMap<ProcessId, Contingent> cont
     /** Whether all organisations have said since then who their members are, and these are listed. */
     public boolean isSince(long millis, Electorate.Members electorate) {
         return electorate.organisations().stream()
-                .map(contingents::get)
+                .map(organisation -> contingents.get(organisation))
                 .allMatch(contingent -> contingent != null && contingent.listed() && contingent.atMillis() >= millis);
     }
 

@@ -1,12 +1,14 @@
 package computer.autonet.protocol.draw;
 
+import computer.autonet.base.Amount;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
 import java.util.List;
+import java.util.SortedMap;
 import java.util.function.Predicate;
 
 /**
- * A way to pick participants by stake, without replacement, that anybody can repeat from the seed.
+ * A way to pick participants by stake that anybody can repeat from the seed.
  *
  * <p>Where the seed comes from: {@link Seeds}.
  */
@@ -27,4 +29,11 @@ public interface Draw {
      * the others by being able or not.
      */
     List<Identity> draw(Hash seed, Roster roster, Predicate<Identity> able, int count);
+
+    /**
+     * At most {@code bound} members, with weights that stand for the stake of the whole roster, however it is divided among
+     * identities and owners. If the roster has no more members than that, these are all with their own weights. Otherwise
+     * {@code bound} lots are drawn by weight, with replacement, and a member weighs one token for each of its lots.
+     */
+    SortedMap<Identity, Amount> poll(Hash seed, Roster roster, int bound);
 }

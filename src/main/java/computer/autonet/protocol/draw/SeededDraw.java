@@ -1,5 +1,6 @@
 package computer.autonet.protocol.draw;
 
+import computer.autonet.base.Amount;
 import computer.autonet.base.Commitment;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
@@ -9,11 +10,13 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * A draw whose chance is SHA-256 in counter mode over the seed (DRAW-01 to DRAW-07).
+ * A draw whose chance is SHA-256 in counter mode over the seed (DRAW-01 to DRAW-08).
  *
  * <p>Implementation note: the weights sit in a binary indexed tree (Fenwick, 1994), so that a place costs O(log n), here
  * and in a contract.
@@ -58,6 +61,31 @@ public final class SeededDraw implements Draw {
             }
         }
         return List.copyOf(drawn);
+    }
+
+    /** DRAW-08. */
+    @Override
+    public SortedMap<Identity, Amount> poll(Hash seed, Roster roster, int bound) {
+        var stakes = new TreeMap<Identity, Amount>();
+        roster.places().forEach((identity, place) -> stakes.put(identity, place.weight()));
+        stakes.values().removeIf(Amount::isZero);
+        if (stakes.size() <= bound) {
+            return stakes;
+        }
+        List<Identity> candidates = List.copyOf(stakes.keySet());
+        var tree = new WeightTree(candidates.size());
+        BigInteger total = BigInteger.ZERO;
+        for (int i = 0; i < candidates.size(); i++) {
+            BigInteger weight = Tables.at(stakes, candidates.get(i)).units();
+            tree.add(i, weight);
+            total = total.add(weight);
+        }
+        var lots = new TreeMap<Identity, Amount>();
+        var words = new Words(seed);
+        for (int lot = 0; lot < bound; lot++) {
+            lots.merge(candidates.get(tree.find(below(total, words))), Amount.ofTokens(1), Amount::plus);
+        }
+        return lots;
     }
 
     private record Candidate(Identity identity, Hash owner, BigInteger weight) {}

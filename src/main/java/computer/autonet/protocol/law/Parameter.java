@@ -31,8 +31,8 @@ public enum Parameter {
 
     /** A round's reward by role; together at most all of it, and what is left stays in the project's escrow. */
     SOLVER_PAY(Unit.SHARE, percent(60), percent(1), percent(100)),
-    /** Of the solvers' pay: the part for accepted work that a committee has repeated. The rest is for usefulness. */
-    WORK_PAY(Unit.SHARE, percent(50), 0, percent(100)),
+    /** The least work-pay or private-weight that a project can offer its solvers (PROJ-32). */
+    LEAST_OFFER(Unit.SHARE, percent(25), percent(1), percent(50)),
     COORDINATOR_PAY(Unit.SHARE, percent(25), percent(1), percent(100)),
     PROPOSER_PAY(Unit.SHARE, percent(10), 0, percent(100)),
     AGGREGATOR_PAY(Unit.SHARE, percent(5), 0, percent(100)),
@@ -47,8 +47,6 @@ public enum Parameter {
 
     /** What an update, or an average, may lose more than the base before it counts as harmful (tau), in micro-nats. */
     SCORE_TOLERANCE(Unit.LOSS, 10_000, 0, 10_000_000),
-    /** What an average of updates on private data keeps of its step: nobody can repeat how they were made (LEARN-07). */
-    PRIVATE_WEIGHT(Unit.SHARE, percent(50), percent(1), percent(100)),
     /** From which score on an update earns all that it can, in micro-nats; more where most score more. */
     FULL_SCORE(Unit.LOSS, 3_000, 1, 10_000_000),
     /** How many standard errors of its measurement are taken off a score. */
@@ -77,8 +75,11 @@ public enum Parameter {
     COMMITTEES(Unit.NUMBER, 2, 1, 2),
     /** Drawn per attempt to compute its model; the first of them that delivers is paid (AGG-05). */
     AGGREGATORS(Unit.NUMBER, 3, 1, 64),
-    /** Coordinators that join a committee whose average is disputed (AGG-07). */
-    RESERVES(Unit.NUMBER, 8, 0, 64),
+    /**
+     * The most coordinators that are called when an average is disputed (AGG-07): each of them reads every accepted update. With
+     * fewer than 64, the lots of DRAW-08 would too often give a minority of the stake the last word.
+     */
+    RESERVES(Unit.NUMBER, 128, 64, 512),
 
     /** The least that a member of the network's committee locks, and for how long, before the network's time divisor. */
     COMMITTEE_STAKE(Unit.ATN, atn(500), atn(1), atn(1_000_000)),

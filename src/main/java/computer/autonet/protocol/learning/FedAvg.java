@@ -2,7 +2,6 @@ package computer.autonet.protocol.learning;
 
 import computer.autonet.base.Identity;
 import computer.autonet.protocol.law.Law;
-import computer.autonet.protocol.law.Parameter;
 import java.util.SortedMap;
 
 /**
@@ -23,9 +22,9 @@ public final class FedAvg implements AggregationRule {
         this.part = part;
     }
 
-    /** LEARN-07: what nobody can repeat counts for less. */
-    public static FedAvg of(boolean repeatable, Law law) {
-        return repeatable ? new FedAvg() : new FedAvg((double) law.get(Parameter.PRIVATE_WEIGHT) / Law.WHOLE);
+    /** LEARN-07: one that keeps so many millionths of its step, since what nobody can repeat counts for less. */
+    public static FedAvg of(long weight) {
+        return new FedAvg((double) weight / Law.WHOLE);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package computer.autonet.protocol.project;
 
+import computer.autonet.base.Amount;
 import computer.autonet.base.Commitment;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
@@ -21,7 +22,6 @@ import computer.autonet.protocol.task.Seat;
 import computer.autonet.protocol.task.TaskCommand;
 import computer.autonet.protocol.task.TaskTerms;
 import computer.autonet.protocol.task.VoidReason;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
@@ -147,18 +147,19 @@ final class Draws {
                         solvers,
                         pledges(Role.SOLVER, solvers),
                         progress.state().terms().samples(),
+                        progress.state().terms().weight(),
                         progress.state().terms().coordinators(),
                         progress.state().terms().phases(),
                         proposal.law())));
         progress.record(new ProjectEvent.TaskCreated(task, solvers));
     }
 
-    /** TASK-20: in the order in which they joined. All have locked a stake for the same time, unless the law changed it meanwhile. */
+    /** TASK-20: in the order in which they joined. */
     private List<Identity> bySeniority(List<Identity> solvers) {
         return solvers.stream()
                 .sorted(Comparator.<Identity>comparingLong(
                                 who -> Tables.at(progress.state().roster(), new MemberKey(Role.SOLVER, who))
-                                        .freeMillis())
+                                        .since())
                         .thenComparing(Comparator.naturalOrder()))
                 .toList();
     }
@@ -227,18 +228,17 @@ final class Draws {
         }
     }
 
-    /** AGG-07: coordinators whose owners have no part in the task and no seat. */
-    List<Identity> reserves(Stage.Running running, List<Seat> certifiers) {
+    /** AGG-07: who decides a dispute about the average, and with what weight: the seats, and all others that are there. */
+    SortedMap<Identity, Amount> weights(Stage.Running running, List<Identity> seated) {
         Proposal proposal = running.proposal();
-        var involved = new ArrayList<>(running.solvers());
-        involved.addAll(proposal.truths().keySet());
-        certifiers.forEach(seat -> involved.add(seat.coordinator()));
-        return draw(
-                Role.COORDINATOR,
-                proposal.law(),
+        ProjectState.Founded state = progress.state();
+        var weights = new TreeMap<>(Progress.DRAW.poll(
                 Seeds.reserves(running.beacon(), proposal.reference()),
-                involved,
-                proposal.law().count(Parameter.RESERVES));
+                state.drawable(Role.COORDINATOR, proposal.law()),
+                proposal.law().count(Parameter.RESERVES)));
+        weights.keySet().removeIf(who -> !seated.contains(who) && !state.present(Role.COORDINATOR, who));
+        seated.forEach(who -> weights.putIfAbsent(who, Amount.ZERO));
+        return weights;
     }
 
     /** PROJ-24: what these gave when they joined; nothing where data is private. */

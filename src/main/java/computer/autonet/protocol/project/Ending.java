@@ -88,9 +88,10 @@ final class Ending {
         Payout payout = Payout.of(
                 proposal.law(),
                 progress.state().terms().reward(),
+                progress.state().terms().usefulnessPay(),
                 equally(result.truths(), progress.state().terms().truths()),
-                work(result, averaging.task().solvers().size()),
-                result.incentives(),
+                own(result, work(result, averaging.task().solvers().size())),
+                own(result, result.incentives()),
                 dividends);
         List<Earning> earnings = new ArrayList<>();
         payout.solvers().forEach((who, amount) -> earn(earnings, Role.SOLVER, who, amount));
@@ -132,6 +133,13 @@ final class Ending {
         return progress.state().terms().privateData()
                 ? Tables.empty()
                 : equally(result.accepted().stream().map(Update::solver).toList(), drawn);
+    }
+
+    /** TASK-21: of each solver's share, the part for its own images. Nobody else gets the rest, so nobody gains by it. */
+    private static SortedMap<Identity, Long> own(TaskResult result, SortedMap<Identity, Long> shares) {
+        var own = new TreeMap<>(shares);
+        own.replaceAll((solver, share) -> share * (Law.WHOLE - result.copied().getOrDefault(solver, 0L)) / Law.WHOLE);
+        return own;
     }
 
     /** Each has the share that it has if all did their part: nobody earns by another's failure. */

@@ -5,6 +5,7 @@ import computer.autonet.base.Asset;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
 import computer.autonet.base.Kind;
+import computer.autonet.base.Tables;
 import computer.autonet.protocol.account.AccountCommand;
 import computer.autonet.protocol.account.Backing;
 import computer.autonet.protocol.account.KeyUse;
@@ -19,6 +20,7 @@ import computer.autonet.protocol.process.Context;
 import computer.autonet.protocol.process.Decision;
 import computer.autonet.protocol.process.Refusal;
 import computer.autonet.protocol.role.Role;
+import computer.autonet.protocol.task.Seat;
 import computer.autonet.protocol.task.TruthSeal;
 import java.util.List;
 import java.util.Optional;
@@ -94,7 +96,15 @@ record FoundedProject(ProjectState.Founded state, Context context)
         }
         var progress = progress();
         progress.record(new ProjectEvent.Joined(
-                key.identity(), stake.root(), pledge, role, stake.amount(), stake.lock(), free, stake.untilMillis()));
+                key.identity(),
+                stake.root(),
+                pledge,
+                role,
+                stake.amount(),
+                context.slot(),
+                stake.lock(),
+                free,
+                stake.untilMillis()));
         if (state.stage() instanceof Stage.Gathering) {
             progress.openAttempt();
         }
@@ -407,6 +417,9 @@ record FoundedProject(ProjectState.Founded state, Context context)
                         Seeds.aggregators(running.get().beacon(), proposal.reference()),
                         List.of(),
                         proposal.law().count(Parameter.AGGREGATORS));
+        List<Identity> seated =
+                command.result().certifiers().stream().map(Seat::coordinator).toList();
+        var weights = new Draws(progress).weights(running.get(), seated);
         progress.send(
                 context.owned(Kind.AGGREGATOR, context.self().hash()),
                 new AggregatorCommand.Aggregate(new AggregationTerms(
@@ -417,8 +430,10 @@ record FoundedProject(ProjectState.Founded state, Context context)
                         proposal.recipe(),
                         command.result().accepted(),
                         command.result().certifiers(),
-                        new Draws(progress)
-                                .reserves(running.get(), command.result().certifiers()),
+                        weights.keySet().stream()
+                                .filter(who -> !seated.contains(who))
+                                .toList(),
+                        weights.values().stream().distinct().count() > 1 ? weights : Tables.empty(),
                         order,
                         state.terms().phases().aggregateMillis(),
                         state.terms().phases().openMillis())));

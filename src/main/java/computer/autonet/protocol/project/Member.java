@@ -11,6 +11,7 @@ import java.util.Optional;
  *
  * @param owner whose identity it is: the registered root when it joined, or itself
  * @param pledge where data is public: the root of a solver's data set, the hash of a coordinator's encryption key (PROJ-24)
+ * @param since the slot of the project's log in which it joined (TASK-20)
  * @param lock number of the stake in its account
  * @param stake what is left of it
  * @param freeMillis before this the stake does not return, even if the member has left (STAKE-02)
@@ -24,6 +25,7 @@ import java.util.Optional;
 public record Member(
         Hash owner,
         Optional<Hash> pledge,
+        long since,
         long lock,
         Amount stake,
         long freeMillis,
@@ -44,18 +46,30 @@ public record Member(
 
     Member leave() {
         return new Member(
-                owner, pledge, lock, stake, freeMillis, untilMillis, true, away, earned, charged, unconfirmed);
+                owner, pledge, since, lock, stake, freeMillis, untilMillis, true, away, earned, charged, unconfirmed);
     }
 
     Member away(boolean value) {
         return new Member(
-                owner, pledge, lock, stake, freeMillis, untilMillis, leaving, value, earned, charged, unconfirmed);
+                owner,
+                pledge,
+                since,
+                lock,
+                stake,
+                freeMillis,
+                untilMillis,
+                leaving,
+                value,
+                earned,
+                charged,
+                unconfirmed);
     }
 
     Member earn(Amount amount) {
         return new Member(
                 owner,
                 pledge,
+                since,
                 lock,
                 stake,
                 freeMillis,
@@ -71,6 +85,7 @@ public record Member(
         return new Member(
                 owner,
                 pledge,
+                since,
                 lock,
                 stake.minus(amount),
                 freeMillis,
@@ -83,6 +98,7 @@ public record Member(
     }
 
     Member owing(int slashes) {
-        return new Member(owner, pledge, lock, stake, freeMillis, untilMillis, leaving, away, earned, charged, slashes);
+        return new Member(
+                owner, pledge, since, lock, stake, freeMillis, untilMillis, leaving, away, earned, charged, slashes);
     }
 }

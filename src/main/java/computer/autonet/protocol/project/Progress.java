@@ -106,8 +106,9 @@ final class Progress {
             return;
         }
         Roster proposers = state.eligible(Role.PROPOSER, law);
-        List<Identity> order =
-                state.turns().stream().filter(proposers.places()::containsKey).toList();
+        List<Identity> order = state.turns().stream()
+                .filter(who -> proposers.places().containsKey(who))
+                .toList();
         if (drawn ? order.size() < state.terms().leastTruths() : outdated(order.size(), attempt, proposers.owners())) {
             wantTurns();
             return;

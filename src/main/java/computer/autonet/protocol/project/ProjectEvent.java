@@ -60,6 +60,7 @@ public sealed interface ProjectEvent extends Event {
             Optional<Hash> pledge,
             Role role,
             Amount stake,
+            long since,
             long lock,
             long freeMillis,
             long untilMillis)
@@ -72,6 +73,7 @@ public sealed interface ProjectEvent extends Event {
                             new Member(
                                     owner,
                                     pledge,
+                                    since,
                                     lock,
                                     stake,
                                     freeMillis,

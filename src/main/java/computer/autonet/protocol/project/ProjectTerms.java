@@ -6,6 +6,7 @@ import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
 import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.law.Parameter;
+import computer.autonet.protocol.law.Unit;
 import computer.autonet.protocol.process.Code;
 import computer.autonet.protocol.process.Refusal;
 import computer.autonet.protocol.role.Role;
@@ -27,6 +28,8 @@ import java.util.TreeSet;
  * @param attempts how often a round may come to nothing before the project pauses
  * @param privateData whether solvers keep their data to themselves, so that nobody can repeat what they did (PROJ-24)
  * @param samples how many segments of each update a committee repeats (TASK-18); 0: the whole training
+ * @param workPay millionths of the solvers' pay that are for work (REWARD-05); 0 where data is private
+ * @param privateWeight millionths of its step and of its pay that an update on private data keeps (LEARN-07); 0 where data is public
  */
 public record ProjectTerms(
         String name,
@@ -41,7 +44,9 @@ public record ProjectTerms(
         int attempts,
         PhaseTimes phases,
         boolean privateData,
-        int samples) {
+        int samples,
+        long workPay,
+        long privateWeight) {
     /** PROJ-02: bounds that keep a project's state small. */
     public static final int MAX_ROUNDS = 1_000;
 
@@ -56,11 +61,14 @@ public record ProjectTerms(
     /** More would cost as much as the whole of most trainings. */
     public static final int MAX_SAMPLES = 64;
 
+    /** Of {@link #workPay} and of {@link #privateWeight}, where the owner says nothing. */
+    public static final long USUAL_SHARE = Law.WHOLE / 2;
+
     public ProjectTerms {
         proposers = List.copyOf(proposers);
     }
 
-    /** Where committees repeat the whole training, or nothing because data is private. */
+    /** With the usual shares, where committees repeat the whole training, or nothing because data is private. */
     public ProjectTerms(
             String name,
             Recipe recipe,
@@ -87,7 +95,19 @@ public record ProjectTerms(
                 attempts,
                 phases,
                 privateData,
-                0);
+                0,
+                privateData ? 0 : USUAL_SHARE,
+                privateData ? USUAL_SHARE : 0);
+    }
+
+    /** LEARN-07: millionths of its step that the average keeps. */
+    public long weight() {
+        return privateData ? privateWeight : Law.WHOLE;
+    }
+
+    /** REWARD-05: millionths of the solvers' pay that are for usefulness. */
+    public long usefulnessPay() {
+        return weight() - workPay;
     }
 
     /** More than half of the truths that are asked for. */
@@ -156,7 +176,27 @@ public record ProjectTerms(
         if (samples > 0 && privateData) {
             return no("segments to repeat of a training on private data", "make data public, or ask for no samples");
         }
-        return Optional.empty();
+        return unfair(law);
+    }
+
+    /** PROJ-32: what solvers do not earn returns to the owner, who has their updates all the same. */
+    private Optional<Refusal> unfair(Law law) {
+        if (privateData && workPay != 0) {
+            return no(
+                    "work-pay for a training on private data, which nobody repeats",
+                    "make data public, or give no work-pay");
+        }
+        if (!privateData && privateWeight != 0) {
+            return no("a private-weight where data is public", "make data private, or give no private-weight");
+        }
+        long share = privateData ? privateWeight : workPay;
+        long least = law.get(Parameter.LEAST_OFFER);
+        return share < least || share > Law.WHOLE
+                ? no(
+                        (privateData ? "private-weight" : "work-pay") + " is " + Unit.SHARE.write(share),
+                        "give " + Unit.SHARE.write(least) + " to " + Unit.SHARE.write(Law.WHOLE) + ", usually "
+                                + Unit.SHARE.write(USUAL_SHARE))
+                : Optional.empty();
     }
 
     /** PROJ-27: solvers would be charged for what nobody can do. */

@@ -34,6 +34,7 @@ public record Payout(
      * Divides a reward: by role (REWARD-01), within a role by share (REWARD-02, REWARD-05, REWARD-06), and the rest back (REWARD-03).
      *
      * @param law says how much of it each role gets
+     * @param usefulnessPay millionths of the solvers' part that are for usefulness; the rest is for work
      * @param truths per proposer whose truth stands, Q32.32 shares that add up to at most one
      * @param work per solver whose accepted work was repeated, Q32.32 shares that add up to at most one
      * @param incentives per solver, Q32.32 shares that add up to at most one
@@ -43,12 +44,13 @@ public record Payout(
     public static Payout of(
             Law law,
             Amount reward,
+            long usefulnessPay,
             SortedMap<Identity, Long> truths,
             SortedMap<Identity, Long> work,
             SortedMap<Identity, Long> incentives,
             SortedMap<Identity, Long> dividends) {
         Amount forSolvers = law.share(Parameter.SOLVER_PAY, reward);
-        Amount forWork = law.share(Parameter.WORK_PAY, forSolvers);
+        Amount forWork = forSolvers.share(Law.WHOLE - usefulnessPay, Law.WHOLE);
         var solvers = new TreeMap<>(divided(forWork, work));
         divided(forSolvers.minus(forWork), incentives)
                 .forEach((solver, amount) -> solvers.merge(solver, amount, Amount::plus));

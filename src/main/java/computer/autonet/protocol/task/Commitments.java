@@ -5,8 +5,8 @@ import computer.autonet.base.Commitment;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
 import computer.autonet.base.ProcessId;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.SortedMap;
 
 /** TASK-02: everything that is committed to in a task. */
 public final class Commitments {
@@ -59,24 +59,32 @@ public final class Commitments {
 
     /** A coordinator's, to its vote. */
     public static Hash vote(ProcessId task, Identity coordinator, Vote vote, Hash salt) {
-        List<Hash> scores = new ArrayList<>();
-        vote.scores()
-                .forEach((solver, score) -> scores.add(Commitment.tagged("autonet/score/1")
-                        .with(solver.address())
-                        .with(score)
-                        .hash()));
         return Commitment.tagged("autonet/vote/1")
                 .with(task.hash())
                 .with(coordinator.address())
-                .withAll(scores)
+                .withAll(numbers("autonet/score/1", vote.scores()))
                 .withAll(addresses(vote.rejected()))
                 .withAll(addresses(vote.unreadable()))
                 .withAll(addresses(vote.forged()))
                 .withAll(addresses(vote.unreadableTruths()))
                 .withAll(addresses(vote.oddTruths()))
+                .withAll(copied(vote))
                 .with(vote.evidence())
                 .with(Hash.digest(salt.toArray()))
                 .hash();
+    }
+
+    static List<Hash> copied(Vote vote) {
+        return numbers("autonet/copied/1", vote.copied());
+    }
+
+    private static List<Hash> numbers(String tag, SortedMap<Identity, Long> bySolver) {
+        return bySolver.entrySet().stream()
+                .map(row -> Commitment.tagged(tag)
+                        .with(row.getKey().address())
+                        .with(row.getValue())
+                        .hash())
+                .toList();
     }
 
     static List<Hash> addresses(List<Identity> members) {

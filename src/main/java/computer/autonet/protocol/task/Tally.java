@@ -49,7 +49,8 @@ sealed interface Tally {
         if (!isAscending(vote.unreadableTruths())
                 || !isAscending(vote.oddTruths())
                 || truths.stream().distinct().count() < truths.size()
-                || !evidence.truths().keySet().containsAll(truths)) {
+                || !evidence.truths().keySet().containsAll(truths)
+                || !copiesFit(evidence, vote)) {
             return false;
         }
         if (isBlind(evidence, vote)) {
@@ -70,6 +71,13 @@ sealed interface Tally {
                 && isAscending(vote.forged())
                 && (vote.forged().isEmpty() || evidence.terms().isPublic())
                 && vote.scores().values().stream().allMatch(score -> score >= 0 && score <= Law.WHOLE);
+    }
+
+    /** TASK-21: only of accepted updates, and only where a committee sees the images. */
+    private static boolean copiesFit(TaskState.Evidence evidence, Vote vote) {
+        return (vote.copied().isEmpty() || evidence.terms().isPublic())
+                && vote.scores().keySet().containsAll(vote.copied().keySet())
+                && vote.copied().values().stream().allMatch(part -> part > 0 && part <= Law.WHOLE);
     }
 
     private static boolean isBlind(TaskState.Evidence evidence, Vote vote) {
@@ -118,6 +126,7 @@ sealed interface Tally {
                 .withAll(Commitments.addresses(vote.rejected()))
                 .withAll(Commitments.addresses(vote.unreadable()))
                 .withAll(Commitments.addresses(vote.forged()))
+                .withAll(Commitments.copied(vote))
                 .hash();
     }
 
@@ -206,6 +215,7 @@ sealed interface Tally {
                 wrong,
                 reached.deviating(),
                 incentives,
+                agreed.copied(),
                 dividends,
                 bonds,
                 opening.seats(),

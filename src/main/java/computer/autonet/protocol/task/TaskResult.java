@@ -15,6 +15,7 @@ import java.util.SortedMap;
  * @param silent participants of any role that did not do their part in time, in order
  * @param wrong solvers whose work does not repeat, and proposers whose truth is unlike the others', in order
  * @param incentives of accepted solvers, as Q32.32 shares of the solvers' part
+ * @param copied per accepted solver, the millionths of its images that count for others; left out where none do (TASK-21)
  * @param dividends of agreeing coordinators, as Q32.32 shares of the coordinators' part
  * @param bonds after the epoch, per agreeing coordinator
  * @param certifiers the committee that certifies the average
@@ -28,6 +29,7 @@ public record TaskResult(
         List<MemberKey> wrong,
         List<Identity> poorCoordinators,
         SortedMap<Identity, Long> incentives,
+        SortedMap<Identity, Long> copied,
         SortedMap<Identity, Long> dividends,
         List<Seat> bonds,
         List<Seat> certifiers,
@@ -40,6 +42,7 @@ public record TaskResult(
         wrong = List.copyOf(wrong);
         poorCoordinators = List.copyOf(poorCoordinators);
         incentives = Tables.copyOf(incentives);
+        copied = Tables.copyOf(copied);
         dividends = Tables.copyOf(dividends);
         bonds = List.copyOf(bonds);
         certifiers = List.copyOf(certifiers);
@@ -54,6 +57,7 @@ public record TaskResult(
                 convicted,
                 poorCoordinators,
                 incentives,
+                copied,
                 dividends,
                 bonds,
                 certifiers,

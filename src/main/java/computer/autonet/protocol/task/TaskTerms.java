@@ -21,9 +21,10 @@ import java.util.SortedMap;
  * @param base parameters that training starts from
  * @param before the task that made the base, unless it is the project's first: its updates are public, and so nobody is paid for
  *     what lies in their directions (SCORE-09)
- * @param solvers the drawn solvers, in the order of their addresses
+ * @param solvers the drawn solvers, in the order in which they joined (TASK-20)
  * @param data root of each solver's data set; empty where data is private
  * @param samples how many segments of each training a committee repeats (TASK-18); 0: the whole
+ * @param weight millionths of its step that the average keeps (LEARN-07)
  * @param coordinators how many to seat
  * @param law that the attempt opened under; it decides the task to its end (LAW-05)
  */
@@ -40,6 +41,7 @@ public record TaskTerms(
         List<Identity> solvers,
         SortedMap<Identity, Hash> data,
         int samples,
+        long weight,
         int coordinators,
         PhaseTimes phases,
         Law law) {

@@ -16,6 +16,7 @@ import java.util.SortedMap;
  * @param rejected solvers whose update must not be averaged (SCORE-10)
  * @param unreadable solvers whose update cannot be decrypted or is no parameter vector of the model
  * @param forged solvers whose training does not repeat with what they committed to (TASK-16)
+ * @param copied per solver with a score, the millionths of its images that count for others; left out where none do (TASK-21)
  * @param evidence digest of the predicted classes
  */
 public record Vote(
@@ -25,6 +26,7 @@ public record Vote(
         List<Identity> rejected,
         List<Identity> unreadable,
         List<Identity> forged,
+        SortedMap<Identity, Long> copied,
         Hash evidence) {
     public Vote {
         unreadableTruths = List.copyOf(unreadableTruths);
@@ -33,25 +35,27 @@ public record Vote(
         rejected = List.copyOf(rejected);
         unreadable = List.copyOf(unreadable);
         forged = List.copyOf(forged);
+        copied = Tables.copyOf(copied);
     }
 
-    /** By truths that all stand. */
+    /** By truths that all stand, of solvers that have no images in common. */
     public Vote(
             SortedMap<Identity, Long> scores,
             List<Identity> rejected,
             List<Identity> unreadable,
             List<Identity> forged,
             Hash evidence) {
-        this(List.of(), List.of(), scores, rejected, unreadable, forged, evidence);
+        this(List.of(), List.of(), scores, rejected, unreadable, forged, Tables.empty(), evidence);
     }
 
     /** By a coordinator that could read too few truths. */
     public static Vote blind(List<Identity> unreadableTruths, Hash evidence) {
-        return new Vote(unreadableTruths, List.of(), Tables.empty(), List.of(), List.of(), List.of(), evidence);
+        return new Vote(
+                unreadableTruths, List.of(), Tables.empty(), List.of(), List.of(), List.of(), Tables.empty(), evidence);
     }
 
     /** The same with other scores. */
     public Vote with(SortedMap<Identity, Long> others) {
-        return new Vote(unreadableTruths, oddTruths, others, rejected, unreadable, forged, evidence);
+        return new Vote(unreadableTruths, oddTruths, others, rejected, unreadable, forged, copied, evidence);
     }
 }

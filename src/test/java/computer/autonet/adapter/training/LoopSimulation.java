@@ -13,9 +13,9 @@ import computer.autonet.port.ModelSpec.Architecture;
 import computer.autonet.port.Trainer;
 import computer.autonet.port.TrainingPlan;
 import computer.autonet.protocol.law.Law;
-import computer.autonet.protocol.law.Parameter;
 import computer.autonet.protocol.learning.FedAvg;
 import computer.autonet.protocol.learning.Parameters;
+import computer.autonet.protocol.project.ProjectTerms;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -140,14 +140,16 @@ final class LoopSimulation {
 
     static final int PROPOSERS = 3;
 
-    private static final double WORK_PAY = (double) Law.FIRST.get(Parameter.WORK_PAY) / Law.WHOLE;
+    private static final double WORK_PAY = (double) ProjectTerms.USUAL_SHARE / Law.WHOLE;
 
     private final Trainer trainer;
     private final boolean repeatable;
+    private final long weight;
 
     LoopSimulation(Trainer trainer, Data data) {
         this.trainer = trainer;
         this.repeatable = data == Data.PUBLIC;
+        this.weight = repeatable ? Law.WHOLE : ProjectTerms.USUAL_SHARE;
     }
 
     /** One run, as far as it has come. */
@@ -301,7 +303,7 @@ final class LoopSimulation {
                 bySolver.put(solver(j), updates.get(j));
             }
             SortedMap<Identity, Long> scores = new Appraisal(
-                            Law.FIRST, repeatable, trainer, recipe.model(), run.truths(round), Runnable::run)
+                            Law.FIRST, weight, trainer, recipe.model(), run.truths(round), Runnable::run)
                     .of(run.base, bySolver, run.known, (model, models) -> {})
                     .toCompletableFuture()
                     .join()
@@ -320,7 +322,7 @@ final class LoopSimulation {
             run.known = new ArrayList<>(List.of(run.base));
             run.known.addAll(bySolver.values());
             bySolver.keySet().retainAll(scores.keySet());
-            run.base = FedAvg.of(repeatable, Law.FIRST).aggregate(run.base, bySolver);
+            run.base = FedAvg.of(weight).aggregate(run.base, bySolver);
             perRound.add(accuracy(recipe.model(), run.base, partition.test()));
         }
         double central = Double.NaN;

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -28,6 +29,7 @@ class RepeatabilityTest {
 
     /** Both also find the engine's folder empty and unpack it at the same moment. */
     @Test
+    @Tag("slow")
     void twoJvmsThatStartAtOnceOnAnEmptyCacheGiveTheSameBitsAsThisOne() throws Exception {
         Path cache = folder.resolve("engine");
         List<Process> processes = new ArrayList<>();

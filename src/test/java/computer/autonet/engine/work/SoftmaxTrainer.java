@@ -44,6 +44,8 @@ public final class SoftmaxTrainer implements Trainer {
 
     final AtomicInteger trainings = new AtomicInteger();
 
+    final AtomicInteger measurements = new AtomicInteger();
+
     /** Steps of gradient descent, of whole trainings and of single segments. */
     final AtomicInteger steps = new AtomicInteger();
 
@@ -138,6 +140,7 @@ public final class SoftmaxTrainer implements Trainer {
 
     @Override
     public CompletionStage<Measured> measure(ModelSpec model, float[] parameters, Examples examples) {
+        measurements.incrementAndGet();
         return CompletableFuture.supplyAsync(
                 () -> {
                     byte[] predicted = new byte[examples.count()];

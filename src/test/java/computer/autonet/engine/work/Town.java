@@ -73,6 +73,8 @@ public final class Town implements AutoCloseable {
     final List<Participant> participants = new ArrayList<>();
     private final List<WorkEngine> engines = new ArrayList<>();
 
+    private final long privateWeight;
+
     WorkListener listener = (who, role, event) -> {};
 
     Town(int rounds, int solvers, int coordinators) {
@@ -92,6 +94,12 @@ public final class Town implements AutoCloseable {
      * @param samples segments of six steps that committees repeat; 0: all
      */
     Town(int rounds, int solvers, int coordinators, boolean privateData, int truths, int samples) {
+        this(rounds, solvers, coordinators, privateData, truths, samples, ProjectTerms.USUAL_SHARE);
+    }
+
+    /** @param privateWeight counts where data is private */
+    Town(int rounds, int solvers, int coordinators, boolean privateData, int truths, int samples, long privateWeight) {
+        this.privateWeight = privateWeight;
         var allocations = new TreeMap<Identity, Amount>();
         for (int i = 0; i < PEOPLE; i++) {
             allocations.put(key(i).identity(), Amount.ofTokens(10_000));
@@ -139,7 +147,9 @@ public final class Town implements AutoCloseable {
                 5,
                 new PhaseTimes(60_000, 60_000, 60_000, 60_000, 60_000, 60_000),
                 privateData,
-                samples);
+                samples,
+                privateData ? 0 : ProjectTerms.USUAL_SHARE,
+                privateData ? privateWeight : 0);
         ProcessId account = ProcessId.owned(
                 Kind.ACCOUNT, genesis.networkId(), owner.identity().address());
         var founding = new ProjectCommand.Found(owner.identity(), terms);

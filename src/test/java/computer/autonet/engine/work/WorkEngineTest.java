@@ -23,9 +23,12 @@ import computer.autonet.protocol.account.KeyUse;
 import computer.autonet.protocol.aggregator.AggregatorState;
 import computer.autonet.protocol.committee.CommitteeCommand;
 import computer.autonet.protocol.coordinator.CoordinatorState;
+import computer.autonet.protocol.crypto.Salt;
+import computer.autonet.protocol.crypto.Sealing;
 import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.law.Parameter;
+import computer.autonet.protocol.learning.FedAvg;
 import computer.autonet.protocol.learning.Parameters;
 import computer.autonet.protocol.process.Code;
 import computer.autonet.protocol.project.Member;
@@ -494,6 +497,26 @@ class WorkEngineTest {
         }
     }
 
+    @Test
+    void work23SeatsOfOneEngineMeasureAsOftenAsASeatAloneAndAllArePaid() {
+        try (var town = new Town(2, 2, 3)) {
+            staff(town, town.engine(), 2, 0);
+            var shared = new SoftmaxTrainer();
+            WorkEngine ofTwo = town.engine(new Town.Folder(), shared);
+            town.coordinator(ofTwo, 13, Behaviour.HONEST);
+            town.coordinator(ofTwo, 14, Behaviour.HONEST);
+            var alone = new SoftmaxTrainer();
+            town.coordinator(town.engine(new Town.Folder(), alone), 15, Behaviour.HONEST);
+            finishes(town);
+
+            assertThat(shared.measurements.get()).isPositive().isEqualTo(alone.measurements.get());
+            for (int seat : new int[] {13, 14, 15}) {
+                assertThat(town.member(Role.COORDINATOR, seat).earned()).isGreaterThan(Amount.ZERO);
+                assertThat(town.member(Role.COORDINATOR, seat).charged()).isEqualTo(Amount.ZERO);
+            }
+        }
+    }
+
     /** Each seat on a machine of its own, which shares no outcome with another. */
     @Test
     void task18Work19ASeatRepeatsNoMoreOfTheTrainingThanTheSampledPart() {
@@ -539,6 +562,52 @@ class WorkEngineTest {
             assertThat(town.member(Role.SOLVER, 8).earned()).isEqualTo(Amount.ZERO);
             assertThat(town.member(Role.SOLVER, 8).charged()).isEqualTo(Amount.ZERO);
             assertThat(town.member(Role.SOLVER, 3).earned()).isGreaterThan(Amount.ZERO);
+        }
+    }
+
+    /** Attack: two solvers share just less than half of their images, and both are paid for them. */
+    @Test
+    void task21WhoJoinedLaterEarnsNothingForTheImagesThatItShares() {
+        try (var town = new Town(1, 2, 3)) {
+            var engine = town.engine();
+            staff(town, engine, 1, 3);
+            Identity first = Town.key(3).identity();
+            Identity later = Town.key(8).identity();
+            town.await(state -> state.roster().containsKey(new MemberKey(Role.SOLVER, first)));
+            var copied = Town.stripes(3, 400).select(IntStream.range(0, 196).toArray());
+            engine.solver(
+                    Town.key(8),
+                    town.project,
+                    Town.STAKE,
+                    Examples.union(List.of(copied, Town.stripes(8, 204))),
+                    Behaviour.HONEST);
+            finishes(town);
+            var task = (TaskState.Decided)
+                    town.network.state(town.state().summaries().get(0).task().orElseThrow());
+            assertThat(task.result().copied()).isEqualTo(Tables.with(Tables.<Identity, Long>empty(), later, 490_000L));
+            // Each can earn 30 ATN, half of it for work.
+            assertThat(town.member(Role.SOLVER, 8).earned())
+                    .isBetween(Amount.parseTokens("7.64"), Amount.parseTokens("15.3"));
+            assertThat(town.member(Role.SOLVER, 8).charged()).isEqualTo(Amount.ZERO);
+            assertThat(town.member(Role.SOLVER, 3).earned()).isGreaterThan(Amount.ofTokens(25));
+        }
+    }
+
+    @Test
+    void learn07ThePublishedModelKeepsAsMuchOfAPrivateStepAsTheTermsSay() {
+        try (var town = new Town(1, 1, 3, true, 1, 0, 250_000)) {
+            staff(town, town.engine(), 1, 3);
+            finishes(town);
+            var round = town.state().summaries().get(0);
+            var task = (TaskState.Decided) town.network.state(round.task().orElseThrow());
+            var update = task.result().accepted().get(0);
+            var opened = (Sealing.Opened.Plaintext)
+                    Sealing.open(Salt.of(update.salt().toArray()), Town.get(town.client.getBlob(update.ciphertext())));
+            var base = Parameters.of(town.trainer.initial(Town.MODEL, 0));
+            var updates = Tables.with(
+                    Tables.<Identity, Parameters>empty(), update.solver(), Parameters.decode(opened.bytes()));
+            assertThat(round.model())
+                    .contains(FedAvg.of(250_000).aggregate(base, updates).id());
         }
     }
 

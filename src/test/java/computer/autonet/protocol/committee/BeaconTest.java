@@ -113,7 +113,7 @@ class BeaconTest {
         int compared = 0;
         for (String line : Files.readAllLines(file)) {
             // 30 bad 0.2 n 7 >=ceil(n/3): 1.20e-01  >=ceil(2n/3): 8.25e-04
-            String[] words = line.trim().split("\\s+");
+            String[] words = line.trim().split("\\s+", -1);
             if (words.length != 9 || !words[1].equals("bad") || Integer.parseInt(words[0]) > 100) {
                 continue;
             }
@@ -132,7 +132,7 @@ class BeaconTest {
                         .filter(captors::contains)
                         .count();
                 third += taken * 3 >= seats ? 1 : 0;
-                twoThirds += taken * 3 >= 2 * seats ? 1 : 0;
+                twoThirds += taken * 3 >= 2L * seats ? 1 : 0;
             }
             assertThat(third / (double) TRIALS).as(line).isCloseTo(Double.parseDouble(words[6]), near(words[6]));
             assertThat(twoThirds / (double) TRIALS).as(line).isCloseTo(Double.parseDouble(words[8]), near(words[8]));

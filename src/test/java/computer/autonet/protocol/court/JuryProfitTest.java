@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -99,6 +100,7 @@ class JuryProfitTest {
 
     @ParameterizedTest
     @CsvSource({"2", "20", "40", "60", "80", "98"})
+    @Tag("slow")
     void court05WhoLiesEarnsLessThanWhoDoesNot(int liars) {
         double honest = earned(liars, false, false);
         assertThat(honest).isPositive();

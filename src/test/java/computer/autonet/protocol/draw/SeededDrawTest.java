@@ -8,6 +8,8 @@ import computer.autonet.base.Amount;
 import computer.autonet.base.Commitment;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
+import computer.autonet.protocol.law.Law;
+import computer.autonet.protocol.law.Parameter;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.ByteBuffer;
@@ -17,13 +19,16 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
-/** The rules DRAW-01 to DRAW-05, each by its sentence. */
+/** The rules DRAW-01 to DRAW-08, each by its sentence. */
 class SeededDrawTest {
     private static final Draw DRAW = new SeededDraw();
 
@@ -235,5 +240,69 @@ class SeededDrawTest {
             }
             assertThat(page).as("the measured row").contains(row);
         }
+    }
+
+    @Test
+    void draw08WithinTheBoundAllHaveTheirOwnStakeWhoeverOwnsThem() {
+        var places = new TreeMap<Identity, Roster.Place>();
+        for (int i = 0; i < 4; i++) {
+            places.put(party(i), new Roster.Place(party(100).address(), Amount.ofTokens(i)));
+        }
+        assertThat(DRAW.poll(seed(1), new Roster(places), 3))
+                .isEqualTo(Map.of(
+                        party(1), Amount.ofTokens(1), party(2), Amount.ofTokens(2), party(3), Amount.ofTokens(3)));
+    }
+
+    /** The second table in docs/spec/draw.md. The party's identities are those from 1,000 on. */
+    @ParameterizedTest
+    @CsvSource({"5,9", "5,40", "20,9", "20,40", "5,400", "400,9"})
+    void draw08Agg07WhatAThirdOfTheStakeWeighsInADisputeIsAsDocumented(int honest, int identities) throws IOException {
+        int draws = 1_000;
+        var stakes = new TreeMap<Identity, Amount>();
+        var hostile = new HashSet<Identity>();
+        for (int i = 0; i < honest; i++) {
+            stakes.put(party(i), Amount.ofTokens(720_000 / honest));
+        }
+        for (int i = 0; i < identities; i++) {
+            hostile.add(party(1_000 + i));
+            stakes.put(party(1_000 + i), Amount.ofTokens(360_000 / identities));
+        }
+        Roster roster = roster(stakes);
+        int mostSeats = 0;
+        int allSeats = 0;
+        int mostPlaces = 0;
+        int won = 0;
+        double shares = 0;
+        for (int i = 0; i < draws; i++) {
+            var drawn = DRAW.draw(seed(i), roster, 11);
+            long seats = drawn.subList(0, 3).stream().filter(hostile::contains).count();
+            mostSeats += seats >= 2 ? 1 : 0;
+            allSeats += seats == 3 ? 1 : 0;
+            mostPlaces += seats >= 1 && drawn.stream().filter(hostile::contains).count() >= 6 ? 1 : 0;
+            var weights = new TreeMap<>(DRAW.poll(seed(draws + i), roster, Law.FIRST.count(Parameter.RESERVES)));
+            double all = tokens(weights);
+            weights.keySet().retainAll(hostile);
+            double share = tokens(weights) / all;
+            shares += share;
+            won += share > 0.5 ? 1 : 0;
+        }
+        var row = new StringBuilder("| " + honest + " | " + identities + " |");
+        for (double count : new double[] {mostSeats, mostPlaces, shares, won, allSeats}) {
+            row.append(String.format(Locale.ROOT, " %.1f%% |", 100 * count / draws));
+        }
+        System.out.println(row);
+        assertThat(won).isZero();
+        assertThat(shares / draws).isCloseTo(1 / 3.0, within(0.01));
+        assertThat(Files.readString(Path.of("docs/spec/draw.md")))
+                .as("the measured row")
+                .contains(row);
+    }
+
+    private static double tokens(SortedMap<Identity, Amount> weights) {
+        return weights.values().stream()
+                        .reduce(Amount.ZERO, Amount::plus)
+                        .units()
+                        .doubleValue()
+                / 1e18;
     }
 }

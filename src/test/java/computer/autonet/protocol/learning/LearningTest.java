@@ -72,8 +72,8 @@ class LearningTest {
         var updates = new TreeMap<Identity, Parameters>();
         updates.put(solver(1), Parameters.of(3, 5));
         updates.put(solver(2), Parameters.of(3, 5));
-        assertThat(FedAvg.of(true, Law.FIRST).aggregate(base, updates)).isEqualTo(Parameters.of(3, 5));
-        assertThat(FedAvg.of(false, Law.FIRST).aggregate(base, updates)).isEqualTo(Parameters.of(2, 3));
+        assertThat(FedAvg.of(Law.WHOLE).aggregate(base, updates)).isEqualTo(Parameters.of(3, 5));
+        assertThat(FedAvg.of(Law.WHOLE / 2).aggregate(base, updates)).isEqualTo(Parameters.of(2, 3));
     }
 
     private static float[] random(SplittableRandom random, int count) {

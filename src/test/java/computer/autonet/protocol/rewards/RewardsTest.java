@@ -19,6 +19,8 @@ import org.junit.jupiter.api.Test;
 
 /** The rules REWARD-01 to REWARD-05, each by its sentence. */
 class RewardsTest {
+    private static final long HALF = Law.WHOLE / 2;
+
     private static Identity party(int i) {
         return new Identity(Hash.digest("party " + i));
     }
@@ -45,6 +47,7 @@ class RewardsTest {
         var payout = Payout.of(
                 Law.FIRST,
                 Amount.ofTokens(100),
+                HALF,
                 Tables.copyOf(Map.of(party(3), Fixed.ONE)),
                 Tables.copyOf(Map.of(party(1), Fixed.ONE)),
                 Tables.copyOf(Map.of(party(1), Fixed.ONE)),
@@ -59,11 +62,12 @@ class RewardsTest {
     @Test
     void reward02SharesAreRoundedDownAndMayNotExceedOne() {
         var thirds = Tables.copyOf(Map.of(party(1), Fixed.ONE / 3, party(2), Fixed.ONE / 3));
-        var payout = Payout.of(Law.FIRST, units(100), Tables.empty(), thirds, thirds, Tables.empty());
+        var payout = Payout.of(Law.FIRST, units(100), HALF, Tables.empty(), thirds, thirds, Tables.empty());
         assertThat(payout.solvers()).isEqualTo(Map.of(party(1), units(18), party(2), units(18)));
         assertThatThrownBy(() -> Payout.of(
                         Law.FIRST,
                         units(100),
+                        HALF,
                         Tables.empty(),
                         Tables.empty(),
                         Tables.copyOf(Map.of(party(1), Fixed.ONE, party(2), 1L)),
@@ -72,6 +76,7 @@ class RewardsTest {
         assertThatThrownBy(() -> Payout.of(
                         Law.FIRST,
                         units(100),
+                        HALF,
                         Tables.empty(),
                         Tables.copyOf(Map.of(party(1), -1L)),
                         Tables.empty(),
@@ -89,7 +94,7 @@ class RewardsTest {
             var incentives = shares(random, 1 + random.nextInt(9));
             var dividends = shares(random, 1 + random.nextInt(9));
             var truths = shares(random, 1 + random.nextInt(5));
-            var payout = Payout.of(Law.FIRST, reward, truths, work, incentives, dividends);
+            var payout = Payout.of(Law.FIRST, reward, HALF, truths, work, incentives, dividends);
             String at = "seed " + seed + ", round " + round + ", reward " + reward.units();
             assertThat(payout.total()).as(at).isEqualTo(reward);
             boolean everyoneIsThere = anyShare(truths) && anyShare(work) && anyShare(incentives) && anyShare(dividends);
@@ -107,7 +112,14 @@ class RewardsTest {
 
     @Test
     void reward03WhatHasNoReceiverGoesBack() {
-        assertThat(Payout.of(Law.FIRST, units(100), Tables.empty(), Tables.empty(), Tables.empty(), Tables.empty())
+        assertThat(Payout.of(
+                                Law.FIRST,
+                                units(100),
+                                HALF,
+                                Tables.empty(),
+                                Tables.empty(),
+                                Tables.empty(),
+                                Tables.empty())
                         .remainder())
                 .isEqualTo(units(95));
     }
@@ -115,21 +127,20 @@ class RewardsTest {
     @Test
     void reward06AProposerEarnsNothingByTheFailureOfAnother() {
         var third = Tables.copyOf(Map.of(party(1), Fixed.ONE / 3));
-        var payout = Payout.of(Law.FIRST, units(300), third, Tables.empty(), Tables.empty(), Tables.empty());
+        var payout = Payout.of(Law.FIRST, units(300), HALF, third, Tables.empty(), Tables.empty(), Tables.empty());
         assertThat(payout.proposers()).isEqualTo(Map.of(party(1), units(9)));
         assertThat(payout.remainder()).isEqualTo(units(276));
     }
 
     @Test
-    void reward05HalfOfTheSolversPayIsForWorkAndTheOtherForUsefulness() {
+    void reward05OnePartOfTheSolversPayIsForWorkAndTheOtherForUsefulness() {
         var thirds = Tables.copyOf(Map.of(party(1), Fixed.ONE / 3, party(2), Fixed.ONE / 3));
         var useful = Tables.copyOf(Map.of(party(1), Fixed.ONE / 3, party(2), 0L));
-        var payout = Payout.of(Law.FIRST, units(100_000), Tables.empty(), thirds, useful, Tables.empty());
+        var payout = Payout.of(Law.FIRST, units(100_000), HALF, Tables.empty(), thirds, useful, Tables.empty());
         assertThat(payout.solvers()).isEqualTo(Map.of(party(1), units(2 * 9_999), party(2), units(9_999)));
-        Law usefulnessOnly = Law.FIRST.with(Parameter.WORK_PAY, 0);
-        assertThat(Payout.of(usefulnessOnly, units(100_000), Tables.empty(), thirds, useful, Tables.empty())
+        assertThat(Payout.of(Law.FIRST, units(100_000), 250_000, Tables.empty(), thirds, useful, Tables.empty())
                         .solvers())
-                .isEqualTo(Map.of(party(1), units(19_999)));
+                .isEqualTo(Map.of(party(1), units(14_999 + 4_999), party(2), units(14_999)));
     }
 
     @Test

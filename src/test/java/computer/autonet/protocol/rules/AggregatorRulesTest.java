@@ -8,6 +8,7 @@ import static computer.autonet.protocol.rules.Bench.process;
 import static computer.autonet.protocol.rules.Bench.refused;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import computer.autonet.base.Amount;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
 import computer.autonet.base.Kind;
@@ -28,6 +29,8 @@ import computer.autonet.protocol.task.Seat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -53,6 +56,14 @@ class AggregatorRulesTest {
 
     private static AggregatorCommand.Aggregate job(
             List<Identity> committee, List<Identity> reserves, List<Identity> aggregators) {
+        return job(committee, reserves, Tables.empty(), aggregators);
+    }
+
+    private static AggregatorCommand.Aggregate job(
+            List<Identity> committee,
+            List<Identity> reserves,
+            SortedMap<Identity, Amount> weights,
+            List<Identity> aggregators) {
         var seats = committee.stream().map(who -> new Seat(who, Tables.empty())).toList();
         return new AggregatorCommand.Aggregate(new AggregationTerms(
                 PROJECT,
@@ -63,6 +74,7 @@ class AggregatorRulesTest {
                 List.of(),
                 seats,
                 reserves,
+                weights,
                 aggregators,
                 1_000,
                 1_000));
@@ -239,6 +251,57 @@ class AggregatorRulesTest {
     @Test
     void agg07WhatTheReservesDoNotConfirmIsNotPublishedAndNobodyIsSlashed() {
         accepted(aggregator.ask(PROJECT, job(COMMITTEE, RESERVES, AGGREGATORS)));
+        sealAndOpen(Map.of("c1", "rubbish", "c2", "rubbish", "c3", "m", "a1", "m", "a2", "m"));
+        aggregator.deadline();
+        assertThat(aggregator.sent()).containsExactly(new ProjectCommand.Unpublished(ROUND, coordinators("r1", "r2")));
+    }
+
+    /** The committee and these reserves, with stakes in ATN. */
+    private void start(List<Identity> reserves, Map<String, Integer> stakes) {
+        var weights = new TreeMap<Identity, Amount>();
+        stakes.forEach((who, atn) -> weights.put(identity(who), Amount.ofTokens(atn)));
+        accepted(aggregator.ask(PROJECT, job(COMMITTEE, reserves, weights, AGGREGATORS)));
+    }
+
+    /** Attack: a party divides its stake, so that it has four of five places. */
+    @Test
+    void agg07InADisputeStakeDecidesAndNotTheNumberOfIdentities() {
+        start(RESERVES, Map.of("c1", 500, "c2", 500, "c3", 500, "r1", 500, "r2", 2_001));
+        sealAndOpen(Map.of("c1", "rubbish", "c2", "rubbish", "c3", "rubbish", "a1", "m", "a2", "m"));
+        sealAndOpen(Map.of("r1", "rubbish", "r2", "m"));
+        assertThat(aggregator.sent())
+                .containsExactly(new ProjectCommand.Published(
+                        ROUND,
+                        blob("m"),
+                        Optional.of(identity("a2")),
+                        List.of(),
+                        coordinators("c1", "c2", "c3", "r1")));
+    }
+
+    @Test
+    void agg07WhereAllCoordinatorsHaveASeatTheirStakeDecidesAtOnce() {
+        start(List.of(), Map.of("c1", 500, "c2", 500, "c3", 2_000));
+        sealAndOpen(Map.of("c1", "rubbish", "c2", "rubbish", "c3", "m", "a1", "m", "a2", "m"));
+        assertThat(aggregator.sent())
+                .containsExactly(new ProjectCommand.Published(
+                        ROUND, blob("m"), Optional.of(identity("a2")), List.of(), coordinators("c1", "c2")));
+    }
+
+    /** Attack: two seats open two false models, so that none has a majority and the attempt is void for nothing. */
+    @Test
+    void agg07SeatsThatAllDisagreeVoidNothingAndThoseWhoWereWrongAreSlashed() {
+        accepted(aggregator.ask(PROJECT, job(COMMITTEE, RESERVES, AGGREGATORS)));
+        sealAndOpen(Map.of("c1", "rubbish", "c2", "other rubbish", "c3", "m", "a1", "m", "a2", "m"));
+        sealAndOpen(Map.of("r1", "m", "r2", "m"));
+        assertThat(aggregator.sent())
+                .containsExactly(new ProjectCommand.Published(
+                        ROUND, blob("m"), Optional.of(identity("a2")), List.of(), coordinators("c1", "c2")));
+    }
+
+    /** Attack: a party with half of the stake keeps honest coordinators from answering, and has most of what is left. */
+    @Test
+    void agg07SilentStakeCountsAgainstEveryModelAndHalfOfTheStakeIsNotEnough() {
+        start(RESERVES, Map.of("c1", 1_000, "c2", 1_000, "c3", 500, "r1", 750, "r2", 750));
         sealAndOpen(Map.of("c1", "rubbish", "c2", "rubbish", "c3", "m", "a1", "m", "a2", "m"));
         aggregator.deadline();
         assertThat(aggregator.sent()).containsExactly(new ProjectCommand.Unpublished(ROUND, coordinators("r1", "r2")));

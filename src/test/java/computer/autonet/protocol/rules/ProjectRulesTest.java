@@ -24,6 +24,7 @@ import computer.autonet.protocol.account.AccountEvent;
 import computer.autonet.protocol.account.Backing;
 import computer.autonet.protocol.account.KeyUse;
 import computer.autonet.protocol.account.Payment;
+import computer.autonet.protocol.aggregator.AggregationTerms;
 import computer.autonet.protocol.aggregator.AggregatorCommand;
 import computer.autonet.protocol.agreement.AgreementCommand;
 import computer.autonet.protocol.agreement.AgreementRules;
@@ -58,14 +59,18 @@ import computer.autonet.protocol.task.TaskCommand;
 import computer.autonet.protocol.task.TaskResult;
 import computer.autonet.protocol.task.Update;
 import computer.autonet.protocol.task.VoidReason;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 class ProjectRulesTest {
@@ -180,7 +185,12 @@ class ProjectRulesTest {
 
     /** @param appellant who is also convicted */
     private static TaskResult result(List<Seat> certifiers, Optional<Identity> appellant) {
-        var incentives = Tables.with(Tables.<Identity, Long>empty(), SOLVER, 1L << 32);
+        return result(certifiers, appellant, 1L << 32, Tables.empty());
+    }
+
+    private static TaskResult result(
+            List<Seat> certifiers, Optional<Identity> appellant, long incentive, SortedMap<Identity, Long> copied) {
+        var incentives = Tables.with(Tables.<Identity, Long>empty(), SOLVER, incentive);
         var dividends = Tables.with(Tables.<Identity, Long>empty(), COORDINATORS.get(0), 1L << 32);
         return new TaskResult(
                 List.of(PROPOSER),
@@ -190,6 +200,7 @@ class ProjectRulesTest {
                 MemberKey.all(Role.SOLVER, appellant.stream().toList()),
                 List.of(),
                 incentives,
+                copied,
                 dividends,
                 List.of(),
                 certifiers,
@@ -270,7 +281,69 @@ class ProjectRulesTest {
                 1,
                 new PhaseTimes(1_000, 1_000, 1_000, sealMillis, 1_000, 1_000),
                 false,
-                samples);
+                samples,
+                ProjectTerms.USUAL_SHARE,
+                0);
+    }
+
+    private static ProjectTerms paying(boolean privateData, long workPay, long privateWeight) {
+        ProjectTerms usual = Bench.terms();
+        return new ProjectTerms(
+                usual.name(),
+                usual.recipe(),
+                usual.initialModel(),
+                usual.rounds(),
+                usual.reward(),
+                usual.solvers(),
+                usual.coordinators(),
+                usual.truths(),
+                usual.proposers(),
+                usual.attempts(),
+                usual.phases(),
+                privateData,
+                0,
+                workPay,
+                privateWeight);
+    }
+
+    /** Attack: an owner shows a large reward, has all updates, and gets nearly all of the solvers' pay back. */
+    @Test
+    void proj32SharesByWhichSolversWouldWorkForNothingAreNotFounded() {
+        for (long share : new long[] {Long.MIN_VALUE, 0, 249_999, 1_000_001}) {
+            for (var terms : List.of(paying(false, share, 0), paying(true, 0, share))) {
+                assertThat(terms.unfit(Law.FIRST).map(Refusal::code)).contains(Code.INVALID_ARGUMENT);
+            }
+        }
+        assertThat(paying(false, 300_000, 0).unfit(Law.FIRST.with(Parameter.LEAST_OFFER, 400_000)))
+                .isPresent();
+        for (long share : new long[] {250_000, 1_000_000}) {
+            assertThat(paying(false, share, 0).unfit(Law.FIRST)).isEmpty();
+            assertThat(paying(true, 0, share).unfit(Law.FIRST)).isEmpty();
+            assertThat(paying(true, share, share).unfit(Law.FIRST))
+                    .as("work that is never paid")
+                    .isPresent();
+            assertThat(paying(false, share, share).unfit(Law.FIRST))
+                    .as("a weight of nothing")
+                    .isPresent();
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, 750000, 0, 0, 45", "false, 750000, 0, 1, 60", "true, 0, 250000, 1, 15", "true, 0, 750000, 1, 45"
+    })
+    void reward05TheTermsSayWhatWorkAndUsefulnessEarn(
+            boolean privateData, long workPay, long privateWeight, long useful, String earned) {
+        found(paying(privateData, workPay, privateWeight));
+        gather();
+        assertThat(paid(useful << 32, Tables.empty())).containsExactly(earned, "25", "10", "5");
+    }
+
+    @Test
+    void learn07ATaskIsToldTheWeightOfPrivateUpdates() {
+        found(paying(true, 0, 300_000));
+        gather();
+        run();
+        assertThat(project.sent(TaskCommand.Open.class).get(0).terms().weight()).isEqualTo(300_000);
     }
 
     /** Attack: coordinators are charged, since nobody can repeat and measure so much in time. */
@@ -305,6 +378,7 @@ class ProjectRulesTest {
         var member = new Member(
                 BOB.address(),
                 Optional.empty(),
+                0,
                 0,
                 Amount.ofTokens(50),
                 0,
@@ -523,35 +597,56 @@ class ProjectRulesTest {
                 .containsExactlyInAnyOrder("60", "10", "10", "100");
     }
 
-    @Test
-    void agg07ReservesAreEightCoordinatorsThatAreThereAndHaveNoOtherPart() {
-        found(Bench.terms());
-        var others = IntStream.range(0, 9).mapToObj(i -> identity("other " + i)).toList();
-        others.forEach(who -> join(Role.COORDINATOR, who));
-        List.of(SOLVER, PROPOSER).forEach(who -> join(Role.COORDINATOR, who));
-        gather();
+    /** Runs an attempt until its task is decided, and gives the terms of its average. */
+    private AggregationTerms decideWithCommittee(Runnable beforeTheDecision) {
         ProcessId task = run();
         accepted(project.ask(task, new ProjectCommand.DrawCommittee(reference(), List.of(SOLVER, PROPOSER))));
         project.beacon();
+        beforeTheDecision.run();
         var seats =
                 COORDINATORS.stream().map(who -> new Seat(who, Tables.empty())).toList();
-        var decided = new ProjectCommand.Decided(reference(), result(seats, Optional.empty()));
-        var before = project.state;
-        accepted(project.ask(task, decided));
-        List<Identity> reserves =
-                project.sent(AggregatorCommand.Aggregate.class).get(0).terms().reserves();
-        assertThat(reserves).hasSize(8).isSubsetOf(others);
+        accepted(project.ask(task, new ProjectCommand.Decided(reference(), result(seats, Optional.empty()))));
+        return project.sent(AggregatorCommand.Aggregate.class).get(0).terms();
+    }
 
-        project.state = before;
-        accepted(project.ask(reserves.get(0), new ProjectCommand.Attend(Role.COORDINATOR, false)));
-        accepted(project.ask(task, decided));
-        assertThat(project.sent(AggregatorCommand.Aggregate.class)
-                        .get(0)
-                        .terms()
-                        .reserves())
-                .hasSize(8)
-                .isSubsetOf(others)
-                .startsWith(reserves.subList(1, 8).toArray(Identity[]::new));
+    @Test
+    void agg07ReservesAreAllOtherCoordinatorsThatAreThereAndWeighTheirFrozenStake() {
+        found(Bench.terms());
+        var others =
+                IntStream.range(0, 12).mapToObj(i -> identity("other " + i)).toList();
+        others.forEach(who -> join(Role.COORDINATOR, who));
+        Identity large = identity("large");
+        accepted(project.ask(
+                account(large), Bench.join(large, Role.COORDINATOR, Amount.ofTokens(7_000), project.nowMillis)));
+        join(Role.COORDINATOR, SOLVER);
+        gather();
+        AggregationTerms terms = decideWithCommittee(() -> {
+            join(Role.COORDINATOR, identity("late"));
+            for (Identity away : List.of(others.get(0), COORDINATORS.get(0))) {
+                accepted(project.ask(away, new ProjectCommand.Attend(Role.COORDINATOR, false)));
+            }
+        });
+        assertThat(terms.reserves())
+                .hasSize(13)
+                .containsAll(others.subList(1, 12))
+                .contains(large, SOLVER);
+        assertThat(terms.weights())
+                .hasSize(13 + COORDINATORS.size())
+                .containsEntry(large, Amount.ofTokens(7_000))
+                .as("a seat counts although it is away")
+                .containsEntry(COORDINATORS.get(0), terms.weights().get(SOLVER));
+    }
+
+    @Test
+    void agg07BeyondTheBoundSeatsAndReservesWeighTheirLotsAndNothingElse() {
+        found(Bench.terms());
+        IntStream.range(0, 200).forEach(i -> join(Role.COORDINATOR, identity("other " + i)));
+        gather();
+        AggregationTerms terms = decideWithCommittee(() -> {});
+        assertThat(terms.reserves()).hasSizeBetween(64, 128).doesNotContainAnyElementsOf(COORDINATORS);
+        assertThat(terms.weights().keySet()).containsAll(COORDINATORS).containsAll(terms.reserves());
+        assertThat(terms.weights().values().stream().reduce(Amount.ZERO, Amount::plus))
+                .isEqualTo(Amount.ofTokens(128));
     }
 
     /** Publishes a round in which this coordinator signed something false; what its account is asked to pay. */
@@ -888,6 +983,52 @@ class ProjectRulesTest {
                 .containsExactly(new AccountCommand.Pay(
                         0, List.of(new Payment(identity("treasury").address(), Amount.ofTokens(10)))));
         refused(project.ask(aggregation, published), Code.WRONG_PHASE);
+    }
+
+    /** What the round pays from its reward. */
+    private List<String> paid(long incentive, SortedMap<Identity, Long> copied) {
+        ProcessId task = run();
+        var seats = seat(task, List.of(SOLVER, PROPOSER));
+        accepted(project.ask(
+                task, new ProjectCommand.Decided(reference(), result(seats, Optional.empty(), incentive, copied))));
+        accepted(project.ask(
+                aggregation,
+                new ProjectCommand.Published(
+                        reference(), blob("model"), Optional.of(AGGREGATOR), List.of(), List.of())));
+        return project.sent(AccountCommand.Pay.class).stream()
+                .filter(pay -> pay.lock() == REWARD_LOCKED.lock())
+                .flatMap(pay -> pay.payments().stream())
+                .map(payment -> payment.amount().toString())
+                .toList();
+    }
+
+    @Test
+    void task21WorkAndUsefulnessArePaidForOwnImagesOnlyAndNobodyGetsTheRest() {
+        found(Bench.terms());
+        gather();
+        assertThat(paid(1L << 32, Tables.with(Tables.empty(), SOLVER, 250_000L)))
+                .containsExactly("45", "25", "10", "5");
+    }
+
+    /** Attack: a copier joins when the law has shortened the lock, so that its stake is free before that of the original. */
+    @Test
+    void task20WhoJoinedFirstComesFirstWhateverItsAddressAndItsLock() {
+        found(judged(2, 1, 0, 1_000));
+        List<Identity> solvers =
+                Stream.of(SOLVER, BOB).sorted(Comparator.reverseOrder()).toList();
+        join(Role.SOLVER, solvers.get(0));
+        project.law = Law.FIRST.with(Parameter.SOLVER_LOCK, Parameter.SOLVER_LOCK.least());
+        join(Role.SOLVER, solvers.get(1));
+        join(Role.PROPOSER, ALICE);
+        COORDINATORS.forEach(c -> join(Role.COORDINATOR, c));
+        join(Role.AGGREGATOR, AGGREGATOR);
+        propose();
+        project.done(escrow, REWARD, REWARD_LOCKED);
+        project.beacon();
+        solvers.forEach(
+                who -> project.done(owned(Kind.SOLVER, who.address()), new SolverCommand.Assign(reference(), who)));
+        assertThat(project.sent(TaskCommand.Open.class).get(0).terms().solvers())
+                .isEqualTo(solvers);
     }
 
     @Test

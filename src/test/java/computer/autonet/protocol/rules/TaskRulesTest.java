@@ -83,6 +83,7 @@ class TaskRulesTest {
                 SOLVERS,
                 data,
                 samples,
+                Law.WHOLE,
                 3,
                 Bench.terms().phases(),
                 Law.FIRST));
@@ -292,7 +293,8 @@ class TaskRulesTest {
 
     private static Vote about(List<Identity> unreadable, List<Identity> odd) {
         Vote usual = vote(10_000, 10_000);
-        return new Vote(unreadable, odd, usual.scores(), List.of(), List.of(), List.of(), usual.evidence());
+        return new Vote(
+                unreadable, odd, usual.scores(), List.of(), List.of(), List.of(), Tables.empty(), usual.evidence());
     }
 
     private void untilVotes() {
@@ -686,6 +688,56 @@ class TaskRulesTest {
         var result = task.sent(ProjectCommand.Decided.class).get(0).result();
         assertThat(result.silent()).containsExactly(new MemberKey(Role.SOLVER, SOLVERS.get(0)));
         assertThat(result.accepted().stream().map(u -> u.solver())).containsExactly(SOLVERS.get(1));
+    }
+
+    private static Vote copied(Vote vote, Identity solver, long part) {
+        return new Vote(
+                List.of(),
+                List.of(),
+                vote.scores(),
+                vote.rejected(),
+                List.of(),
+                List.of(),
+                Tables.with(Tables.empty(), solver, part),
+                vote.evidence());
+    }
+
+    @Test
+    void task21MostSeatsSayHowMuchIsCopiedAndASeatThatSaysMoreEarnsNothing() {
+        untilSharing();
+        SOLVERS.forEach(solver -> accepted(task.ask(solver, share())));
+        Identity second = SOLVERS.get(1);
+        vote(1, copied(vote(0, 0), second, 490_001), copied(vote(0, 0), second, 490_000));
+        var result = task.sent(ProjectCommand.Decided.class).get(0).result();
+        assertThat(result.copied()).isEqualTo(Tables.with(Tables.<Identity, Long>empty(), second, 490_000L));
+        assertThat(result.poorCoordinators()).containsExactly(COMMITTEE.get(0));
+    }
+
+    @Test
+    void task21WhatIsCopiedIsSealedAndIsAPartOfAnAcceptedUpdatesImages() {
+        untilSharing();
+        SOLVERS.forEach(solver -> accepted(task.ask(solver, share())));
+        Identity second = SOLVERS.get(1);
+        Vote sealed = copied(vote(0, 0), second, Law.WHOLE);
+        COMMITTEE.forEach(c -> seal(c, sealed));
+        Identity seat = COMMITTEE.get(0);
+        var rejecting =
+                new Vote(Tables.with(Tables.empty(), SOLVERS.get(0), 0L), List.of(second), List.of(), List.of(), SALT);
+        for (Vote unfit : List.of(
+                copied(sealed, second, 0), copied(sealed, second, Law.WHOLE + 1), copied(rejecting, second, 1))) {
+            refused(task.ask(seat, new TaskCommand.OpenVote(unfit, SALT)), Code.INVALID_ARGUMENT);
+        }
+        refused(task.ask(seat, new TaskCommand.OpenVote(copied(sealed, second, 1), SALT)), Code.COMMITMENT_MISMATCH);
+        accepted(task.ask(seat, new TaskCommand.OpenVote(sealed, SALT)));
+    }
+
+    @Test
+    void task21NobodyCanSayThatPrivateDataIsCopied() {
+        untilSeating();
+        seat();
+        Vote vote = copied(vote(0, 0), SOLVERS.get(1), 1);
+        COMMITTEE.forEach(c -> seal(c, vote));
+        refused(task.ask(COMMITTEE.get(0), new TaskCommand.OpenVote(vote, SALT)), Code.INVALID_ARGUMENT);
     }
 
     @Test

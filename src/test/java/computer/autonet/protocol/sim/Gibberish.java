@@ -98,12 +98,11 @@ final class Gibberish {
 
     Command commandOf(Kind kind) {
         var types = PERMITTED.computeIfAbsent(kind, k -> byName(commands(k).toArray(Class<?>[]::new)));
-        // Some values are refused by the records themselves: no message with them can be decoded.
         for (int attempt = 0; attempt < 20; attempt++) {
             try {
                 return (Command) make(types[random.nextInt(types.length)]);
             } catch (IllegalArgumentException e) {
-                continue;
+                // Some values are refused by the records themselves: no message with them can be decoded.
             }
         }
         return new AccountCommand.Withdraw(random.nextLong());

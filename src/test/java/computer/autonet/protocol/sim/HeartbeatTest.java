@@ -61,6 +61,7 @@ class HeartbeatTest {
     }
 
     @Test
+    @Tag("slow")
     void cert13WhileHalfOfTheStakeSignsNothingNoRoundBeginsAndNobodyPaysAndThenWorkGoesOnByItself() {
         signNothingFor(20 * MINUTE);
     }

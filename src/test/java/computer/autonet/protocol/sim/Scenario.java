@@ -177,7 +177,9 @@ final class Scenario {
                 1 + world.random.nextInt(3),
                 new PhaseTimes(2_000, 2_000, 1_500, 2_500, 2_000, 2_000),
                 false,
-                world.chance(30) ? 1 : 0);
+                world.chance(30) ? 1 : 0,
+                333_333L + 111_111L * truths,
+                0);
     }
 
     private void found() {

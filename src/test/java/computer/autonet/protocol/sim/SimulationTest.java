@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 /** Whole projects under faults, seed by seed; a failure names the seed that repeats it. */
 class SimulationTest {
     /** More by {@code ./autonet soak faults}. */
-    private static final int SEEDS = 12;
+    private static final int SEEDS = 14;
 
     @Test
     void everyAttemptEndsAndNoMoneyIsLostWhateverFailsAndTheSameSeedGivesTheSameLogs() {

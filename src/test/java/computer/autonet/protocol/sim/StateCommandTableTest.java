@@ -216,6 +216,7 @@ class StateCommandTableTest {
     }
 
     @Test
+    @Tag("slow")
     void whatIsAcceptedInALogActsInTheTable() throws IOException {
         var seen = new TreeSet<String>();
         for (World world : played()) {
@@ -236,6 +237,7 @@ class StateCommandTableTest {
 
     /** Each message of a log is put to the other states that its process had, from the one who sent it. */
     @Test
+    @Tag("slow")
     void whatTheTablesRefuseIsRefusedWithThatCode() throws IOException {
         var refusing = new TreeSet<String>();
         for (Kind kind : Gibberish.KINDS) {

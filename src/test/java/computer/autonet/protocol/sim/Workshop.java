@@ -331,7 +331,9 @@ final class Workshop {
                 10,
                 PHASES,
                 false,
-                world.chance(30) ? 2 : 0);
+                world.chance(30) ? 2 : 0,
+                ProjectTerms.USUAL_SHARE,
+                0);
         SigningKey owner = key(0);
         ProcessId account = world.account(owner.identity());
         var create = new AccountCommand.Create(new ProjectCommand.Found(owner.identity(), terms), BUDGET, Asset.ATN);

@@ -1,0 +1,40 @@
+package computer.autonet.engine.work;
+
+import computer.autonet.base.BlobId;
+import computer.autonet.base.Identity;
+import computer.autonet.base.ProcessId;
+import computer.autonet.port.Examples;
+import computer.autonet.protocol.crypto.Salt;
+import computer.autonet.protocol.learning.Parameters;
+import computer.autonet.protocol.task.Update;
+import java.util.List;
+import java.util.Optional;
+
+/** What the participants of one engine work out once for all of them, because each would get the same bits (WORK-23). */
+final class Outcomes {
+    /** Parameters of updates, 64 MiB of them: more than two rounds of ordinary models have. */
+    private static final long MOST_PARAMETERS = 1 << 24;
+
+    private static final long MOST_BYTES_OF_SETS = 16 << 20;
+    private static final long MOST_APPRAISALS = 64;
+
+    /** A solver's set as it is stored, and what opens it. */
+    record SealedSet(BlobId ciphertext, Salt salt) {}
+
+    /**
+     * What of a task a seat could read, which is all that its appraisal depends on.
+     *
+     * @param known models of the round before
+     */
+    record Readable(ProcessId task, List<Identity> proposers, List<Identity> solvers, List<BlobId> known) {}
+
+    /** Committees and aggregators all read the same ones. */
+    final Once<Update, Optional<Parameters>> updates =
+            new Once<>(MOST_PARAMETERS, read -> read.map(Parameters::count).orElse(0));
+
+    /** A solver shares the same one in every round. */
+    final Once<SealedSet, Optional<Examples>> sets =
+            new Once<>(MOST_BYTES_OF_SETS, read -> read.map(Examples::memory).orElse(0L));
+
+    final Once<Readable, Appraisal.Result> appraisals = new Once<>(MOST_APPRAISALS, result -> 1);
+}
