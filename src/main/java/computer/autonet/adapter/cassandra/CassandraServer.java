@@ -232,6 +232,7 @@ public final class CassandraServer implements AutoCloseable {
                 "-Xms384m",
                 "-Xmx384m",
                 "-XX:+UseSerialGC",
+                "-XX:MetaspaceSize=256m",
                 "-XX:MaxDirectMemorySize=192m",
                 "-XX:TieredStopAtLevel=1",
                 "-Djdk.attach.allowAttachSelf=true",

@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.actor.ExtendedActorSystem;
-import org.apache.pekko.cluster.Cluster;
 import org.apache.pekko.coordination.lease.LeaseSettings;
 
 /** A lease that is a row in Cassandra, for clusters. */
@@ -16,17 +15,14 @@ public final class CassandraLease extends KeptLease {
         super(settings, system, store(settings.leaseConfig(), system));
     }
 
-    /**
-     * Whether another node than this one holds a lease: then a cluster is there, whatever this node can reach of it (LEASE-08).
-     * What an earlier life of this node left behind does not count.
-     */
-    public static CompletionStage<Boolean> heldByOthers(ExtendedActorSystem system) {
-        return heldByOthers(system, Cluster.get(system).selfMember().address().hostPort());
-    }
-
-    /** Whether anybody but this owner holds a lease. */
-    public static CompletionStage<Boolean> heldByOthers(ExtendedActorSystem system, String owner) {
-        return store(system).heldByOthers(owner);
+    /** Who holds a lease beside this owner, whose earlier lives do not count either. */
+    public static CompletionStage<List<String>> otherOwners(ExtendedActorSystem system, String owner) {
+        return holdings(system)
+                .thenApply(all -> all.stream()
+                        .map(LeaseHolding::owner)
+                        .filter(other -> !other.equals(owner))
+                        .distinct()
+                        .toList());
     }
 
     /**

@@ -1,124 +1,137 @@
 package computer.autonet.adapter.lease;
 
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
 import com.datastax.oss.driver.api.core.CqlSession;
 import com.datastax.oss.driver.api.core.DefaultConsistencyLevel;
 import com.datastax.oss.driver.api.core.cql.AsyncResultSet;
 import com.datastax.oss.driver.api.core.cql.Row;
-import com.datastax.oss.driver.api.core.cql.SimpleStatement;
-import computer.autonet.adapter.cassandra.KeyspaceTable;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Leases as rows that change by lightweight transactions. The holder's cell has a time to live, so that the database itself
- * forgets a silent one and no client's clock decides (LEASE-03); the epoch's cell has none.
+ * The leases of one process as rows that change by lightweight transactions. Each names the session that keeps it (LEASE-12), whose
+ * time the database counts, so that no client's clock decides (LEASE-03).
  */
 final class CassandraLeaseStore implements LeaseStore {
-    private final KeyspaceTable table;
+    private record Holding(String lease, String holder) {}
 
-    CassandraLeaseStore(Supplier<CompletionStage<CqlSession>> session, String keyspace, int replicationFactor) {
-        this.table = new KeyspaceTable(
-                session, keyspace, replicationFactor, "leases", "name text PRIMARY KEY, epoch bigint, holder text");
+    /** A row that may be taken, with the ended session that it still names. */
+    private record Free(long epoch, @Nullable String session) {}
+
+    private final LeaseTable table;
+    private final Sessions sessions;
+
+    /** The session that each row of this process is known to name. */
+    private final Map<Holding, String> held = new ConcurrentHashMap<>();
+
+    CassandraLeaseStore(Supplier<CompletionStage<CqlSession>> database, String keyspace, int replicationFactor) {
+        this.table = new LeaseTable(database, keyspace, replicationFactor);
+        this.sessions = new Sessions(table);
     }
 
     @Override
     public CompletionStage<OptionalLong> take(String lease, String holder, Duration ttl) {
-        return table.ready()
-                .thenCompose(cql -> read(cql, lease)
-                        .thenCompose(row -> row == null
-                                ? create(cql, lease).thenCompose(created -> swap(cql, lease, 0, holder, ttl))
-                                : row.isNull("holder")
-                                        ? swap(cql, lease, row.getLong("epoch"), holder, ttl)
-                                        : CompletableFuture.completedFuture(OptionalLong.empty())));
+        return free(lease)
+                .thenCompose(free -> free.isEmpty()
+                        ? completedFuture(OptionalLong.empty())
+                        : sessions.prolonged(ttl)
+                                .thenCompose(session -> swap(new Holding(lease, holder), free.get(), session)));
     }
 
-    private CompletionStage<@Nullable Row> read(CqlSession cql, String lease) {
-        return cql.executeAsync(SimpleStatement.newInstance(
-                                "SELECT epoch, holder FROM " + table.name() + " WHERE name = ?", lease)
-                        .setConsistencyLevel(DefaultConsistencyLevel.SERIAL))
-                .thenApply(AsyncResultSet::one);
+    private CompletionStage<Optional<Free>> free(String lease) {
+        return table.read(DefaultConsistencyLevel.SERIAL, "SELECT epoch, session FROM %s WHERE name = ?", lease)
+                .thenCompose(found -> {
+                    Row row = found.one();
+                    if (row == null) {
+                        return create(lease, 0).thenApply(created -> Optional.of(new Free(0, null)));
+                    }
+                    String session = row.getString("session");
+                    var free = Optional.of(new Free(row.getLong("epoch"), session));
+                    return session == null
+                            ? completedFuture(free)
+                            : sessions.end(session).thenApply(ended -> free.filter(any -> ended));
+                });
     }
 
-    private CompletionStage<Boolean> create(CqlSession cql, String lease) {
-        return transact(cql, "INSERT INTO " + table.name() + " (name, epoch) VALUES (?, 0) IF NOT EXISTS", lease);
+    private CompletionStage<Boolean> create(String lease, long epoch) {
+        return table.applied("INSERT INTO %s (name, epoch) VALUES (?, ?) IF NOT EXISTS", lease, epoch);
     }
 
-    /** The next epoch and the new holder in one transaction, if the row is still as it was read. */
-    private CompletionStage<OptionalLong> swap(CqlSession cql, String lease, long epoch, String holder, Duration ttl) {
-        return transact(
-                        cql,
-                        "BEGIN BATCH UPDATE " + table.name()
-                                + " SET epoch = ? WHERE name = ? IF epoch = ? AND holder = null; UPDATE " + table.name()
-                                + " USING TTL ? SET holder = ? WHERE name = ?; APPLY BATCH",
-                        epoch + 1,
-                        lease,
-                        epoch,
-                        seconds(ttl),
-                        holder,
-                        lease)
-                .thenApply(applied -> applied ? OptionalLong.of(epoch + 1) : OptionalLong.empty());
+    private CompletionStage<OptionalLong> swap(Holding holding, Free free, String session) {
+        return sessions.risking(() -> set(holding.lease, free, free.epoch + 1, holding.holder, session), () -> true)
+                .thenApply(applied -> {
+                    if (!applied) {
+                        return OptionalLong.empty();
+                    }
+                    held.put(holding, session);
+                    return OptionalLong.of(free.epoch + 1);
+                });
     }
 
-    /**
-     * Each new holding has a new epoch, so one that is unchanged shows that nobody else held the lease. Several renewals of one
-     * holder may be under way, and the other may have been faster to enter it again.
-     */
+    /** If the row is still as it was read. */
+    private CompletionStage<Boolean> set(
+            String lease, Free free, long epoch, @Nullable String holder, @Nullable String session) {
+        return table.applied(
+                "UPDATE %s SET epoch = ?, holder = ?, session = ? WHERE name = ? IF epoch = ? AND session = ?",
+                epoch, holder, session, lease, free.epoch, free.session);
+    }
+
     @Override
     public CompletionStage<Boolean> renew(String lease, String holder, long epoch, Duration ttl) {
-        return table.ready()
-                .thenCompose(cql -> remember(cql, lease, holder, epoch, holder, ttl)
-                        .thenCompose(found -> found.isEmpty()
-                                ? remember(cql, lease, null, epoch, holder, ttl)
-                                : CompletableFuture.completedFuture(found))
-                        .thenApply(found -> found.filter(holder::equals).isPresent()));
+        var holding = new Holding(lease, holder);
+        return sessions.prolonged(ttl).thenCompose(session -> {
+            String named = held.get(holding);
+            return named == null || named.equals(session)
+                    ? completedFuture(named != null)
+                    : move(holding, epoch, session);
+        });
     }
 
-    /**
-     * Lets the row remember the holder if it is as expected.
-     *
-     * @return the holder under this epoch afterwards; another than any if there is a later epoch
-     */
-    private CompletionStage<Optional<String>> remember(
-            CqlSession cql, String lease, @Nullable String before, long epoch, String holder, Duration ttl) {
-        return execute(
-                        cql,
-                        "UPDATE " + table.name()
-                                + " USING TTL ? SET holder = ? WHERE name = ? IF holder = ? AND epoch = ?",
-                        seconds(ttl),
-                        holder,
-                        lease,
-                        before,
-                        epoch)
+    /** To a later session. Each new holding has a new epoch, so one that is unchanged shows that nobody else held the lease. */
+    private CompletionStage<Boolean> move(Holding holding, long epoch, String session) {
+        return sessions.risking(
+                        () -> table.transact(
+                                "UPDATE %s SET session = ? WHERE name = ? IF holder = ? AND epoch = ? AND session <= ?",
+                                session, holding.lease, holding.holder, epoch, session),
+                        () -> !held.containsKey(holding))
                 .thenApply(result -> {
                     if (result.wasApplied()) {
-                        return Optional.of(holder);
+                        held.replace(holding, session);
+                        return true;
                     }
                     Row row = result.one();
-                    boolean same = row != null
-                            && row.getColumnDefinitions().contains("epoch")
+                    // A later renewal was faster, and its session lives longer.
+                    boolean kept = row != null
+                            && row.getColumnDefinitions().contains("holder")
+                            && holding.holder.equals(row.getString("holder"))
                             && row.getLong("epoch") == epoch;
-                    return same ? Optional.ofNullable(row.getString("holder")) : Optional.of("");
+                    if (!kept) {
+                        held.remove(holding);
+                    }
+                    return kept;
                 });
     }
 
     @Override
     public CompletionStage<Boolean> release(String lease, String holder, long epoch) {
-        return table.ready()
-                .thenCompose(cql -> transact(
-                        cql,
-                        "UPDATE " + table.name() + " SET holder = null WHERE name = ? IF holder = ? AND epoch = ?",
-                        lease,
-                        holder,
-                        epoch));
+        held.remove(new Holding(lease, holder));
+        return sessions.risking(
+                () -> table.applied(
+                        "UPDATE %s SET holder = null, session = null WHERE name = ? IF holder = ? AND epoch = ?",
+                        lease, holder, epoch),
+                () -> true);
     }
 
     /**
@@ -127,89 +140,50 @@ final class CassandraLeaseStore implements LeaseStore {
      * @return false if somebody holds the lease
      */
     CompletionStage<Boolean> raise(String lease, long epoch) {
-        return table.ready()
-                .thenCompose(cql -> transact(
-                                cql,
-                                "INSERT INTO " + table.name() + " (name, epoch) VALUES (?, ?) IF NOT EXISTS",
-                                lease,
-                                epoch)
-                        .thenCompose(created -> created
-                                ? CompletableFuture.completedFuture(true)
-                                : execute(
-                                                cql,
-                                                "UPDATE " + table.name()
-                                                        + " SET epoch = ? WHERE name = ? IF epoch < ? AND holder = null",
-                                                epoch,
-                                                lease,
-                                                epoch)
-                                        .thenApply(CassandraLeaseStore::isFree)));
-    }
-
-    private static boolean isFree(AsyncResultSet raised) {
-        Row row = raised.wasApplied() ? null : raised.one();
-        return row == null || row.isNull("holder");
-    }
-
-    /** Whether anybody but this owner holds any lease, as far as a majority of the database's copies knows. */
-    CompletionStage<Boolean> heldByOthers(String owner) {
-        return table.ready()
-                .thenCompose(cql -> cql.executeAsync(SimpleStatement.newInstance("SELECT holder FROM " + table.name())
-                        .setConsistencyLevel(DefaultConsistencyLevel.QUORUM)))
-                .thenCompose(page -> anyOther(page, owner + Leases.OWNER_END));
-    }
-
-    private static CompletionStage<Boolean> anyOther(AsyncResultSet page, String own) {
-        for (Row row : page.currentPage()) {
-            String holder = row.getString("holder");
-            if (holder != null && !holder.startsWith(own)) {
-                return CompletableFuture.completedFuture(true);
-            }
-        }
-        return page.hasMorePages()
-                ? page.fetchNextPage().thenCompose(next -> anyOther(next, own))
-                : CompletableFuture.completedFuture(false);
+        return create(lease, epoch)
+                .thenCompose(created -> created
+                        ? completedFuture(true)
+                        : free(lease)
+                                .thenCompose(free -> free.map(
+                                                row -> set(lease, row, Math.max(row.epoch, epoch), null, null))
+                                        .orElse(completedFuture(false))));
     }
 
     /** Every lease that somebody holds, as far as a majority of the database's copies knows. */
     CompletionStage<List<LeaseHolding>> holdings() {
-        return table.ready()
-                .thenCompose(cql -> cql.executeAsync(SimpleStatement.newInstance(
-                                "SELECT name, epoch, holder, writetime(holder) AS written FROM " + table.name())
-                        .setConsistencyLevel(DefaultConsistencyLevel.QUORUM)))
-                .thenCompose(page -> holdings(page, new ArrayList<>()));
+        return table.read(
+                        DefaultConsistencyLevel.QUORUM,
+                        "SELECT name, epoch, holder, session, writetime(alive) AS written FROM %s")
+                .thenCompose(page -> rows(page, new ArrayList<>()))
+                .thenApply(CassandraLeaseStore::holdings);
     }
 
-    private static CompletionStage<List<LeaseHolding>> holdings(AsyncResultSet page, List<LeaseHolding> found) {
+    private static CompletionStage<List<Row>> rows(AsyncResultSet page, List<Row> found) {
+        page.currentPage().forEach(found::add);
+        return page.hasMorePages()
+                ? page.fetchNextPage().thenCompose(next -> rows(next, found))
+                : completedFuture(found);
+    }
+
+    private static List<LeaseHolding> holdings(List<Row> rows) {
         long nowMicros = TimeUnit.MILLISECONDS.toMicros(System.currentTimeMillis());
-        for (Row row : page.currentPage()) {
-            String holder = row.getString("holder");
-            if (holder != null) {
+        Map<String, Duration> prolonged = new HashMap<>();
+        for (Row row : rows) {
+            if (!row.isNull("written")) {
                 // The clocks of the database and of this machine may differ a little.
                 long micros = Math.max(0, nowMicros - row.getLong("written"));
-                found.add(new LeaseHolding(
-                        String.valueOf(row.getString("name")),
-                        Leases.owner(holder),
-                        row.getLong("epoch"),
-                        Duration.of(micros, ChronoUnit.MICROS)));
+                prolonged.put(row.getString("name"), Duration.of(micros, ChronoUnit.MICROS));
             }
         }
-        return page.hasMorePages()
-                ? page.fetchNextPage().thenCompose(next -> holdings(next, found))
-                : CompletableFuture.completedFuture(found);
-    }
-
-    private static CompletionStage<Boolean> transact(CqlSession cql, String statement, @Nullable Object... values) {
-        return execute(cql, statement, values).thenApply(AsyncResultSet::wasApplied);
-    }
-
-    private static CompletionStage<AsyncResultSet> execute(
-            CqlSession cql, String statement, @Nullable Object... values) {
-        return cql.executeAsync(SimpleStatement.newInstance(statement, values)
-                .setConsistencyLevel(DefaultConsistencyLevel.QUORUM)
-                .setSerialConsistencyLevel(DefaultConsistencyLevel.SERIAL));
-    }
-
-    private static int seconds(Duration ttl) {
-        return Math.toIntExact(ttl.toSeconds());
+        List<LeaseHolding> found = new ArrayList<>();
+        for (Row row : rows) {
+            String holder = row.getString("holder");
+            Duration since = prolonged.get(row.getString("session"));
+            if (holder != null && since != null) {
+                found.add(new LeaseHolding(
+                        String.valueOf(row.getString("name")), Leases.owner(holder), row.getLong("epoch"), since));
+            }
+        }
+        return found;
     }
 }

@@ -149,6 +149,10 @@ public final class IdentityLeases {
                     if (result.wasApplied()) {
                         return CompletableFuture.completedFuture(self);
                     }
+                    if (released) {
+                        // A renewal that was under way must not take again what has been given back.
+                        return CompletableFuture.failedFuture(new IllegalStateException("this node has ended"));
+                    }
                     Row row = result.one();
                     String found = row != null && row.getColumnDefinitions().contains("holder")
                             ? row.getString("holder")

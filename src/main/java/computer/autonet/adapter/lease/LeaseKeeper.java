@@ -78,6 +78,7 @@ final class LeaseKeeper {
         String token;
         long mine;
         long sent;
+        Term doubted;
         synchronized (this) {
             if (held()) {
                 return CompletableFuture.completedFuture(true);
@@ -85,12 +86,17 @@ final class LeaseKeeper {
             if (taking != null) {
                 return taking;
             }
+            doubted = term;
             term = null;
             taking = new CompletableFuture<>();
             answer = taking;
             mine = ++turn;
             token = owner + "#" + mine;
             sent = time.now();
+        }
+        if (doubted != null) {
+            // LEASE-13: the store keeps it for as long as this process renews any other.
+            giveBack(doubted.token, OptionalLong.of(doubted.epoch)).run();
         }
         store.take(lease, token, timing.ttl())
                 .whenComplete((epoch, failure) -> step(() -> onTaken(mine, token, sent, epoch, failure)));
@@ -155,7 +161,7 @@ final class LeaseKeeper {
         term = new Term(token, lastEpoch, until, sent);
         long current = turn;
         return () -> {
-            time.after(timing.interval(), () -> renew(current));
+            renewLater(current);
             answer.complete(true);
         };
     }
@@ -182,7 +188,13 @@ final class LeaseKeeper {
         }
         store.renew(lease, now.token, now.epoch, timing.ttl())
                 .whenComplete((kept, failure) -> step(() -> onRenewed(current, now, sent, kept)));
-        time.after(timing.interval(), () -> renew(current));
+        renewLater(current);
+    }
+
+    /** At the same moment as all other leases of this process, so that they share a request (LEASE-12). */
+    private void renewLater(long current) {
+        long interval = timing.interval().toNanos();
+        time.after(Duration.ofNanos(interval - Math.floorMod(time.now(), interval)), () -> renew(current));
     }
 
     /** @param kept nothing if the request failed: that extends nothing and ends nothing */

@@ -8,8 +8,8 @@ import java.util.concurrent.CompletionStage;
 interface LeaseStore {
     /**
      * Takes the lease if nobody has it. The answer is the new epoch, one above the last (LEASE-01), or nothing if somebody
-     * has it, be it an earlier attempt of the same process: an attempt names a holder of its own (LEASE-07). The row forgets the holder {@code ttl} after it was
-     * written, at most {@link LeaseTiming#margin} early.
+     * has it, be it an earlier attempt of the same process: an attempt names a holder of its own (LEASE-07). The store keeps the holder for {@code ttl}, less at most
+     * {@link LeaseTiming#margin}, and may keep it for as long as this process renews other leases.
      */
     CompletionStage<OptionalLong> take(String lease, String holder, Duration ttl);
 

@@ -16,6 +16,7 @@ import computer.autonet.protocol.process.Event;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -66,8 +67,8 @@ public final class FollowedLaws implements Supplier<LawSchedule> {
     private final InstantSource clock;
     private final Consumer<Lacking> stop;
     private final SortedMap<Long, Law> enacted = new TreeMap<>();
+    private final Map<String, Long> complainedMillis = new HashMap<>();
     private long nextSequence;
-    private long complainedMillis;
     private volatile LawSchedule known;
     private volatile long readMillis;
 
@@ -145,8 +146,8 @@ public final class FollowedLaws implements Supplier<LawSchedule> {
     }
 
     private void complain(long now, String text, Object... facts) {
-        if (now - complainedMillis >= QUIET.toMillis()) {
-            complainedMillis = now;
+        if (now - complainedMillis.getOrDefault(text, 0L) >= QUIET.toMillis()) {
+            complainedMillis.put(text, now);
             LOG.error(text, facts);
         }
     }

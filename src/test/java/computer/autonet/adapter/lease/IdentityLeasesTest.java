@@ -87,6 +87,8 @@ class IdentityLeasesTest {
     @Test
     void whatAKilledNodeHeldIsFreeAfterItsTimeAndForItsOwnNextLifeAtOnce() throws Exception {
         Hash bob = Hash.digest("bob");
+        // The first question makes the table, which takes long.
+        assertThat(await(node("one:1", "looking", NEVER).holder(bob))).isEmpty();
         long taken = System.nanoTime();
         assertThat(await(node("one:1", "killed", NEVER).take(bob))).isEmpty();
         assertThat(await(node("one:1", "next, killed, too", NEVER).take(bob))).isEmpty();

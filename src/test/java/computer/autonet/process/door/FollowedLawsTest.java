@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 class FollowedLawsTest {
     private static final long NOW = 1_700_000_000_000L;
 
-    private static final UnknownVersionException WHY =
+    private final UnknownVersionException why =
             KnownVersions.lacking(Law.FIRST.with(Parameter.RULES_VERSION, 999)).orElseThrow();
 
     private static Duration pause(Law law, Optional<Lacking> lacking) {
@@ -32,10 +32,10 @@ class FollowedLawsTest {
 
     @Test
     void law07AProgramThatHasToStopDoesSoTwentySecondsBeforeAndNotAtItsNextUsualLook() {
-        assertThat(pause(Law.FIRST, Optional.of(new Lacking(NOW + 30_000, WHY))))
+        assertThat(pause(Law.FIRST, Optional.of(new Lacking(NOW + 30_000, why))))
                 .isEqualTo(Duration.ofSeconds(10));
-        assertThat(pause(Law.FIRST, Optional.of(new Lacking(NOW + 300_000, WHY))))
+        assertThat(pause(Law.FIRST, Optional.of(new Lacking(NOW + 300_000, why))))
                 .isEqualTo(Duration.ofMinutes(1));
-        assertThat(pause(Law.FIRST, Optional.of(new Lacking(NOW, WHY)))).isEqualTo(Duration.ofMinutes(1));
+        assertThat(pause(Law.FIRST, Optional.of(new Lacking(NOW, why)))).isEqualTo(Duration.ofMinutes(1));
     }
 }

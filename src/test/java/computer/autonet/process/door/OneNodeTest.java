@@ -4,6 +4,7 @@ import static computer.autonet.process.door.TestNode.await;
 import static computer.autonet.testkit.People.ALICE;
 import static computer.autonet.testkit.People.BOB;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import computer.autonet.base.Amount;
 import computer.autonet.base.Bytes;
@@ -14,8 +15,11 @@ import computer.autonet.codec.EntryCodec;
 import computer.autonet.entity.Entities;
 import computer.autonet.entity.account.AccountActor;
 import computer.autonet.process.host.HostFixture;
+import computer.autonet.process.host.HostedKind;
+import computer.autonet.process.host.ProcessRegions;
 import computer.autonet.process.host.ProcessView;
 import computer.autonet.process.host.Question;
+import computer.autonet.process.host.Request;
 import computer.autonet.protocol.process.Code;
 import computer.autonet.protocol.project.ProjectCommand;
 import computer.autonet.protocol.role.Role;
@@ -25,11 +29,14 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.apache.pekko.actor.ActorRef;
 import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
 import org.apache.pekko.cluster.sharding.ClusterSharding;
 import org.apache.pekko.cluster.sharding.ShardRegion;
+import org.apache.pekko.coordination.lease.javadsl.Lease;
+import org.apache.pekko.coordination.lease.javadsl.LeaseProvider;
 import org.apache.pekko.stream.javadsl.Sink;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -80,6 +87,32 @@ class OneNodeTest {
                         .hasSize(2);
                 return true;
             });
+        }
+    }
+
+    @Test
+    void node04HealthFailsWhileNoShardOfAKindAnswers() {
+        List<HostedKind> kinds = List.of(AccountActor.KIND);
+        try (var node = new TestNode(directory, CLOCK, "", kinds, Optional.empty())) {
+            TestProbe<Object> waiting = TestProbe.create(node.system);
+            Supplier<Void> health = () -> await(node.regions.answer(node.system, Duration.ofSeconds(1)));
+            waiting.awaitAssert(TestNode.PATIENCE, health::get);
+            List<Lease> taken =
+                    ProcessRegions.leases(
+                                    node.system.name(),
+                                    kinds,
+                                    node.system.settings().config())
+                            .stream()
+                            .map(name -> LeaseProvider.get(node.system).getLease(name, "autonet.lease", "another"))
+                            .toList();
+            taken.forEach(lease -> assertThat(await(lease.acquire())).isTrue());
+
+            node.regions.send(People.account(ALICE), new Request.Wake());
+            waiting.awaitAssert(
+                    TestNode.PATIENCE,
+                    () -> assertThatThrownBy(health::get).hasRootCauseMessage("no answer of kind account"));
+            taken.forEach(lease -> await(lease.release()));
+            waiting.awaitAssert(TestNode.PATIENCE, health::get);
         }
     }
 

@@ -45,6 +45,7 @@ class DeadlineTest {
                 List.of(),
                 List.of(new Seat(ALICE.identity(), Tables.empty())),
                 List.of(),
+                Tables.empty(),
                 List.of(ALICE.identity(), BOB.identity()),
                 TURN_MILLIS,
                 TURN_MILLIS);

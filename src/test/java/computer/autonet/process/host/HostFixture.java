@@ -45,8 +45,7 @@ public final class HostFixture implements AutoCloseable {
     public static final class Hand implements InstantSource, Fencing {
         public volatile long millis = START;
 
-        /** Of the test's thread alone. */
-        public void pass(long more) {
+        public synchronized void pass(long more) {
             millis = millis + more;
         }
 

@@ -46,7 +46,7 @@ class SubmitTest {
             Bytes message = transfer(ALICE, BOB, "1", 1, host.hand.millis);
             Answer first = host.submit(alice, message);
             assertThat(first).isInstanceOf(Answer.Receipted.class);
-            host.hand.millis += 1_000;
+            host.hand.pass(1_000);
             assertThat(host.submit(alice, message)).isEqualTo(first);
             assertThat(host.entries(account(ALICE))).hasSize(1);
         }

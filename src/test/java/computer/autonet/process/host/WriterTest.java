@@ -149,7 +149,7 @@ class WriterTest {
             ActorRef<Request> alice = host.start(account(ALICE), AccountActor.KIND);
             for (long nonce = 1; nonce <= 12; nonce++) {
                 host.submit(alice, transfer(ALICE, BOB, "1", nonce, host.hand.millis));
-                host.hand.millis += 10;
+                host.hand.pass(10);
             }
             ProcessView before = host.state(alice);
             String id = ProcessActor.persistenceId(account(ALICE)).id();

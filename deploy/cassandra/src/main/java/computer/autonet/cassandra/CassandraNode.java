@@ -84,6 +84,7 @@ public final class CassandraNode {
             key_cache_size: 4MiB
             counter_cache_size: 1MiB
             file_cache_size: 32MiB
+            native_transport_max_threads: 16
             concurrent_reads: 4
             concurrent_writes: 8
             concurrent_compactors: 1
