@@ -13,6 +13,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Flow;
+import java.util.concurrent.atomic.AtomicLong;
 import org.apache.pekko.Done;
 import org.apache.pekko.NotUsed;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -48,7 +49,7 @@ final class Upload {
     private final Executor executor;
 
     private int stripes;
-    private volatile long received;
+    private final AtomicLong received = new AtomicLong();
     private volatile boolean waits;
 
     /** Completes when nothing of the present sender is on its way any more. */
@@ -67,7 +68,7 @@ final class Upload {
 
     /** How many bytes of the blob have come. */
     long received() {
-        return received;
+        return received.get();
     }
 
     /** Whether its sender was cut off, and enough has come to go on from there. */
@@ -101,7 +102,7 @@ final class Upload {
     }
 
     private synchronized CompletionStage<Manifest> hear(long firstByte, Flow.Publisher<byte[]> chunks) {
-        if (firstByte > received || firstByte > 0 && !waits) {
+        if (firstByte > received() || firstByte > 0 && !waits) {
             return CompletableFuture.failedFuture(Uploads.none(claim.blob()));
         }
         waits = false;
@@ -116,7 +117,7 @@ final class Upload {
                 .mapConcat(sent::cut)
                 // Of a blob that is not complete the last stripe waits for what is missing.
                 .concatLazy(Source.lazySource(
-                        () -> received == claim.size() ? Source.from(cutter.rest()) : Source.<byte[]>empty()))
+                        () -> received() == claim.size() ? Source.from(cutter.rest()) : Source.<byte[]>empty()))
                 // The next is hashed while one is coded, and coded while one is sent.
                 .buffer(1, OverflowStrategy.backpressure())
                 .mapAsync(1, this::coded)
@@ -127,7 +128,7 @@ final class Upload {
                 .toMat(Sink.ignore(), Keep.both())
                 .run(system);
         sender = Optional.of(running.first());
-        return running.second().thenCompose(done -> received == claim.size() ? finished() : cutOff(sent.why));
+        return running.second().thenCompose(done -> received() == claim.size() ? finished() : cutOff(sent.why));
     }
 
     private CompletionStage<Coded> coded(byte[] stripe) {
@@ -154,7 +155,7 @@ final class Upload {
     }
 
     private CompletionStage<Manifest> cutOff(Throwable why) {
-        waits = received >= WORTH_KEEPING;
+        waits = received() >= WORTH_KEEPING;
         return CompletableFuture.failedFuture(why);
     }
 
@@ -175,12 +176,11 @@ final class Upload {
 
         /** The stripes that these bytes complete. */
         Iterable<byte[]> cut(byte[] chunk) throws BlobException {
-            int known = (int) Math.min(chunk.length, received - at);
+            int known = (int) Math.min(chunk.length, received() - at);
             at += chunk.length;
             byte[] fresh = known == 0 ? chunk : Arrays.copyOfRange(chunk, known, chunk.length);
             Iterable<byte[]> whole = cutter.add(fresh);
-            // Nobody else writes it: one sender at a time is heard.
-            received = received + fresh.length;
+            received.addAndGet(fresh.length);
             return whole;
         }
     }

@@ -25,7 +25,14 @@ public record KnownNodes(LeafSet leaves, RoutingTable table) implements Neighbou
 
     /** @param micros how long it took to answer, there and back */
     public KnownNodes with(OverlayId node, long micros) {
-        return node.equals(self()) ? this : new KnownNodes(leaves.with(node), table.with(node, micros));
+        if (node.equals(self())) {
+            return this;
+        }
+        // From the leaves alone, a side that has lost one would take the other side's, and it would seem to know
+        // everybody.
+        SortedSet<OverlayId> all = all();
+        all.add(node);
+        return new KnownNodes(LeafSet.of(self(), all), table.with(node, micros));
     }
 
     public KnownNodes without(OverlayId gone) {

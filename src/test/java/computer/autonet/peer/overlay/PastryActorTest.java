@@ -12,6 +12,7 @@ import computer.autonet.protocol.crypto.SignatureScheme;
 import computer.autonet.protocol.overlay.Announcement;
 import computer.autonet.protocol.overlay.Card;
 import computer.autonet.protocol.overlay.KnownNodes;
+import computer.autonet.protocol.overlay.LeafSet;
 import computer.autonet.protocol.overlay.Letter;
 import computer.autonet.protocol.overlay.OverlayId;
 import computer.autonet.protocol.process.Code;
@@ -92,6 +93,7 @@ class PastryActorTest {
                     && leaves.below().stream()
                             .findFirst()
                             .equals(Optional.of(ids.get((at + ids.size() - 1) % ids.size())))
+                    && leaves.leaves().size() == Math.min(2 * LeafSet.SIDE, ids.size() - 1)
                     && ids.containsAll(leaves.leaves());
         });
     }

@@ -20,6 +20,7 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class OverlayTest {
@@ -71,6 +72,22 @@ class OverlayTest {
         assertThat(new OverlayId(-1, -1).isNearer(new OverlayId(0, 0), new OverlayId(0, 2)))
                 .as("over the end of the ring")
                 .isTrue();
+    }
+
+    @Test
+    void over03WhoHasLostALeafDoesNotTakeItselfForOneWhoKnowsEverybody() {
+        KnownNodes known = KnownNodes.alone(any());
+        for (int i = 0; i < 200; i++) {
+            known = known.with(any(), 1);
+        }
+        OverlayId opposite = new OverlayId(known.self().high() + Long.MIN_VALUE, 0);
+        LeafSet leaves = known.leaves();
+        KnownNodes bereft = known.without(leaves.above().get(0));
+
+        LeafSet after = bereft.with(leaves.below().get(0), 1).leaves();
+
+        assertThat(after.above()).hasSize(LeafSet.SIDE).doesNotContainAnyElementsOf(after.below());
+        assertThat(after.covers(opposite)).isFalse();
     }
 
     @Test
@@ -225,6 +242,7 @@ class OverlayTest {
 
     /** Of 2,000 nodes a fifth answers nothing, or names only one another. */
     @Test
+    @Tag("slow")
     void over08ASearchFindsTheNearestPastWhoeverIsSilentOrLies() {
         var random = new Random(4);
         List<OverlayId> nodes = Stream.generate(() -> new OverlayId(random.nextLong(), random.nextLong()))
