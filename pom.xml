@@ -63,7 +63,7 @@
     <!-- Off: Javadoc may be nothing but what a method throws, && binds before ||, arrays hold numbers, and nested records are named with their outer type. -->
     <compiler.findings>-Xplugin:ErrorProne -Xep:MissingSummary:OFF -Xep:OperatorPrecedence:OFF -Xep:ArrayRecordComponent:OFF -Xep:JavaLangClash:OFF -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/generated-test-sources/.* -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true</compiler.findings>
     <!-- Keystores of tests need not be costly to guess: with the JDK's usual counts that took half the time of tests of commands. -->
-    <surefire.argLine>-XX:+UseSerialGC -Xmx2g -Djava.util.concurrent.ForkJoinPool.common.parallelism=4 -Dkeystore.pkcs12.keyPbeIterationCount=10 -Dkeystore.pkcs12.certPbeIterationCount=10 -Dkeystore.pkcs12.macIterationCount=10</surefire.argLine>
+    <surefire.argLine>-XX:+UseSerialGC -XX:MetaspaceSize=256m -Xmx2g -Djava.util.concurrent.ForkJoinPool.common.parallelism=4 -Dkeystore.pkcs12.keyPbeIterationCount=10 -Dkeystore.pkcs12.certPbeIterationCount=10 -Dkeystore.pkcs12.macIterationCount=10</surefire.argLine>
     <!-- A test that hangs ends the build after these seconds, with the reports of those before it. -->
     <surefire.timeout>2700</surefire.timeout>
     <!-- What the first tier leaves out (CONTRIBUTING.md, "Two tiers"); nothing where -Dtest names a class. -->
@@ -679,6 +679,8 @@
             <arg>-XDcompilePolicy=simple</arg>
             <arg>--should-stop=ifError=FLOW</arg>
             <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
+            <!-- By default the JVM generates classes for each + of strings at its first use, which short commands pay for. -->
+            <arg>-XDstringConcat=inline</arg>
             <arg>${compiler.findings}</arg>
           </compilerArgs>
           <annotationProcessorPaths>

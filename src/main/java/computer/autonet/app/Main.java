@@ -92,7 +92,8 @@ public final class Main implements Runnable {
 
     public static int run(String... arguments) {
         boolean asksWhich = arguments.length == 0 || arguments.length == 1 && HELP.contains(arguments[0]);
-        return ClientCommands.execute(asksWhich ? overview() : line(arguments[0]), arguments);
+        String next = arguments.length > 1 ? arguments[1] : "";
+        return ClientCommands.execute(asksWhich ? overview() : line(arguments[0], next), arguments);
     }
 
     /** All commands with their descriptions, and without their options and what stands below them. */
@@ -112,7 +113,7 @@ public final class Main implements Runnable {
 
     /** All commands. */
     static CommandLine line() {
-        return line("");
+        return line("", "");
     }
 
     /** What makes the annotated object of each command, by its name, in the order of help. */
@@ -141,23 +142,26 @@ public final class Main implements Runnable {
     }
 
     /** Only the named command if there is one: to read the annotations of all takes longer than most commands do. */
-    private static CommandLine line(String name) {
+    private static CommandLine line(String name, String next) {
         Map<String, Supplier<Object>> commands = commands();
         commands.put("node", NodeCommand::line);
         commands.computeIfPresent(
-                "judge", (group, client) -> () -> new CommandLine(client.get()).addSubcommand(new JudgeCommand()));
+                "judge",
+                (group, client) -> () -> ClientCommands.line(client.get(), next).addSubcommand(new JudgeCommand()));
         commands.computeIfPresent(
                 "program",
-                (group, client) -> () -> new CommandLine(client.get()).addSubcommand(new ResurrectCommand()));
+                (group, client) -> () -> ClientCommands.line(client.get(), next).addSubcommand(new ResurrectCommand()));
         commands.computeIfPresent(
-                "provider", (group, client) -> () -> new CommandLine(client.get()).addSubcommand(new ProvideCommand()));
+                "provider",
+                (group, client) -> () -> ClientCommands.line(client.get(), next).addSubcommand(new ProvideCommand()));
         commands.computeIfPresent(
-                "spore", (group, client) -> () -> new CommandLine(client.get()).addSubcommand(new GrowCommand()));
+                "spore",
+                (group, client) -> () -> ClientCommands.line(client.get(), next).addSubcommand(new GrowCommand()));
         var line = new CommandLine(new Main());
         if (commands.containsKey(name) || VERSION.contains(name)) {
             commands.keySet().retainAll(Set.of(name));
         }
-        commands.forEach((each, command) -> line.addSubcommand(command.get()));
+        commands.forEach((each, command) -> line.addSubcommand(ClientCommands.line(command.get(), next)));
         ClientCommands.shape(line);
         CommandLine.IExecutionExceptionHandler others = line.getExecutionExceptionHandler();
         line.setExecutionExceptionHandler((failure, command, parsed) -> {

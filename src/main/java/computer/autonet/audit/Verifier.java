@@ -16,12 +16,13 @@ import computer.autonet.protocol.crypto.SignatureScheme;
 import computer.autonet.protocol.genesis.Genesis;
 import computer.autonet.protocol.law.LawSchedule;
 import computer.autonet.protocol.process.Computation;
+import computer.autonet.protocol.process.Draft;
 import computer.autonet.protocol.process.Input;
 import computer.autonet.protocol.process.ProcessState;
 import computer.autonet.v1.ExportManifest;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -31,8 +32,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.ForkJoinPool;
-import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * Checks an export without a node: every signature, hash, decision, root, blob, and the ledger's sum (AUDIT-03 to
@@ -279,13 +280,14 @@ public final class Verifier {
                 : first;
     }
 
-    /** Every entry of a log that was found to hold in itself. */
-    private void forEach(ProcessId process, Consumer<SealedEntry> action) {
-        try (ExportFolder.LogReader reader = folder.read(process)) {
-            for (List<Bytes> part = reader.next(); !part.isEmpty(); part = reader.next()) {
-                part.forEach(stored -> action.accept(EntryCodec.read(process, stored)));
-            }
-        }
+    /** Every entry of a log that was found to hold in itself, read as it is used; the caller closes it. */
+    private Stream<SealedEntry> entries(ProcessId process) {
+        ExportFolder.LogReader reader = folder.read(process);
+        return Stream.generate(reader::next)
+                .takeWhile(part -> !part.isEmpty())
+                .flatMap(List::stream)
+                .map(stored -> EntryCodec.read(process, stored))
+                .onClose(reader::close);
     }
 
     /**
@@ -306,31 +308,29 @@ public final class Verifier {
             });
             if (!arrived.isEmpty()) {
                 sent.keySet().removeIf(receiver -> arrived.containsKey(receiver));
-                forEach(
-                        source,
-                        entry -> Traffic.forEachSent(entry, (parcel, message) -> {
-                            Long count = arrived.get(parcel.receiver());
-                            if (count != null && parcel.sequence() <= count) {
-                                sent.merge(
-                                        parcel.receiver(),
-                                        Traffic.Chain.NONE.plus(message),
-                                        (before, one) -> before.plus(message));
-                            } else if (count != null) {
-                                Ledger.addUnderWay(underWay, parcel.payload());
-                            }
-                        }));
+                try (Stream<SealedEntry> entries = entries(source)) {
+                    entries.forEach(entry -> Traffic.forEachSent(entry, (parcel, message) -> {
+                        Long count = arrived.get(parcel.receiver());
+                        if (count != null && parcel.sequence() <= count) {
+                            sent.merge(
+                                    parcel.receiver(),
+                                    Traffic.Chain.NONE.plus(message),
+                                    (before, one) -> before.plus(message));
+                        } else if (count != null) {
+                            Ledger.addUnderWay(underWay, parcel.payload());
+                        }
+                    }));
+                }
             }
         }
         for (Map.Entry<ProcessId, AuditedLog> log : logs.entrySet()) {
-            Set<ProcessId> doubted = new HashSet<>();
-            log.getValue().traffic().received.forEach((source, chain) -> {
-                AuditedLog there = logs.get(source);
-                if (there == null || !chain.equals(there.traffic().sent.get(log.getKey()))) {
-                    doubted.add(source);
+            for (Map.Entry<ProcessId, Traffic.Chain> from :
+                    log.getValue().traffic().received.entrySet()) {
+                AuditedLog source = logs.get(from.getKey());
+                if (source == null
+                        || !from.getValue().equals(source.traffic().sent.get(log.getKey()))) {
+                    return Optional.of(unjustified(log.getKey(), from.getKey(), source != null));
                 }
-            });
-            if (!doubted.isEmpty()) {
-                return Optional.of(unjustified(logs.keySet(), log.getKey(), doubted));
             }
         }
         return Optional.empty();
@@ -342,43 +342,36 @@ public final class Verifier {
         return log == null ? Traffic.Chain.NONE : log.traffic().received.getOrDefault(source, Traffic.Chain.NONE);
     }
 
-    /** The first entry of a log that received what one of these did not send. */
-    private Finding unjustified(Set<ProcessId> there, ProcessId receiver, Set<ProcessId> doubted) {
-        Map<ProcessId, List<SealedEntry>> sources = new HashMap<>();
-        for (ProcessId source : doubted) {
-            if (there.contains(source)) {
-                List<SealedEntry> entries = new ArrayList<>();
-                forEach(source, entries::add);
-                sources.put(source, entries);
+    /** The first entry of a log that received what the source did not send. Messages arrive in order, so both logs are read once. */
+    private Finding unjustified(ProcessId receiver, ProcessId source, boolean sourceIsThere) {
+        try (Stream<SealedEntry> received = entries(receiver);
+                Stream<SealedEntry> sent = sourceIsThere ? entries(source) : Stream.empty()) {
+            Iterator<SealedEntry> senders = sent.iterator();
+            SealedEntry sender = null;
+            for (Iterator<SealedEntry> each = received.iterator(); each.hasNext(); ) {
+                Draft entry = each.next().draft();
+                if (!(entry.input() instanceof Input.FromProcess from)
+                        || !from.source().equals(source)) {
+                    continue;
+                }
+                if (!sourceIsThere) {
+                    return new Finding(
+                            source.toString(),
+                            -1,
+                            "its log is missing: slot " + entry.slot() + " of " + receiver + " received what its entry "
+                                    + from.slot() + " sent");
+                }
+                while (senders.hasNext() && (sender == null || sender.draft().slot() < from.slot())) {
+                    sender = senders.next();
+                }
+                if (sender == null || sender.draft().slot() != from.slot() || !Replay.sent(sender, receiver, from)) {
+                    return new Finding(
+                            receiver.toString(),
+                            entry.slot(),
+                            "entry " + from.slot() + " of " + source + " did not send what was received");
+                }
             }
         }
-        List<Finding> found = new ArrayList<>();
-        forEach(receiver, entry -> {
-            if (!found.isEmpty()
-                    || !(entry.draft().input() instanceof Input.FromProcess from)
-                    || !doubted.contains(from.source())) {
-                return;
-            }
-            List<SealedEntry> source = sources.get(from.source());
-            long slot = entry.draft().slot();
-            if (source == null) {
-                found.add(new Finding(
-                        from.source().toString(),
-                        -1,
-                        "its log is missing: slot " + slot + " of " + receiver + " received what its entry "
-                                + from.slot() + " sent"));
-            } else if (from.slot() < 0
-                    || from.slot() >= source.size()
-                    || !Replay.sent(source.get((int) from.slot()), receiver, from)) {
-                found.add(new Finding(
-                        receiver.toString(),
-                        slot,
-                        "entry " + from.slot() + " of " + from.source() + " did not send what was received"));
-            }
-        });
-        if (found.isEmpty()) {
-            throw new IllegalStateException("the traffic of " + receiver + " differs, and no entry does");
-        }
-        return found.get(0);
+        throw new IllegalStateException("the traffic of " + receiver + " differs, and no entry does");
     }
 }

@@ -12,11 +12,14 @@ public final class Hash implements Comparable<Hash>, Key {
 
     private static final HexFormat HEX = HexFormat.of();
 
+    /** From so many bytes on, what a call of a native library costs hardly counts. */
+    private static final int LONG = 1024;
+
     /** Never given any bytes: to copy it takes a tenth of the time that the platform needs to find one. */
-    private static final MessageDigest FRESH = fresh();
+    private static volatile MessageDigest pattern = fresh();
 
     /** For {@link #digest}: a copy for each hash took longer than a short one does. */
-    private static final ThreadLocal<MessageDigest> OWN = ThreadLocal.withInitial(Hash::sha256);
+    private static final ThreadLocal<MessageDigest> OWN = ThreadLocal.withInitial(Hash::fresh);
 
     private final byte[] value;
 
@@ -53,9 +56,11 @@ public final class Hash implements Comparable<Hash>, Key {
 
     /** SHA-256 over the parts, one after the other. */
     public static Hash digest(byte[]... parts) {
-        MessageDigest sha = OWN.get();
-        // An error may have ended the last one halfway; otherwise this does nothing.
-        sha.reset();
+        long size = 0;
+        for (byte[] part : parts) {
+            size += part.length;
+        }
+        MessageDigest sha = sha256For(size);
         for (byte[] part : parts) {
             sha.update(part);
         }
@@ -63,11 +68,20 @@ public final class Hash implements Comparable<Hash>, Key {
     }
 
     static Hash digest(byte[] prefix, byte[] data, int from, int to) {
-        MessageDigest sha = OWN.get();
-        sha.reset();
+        MessageDigest sha = sha256For(to - from);
         sha.update(prefix);
         sha.update(data, from, to - from);
         return new Hash(sha.digest());
+    }
+
+    private static MessageDigest sha256For(long size) {
+        if (size >= LONG) {
+            return sha256();
+        }
+        MessageDigest sha = OWN.get();
+        // An error may have ended the last one halfway; otherwise this does nothing.
+        sha.reset();
+        return sha;
     }
 
     /** SHA-256 of the text's UTF-8 bytes. */
@@ -78,10 +92,19 @@ public final class Hash implements Comparable<Hash>, Key {
     /** A fresh SHA-256, which every Java platform has. */
     public static MessageDigest sha256() {
         try {
-            return (MessageDigest) FRESH.clone();
+            return (MessageDigest) pattern.clone();
         } catch (CloneNotSupportedException e) {
             return fresh();
         }
+    }
+
+    /**
+     * From now on copies of this one hash streams and long inputs.
+     *
+     * @param sha256 a SHA-256 that nobody has given or will give any bytes
+     */
+    public static void computeBy(MessageDigest sha256) {
+        pattern = sha256;
     }
 
     private static MessageDigest fresh() {

@@ -27,6 +27,7 @@ import picocli.CommandLine.Spec;
 /** {@code autonet account}: money and stakes. */
 @Command(
         name = "account",
+        addMethodSubcommands = false,
         mixinStandardHelpOptions = true,
         description = "Show an account; transfer what it holds, stake and withdraw ATN.")
 final class AccountCommands implements Runnable {

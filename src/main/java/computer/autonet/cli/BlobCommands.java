@@ -49,6 +49,7 @@ import picocli.CommandLine.Spec;
 /** {@code autonet blob}: bytes that the network keeps. */
 @Command(
         name = "blob",
+        addMethodSubcommands = false,
         mixinStandardHelpOptions = true,
         description = {
             "Have nodes keep files for you, and get them back.",

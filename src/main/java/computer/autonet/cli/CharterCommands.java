@@ -31,6 +31,7 @@ import picocli.CommandLine.Spec;
 /** {@code autonet charter}: how organisations decide, tried without one. */
 @Command(
         name = "charter",
+        addMethodSubcommands = false,
         mixinStandardHelpOptions = true,
         description = "Show and check charters, by which organisations decide, and try what they would have decided.")
 final class CharterCommands implements Runnable {

@@ -19,6 +19,7 @@ import picocli.CommandLine.Spec;
 /** {@code autonet circle}: what happens only when enough people have signed it. */
 @Command(
         name = "circle",
+        addMethodSubcommands = false,
         mixinStandardHelpOptions = true,
         description = {
             "Sign what a circle does, or decline to. It does only what enough of its members have signed.",

@@ -148,7 +148,8 @@ public record CitedSummary(List<Sentence> sentences, int dropped) {
         if (!remarks.keySet().containsAll(sources)) {
             return false;
         }
-        String said = title + " " + sources.stream().map(remarks::get).collect(Collectors.joining(" "));
+        String said = title + " "
+                + sources.stream().map(source -> remarks.get(source)).collect(Collectors.joining(" "));
         Set<String> numbers = found(NUMBER, said);
         Set<String> words = found(WORD, said);
         Set<String> stems = words.stream().map(CitedSummary::stem).collect(Collectors.toSet());

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import picocli.CommandLine;
+import picocli.CommandLine.Command;
 import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.RunLast;
 import picocli.CommandLine.UnmatchedArgumentException;
@@ -54,12 +55,33 @@ public final class ClientCommands {
     }
 
     /**
+     * A command with those below it. To read the annotations of a group's methods takes longer than most commands do, so groups say
+     * {@code addMethodSubcommands = false} and get them here.
+     *
+     * @param command an annotated object, or a line that is complete
+     * @param next the word that follows the command's name; if it names one of the methods, the others are left out
+     */
+    public static CommandLine line(Object command, String next) {
+        if (command instanceof CommandLine complete) {
+            return complete;
+        }
+        var line = new CommandLine(command);
+        if (!line.getCommandSpec().isAddMethodSubcommands()) {
+            CommandLine.getCommandMethods(command.getClass(), null).stream()
+                    .filter(method -> method.getAnnotation(Command.class).name().equals(next))
+                    .findFirst()
+                    .ifPresentOrElse(line::addSubcommand, line.getCommandSpec()::addMethodSubcommands);
+        }
+        return line;
+    }
+
+    /**
      * Mounts them below {@code root}.
      *
      * @return root
      */
     public static CommandLine mount(CommandLine root, Equipment equipment) {
-        commands(equipment).values().forEach(command -> root.addSubcommand(command.get()));
+        commands(equipment).values().forEach(command -> root.addSubcommand(line(command.get(), "")));
         return shape(root);
     }
 

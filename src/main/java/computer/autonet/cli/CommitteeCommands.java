@@ -25,6 +25,7 @@ import picocli.CommandLine.Spec;
 /** {@code autonet committee}: who makes the network's beacons and certificates. */
 @Command(
         name = "committee",
+        addMethodSubcommands = false,
         mixinStandardHelpOptions = true,
         description = "Show the committee that makes the network's beacons and certifies its logs; join and leave it.")
 final class CommitteeCommands implements Runnable {

@@ -24,6 +24,7 @@ import picocli.CommandLine.Spec;
 /** {@code autonet court}: where jurors are drawn. */
 @Command(
         name = "court",
+        addMethodSubcommands = false,
         mixinStandardHelpOptions = true,
         description = {
             "Found a court, or be a juror at one. What jurors decide: see jury.",

@@ -45,6 +45,7 @@ import picocli.CommandLine.Spec;
 /** {@code autonet dao}: organisations that decide together. */
 @Command(
         name = "dao",
+        addMethodSubcommands = false,
         mixinStandardHelpOptions = true,
         description = {
             "Found organisations and join them. Members decide by votes or signatures, and own a treasury.",

@@ -25,6 +25,7 @@ import picocli.CommandLine.Spec;
 /** {@code autonet delegate}: who votes for whom. */
 @Command(
         name = "delegate",
+        addMethodSubcommands = false,
         mixinStandardHelpOptions = true,
         description = {
             "Have another member vote for you where you do not vote yourself.",

@@ -35,6 +35,7 @@ import picocli.CommandLine.Spec;
 /** {@code autonet judge}: judges with language models. The program that contains these commands adds the one that judges. */
 @Command(
         name = "judge",
+        addMethodSubcommands = false,
         mixinStandardHelpOptions = true,
         description = {
             "Ask judges, see what language models were asked and answered, or judge with one.",

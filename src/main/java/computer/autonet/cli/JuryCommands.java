@@ -38,6 +38,7 @@ import picocli.CommandLine.Spec;
 /** {@code autonet jury}: questions that jurors decide. */
 @Command(
         name = "jury",
+        addMethodSubcommands = false,
         mixinStandardHelpOptions = true,
         description = "Have jurors decide a question, such as who gets a sum; bring evidence, vote, appeal.")
 final class JuryCommands implements Runnable {

@@ -29,6 +29,7 @@ import picocli.CommandLine.Spec;
 /** {@code autonet key}: identities in a keystore file. Private keys never leave it. */
 @Command(
         name = "key",
+        addMethodSubcommands = false,
         mixinStandardHelpOptions = true,
         description = "Make and show identities, and register further keys of theirs.")
 final class KeyCommands implements Runnable {

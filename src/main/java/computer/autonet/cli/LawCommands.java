@@ -34,6 +34,7 @@ import picocli.CommandLine.Spec;
 /** {@code autonet law}: the parameters by which the network decides, and how they change. */
 @Command(
         name = "law",
+        addMethodSubcommands = false,
         mixinStandardHelpOptions = true,
         description = "Show the parameters by which the network decides; propose and judge changes.")
 final class LawCommands implements Runnable {

@@ -28,6 +28,7 @@ import picocli.CommandLine.Spec;
 /** {@code autonet mandate}: keys that act for an account which is not theirs. */
 @Command(
         name = "mandate",
+        addMethodSubcommands = false,
         mixinStandardHelpOptions = true,
         description = "Let another key spend from your account, within limits; use or end that.")
 final class MandateCommands implements Runnable {

@@ -20,7 +20,11 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 /** {@code autonet model}: what projects have published. */
-@Command(name = "model", mixinStandardHelpOptions = true, description = "List and fetch published models.")
+@Command(
+        name = "model",
+        addMethodSubcommands = false,
+        mixinStandardHelpOptions = true,
+        description = "List and fetch published models.")
 final class ModelCommands implements Runnable {
     private final Equipment equipment;
 

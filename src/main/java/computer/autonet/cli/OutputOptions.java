@@ -10,6 +10,9 @@ import picocli.CommandLine.Spec;
 /** How results are written (CLI-01): stdout is the result, stderr is everything else. */
 @Topic(HelpLayout.LAST)
 public final class OutputOptions {
+    /** The exit status that a shell expects if the reader of the output has ended (SIGPIPE). */
+    public static final int UNREAD = 141;
+
     @Option(names = "--json", description = "Write the result as JSON.")
     boolean json;
 

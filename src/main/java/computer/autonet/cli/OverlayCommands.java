@@ -24,6 +24,7 @@ import picocli.CommandLine.Spec;
 /** {@code autonet overlay}: how nodes find one another without a list of all. */
 @Command(
         name = "overlay",
+        addMethodSubcommands = false,
         mixinStandardHelpOptions = true,
         description = "Show and measure the overlay through which nodes find who keeps what.")
 final class OverlayCommands implements Runnable {

@@ -43,6 +43,7 @@ import picocli.CommandLine.Spec;
 /** {@code autonet problem}: what organisations and others solve together. */
 @Command(
         name = "problem",
+        addMethodSubcommands = false,
         mixinStandardHelpOptions = true,
         description = "Have teams solve a problem piece by piece, and check one another.")
 final class ProblemCommands implements Runnable {

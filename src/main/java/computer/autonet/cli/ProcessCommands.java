@@ -16,7 +16,11 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 /** {@code autonet process}: processes of whatever kind. */
-@Command(name = "process", mixinStandardHelpOptions = true, description = "Show any process, or act on it.")
+@Command(
+        name = "process",
+        addMethodSubcommands = false,
+        mixinStandardHelpOptions = true,
+        description = "Show any process, or act on it.")
 final class ProcessCommands implements Runnable {
     private final Equipment equipment;
 

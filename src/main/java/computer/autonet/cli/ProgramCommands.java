@@ -64,6 +64,7 @@ import picocli.CommandLine.Spec;
 /** {@code autonet program}: users' own programs, which the network runs. */
 @Command(
         name = "program",
+        addMethodSubcommands = false,
         mixinStandardHelpOptions = true,
         description = {
             "Have the network run your programs, in Lua or WebAssembly, and send them messages.",

@@ -42,6 +42,7 @@ import picocli.CommandLine.Spec;
 /** {@code autonet proposal}: what members of an organisation discuss and vote on. */
 @Command(
         name = "proposal",
+        addMethodSubcommands = false,
         mixinStandardHelpOptions = true,
         description = "Propose something to an organisation, discuss it, and vote.")
 final class ProposalCommands implements Runnable {

@@ -39,6 +39,7 @@ import picocli.CommandLine.Spec;
 /** {@code autonet provider}: nodes that are paid for keeping blobs (docs/spec/agreement.md). */
 @Command(
         name = "provider",
+        addMethodSubcommands = false,
         mixinStandardHelpOptions = true,
         description = {
             "Keep blobs of others for pay, and see what that earns.",

@@ -3,6 +3,7 @@ package computer.autonet.cli;
 import computer.autonet.base.Identity;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
+import computer.autonet.protocol.law.Unit;
 import computer.autonet.protocol.task.TaskResult;
 import computer.autonet.protocol.task.TaskState;
 import computer.autonet.protocol.task.TaskTerms;
@@ -89,7 +90,8 @@ final class TaskCommands implements Runnable {
 
     private static List<Report> decided(TaskResult result) {
         List<Report> rows = new ArrayList<>();
-        result.accepted().forEach(update -> rows.add(row(update.solver(), "solver", "accepted")));
+        result.accepted()
+                .forEach(update -> rows.add(row(update.solver(), "solver", accepted(result, update.solver()))));
         result.rejected().forEach(solver -> rows.add(row(solver, "solver", "rejected")));
         result.dividends().keySet().forEach(c -> rows.add(row(c, "coordinator", "agreed")));
         result.poorCoordinators().forEach(c -> rows.add(row(c, "coordinator", "differed")));
@@ -97,6 +99,14 @@ final class TaskCommands implements Runnable {
         result.silent().forEach(m -> rows.add(row(m.identity(), m.role().label(), "silent")));
         result.wrong().forEach(m -> rows.add(row(m.identity(), m.role().label(), "wrong, slashed")));
         return rows;
+    }
+
+    /** TASK-21. */
+    private static String accepted(TaskResult result, Identity solver) {
+        Long copied = result.copied().get(solver);
+        return copied == null
+                ? "accepted"
+                : "accepted; " + Unit.SHARE.write(copied) + " of its images count for others";
     }
 
     private static Report row(Identity identity, String role, String outcome) {

@@ -39,7 +39,7 @@ class TablesTest {
     void nothingChangesATable() {
         assertThatThrownBy(() -> table.put("d", 4)).isInstanceOf(UnsupportedOperationException.class);
         assertThatThrownBy(() -> table.remove("a")).isInstanceOf(UnsupportedOperationException.class);
-        assertThatThrownBy(table::clear).isInstanceOf(UnsupportedOperationException.class);
+        assertThatThrownBy(() -> table.clear()).isInstanceOf(UnsupportedOperationException.class);
         assertThatThrownBy(() -> table.keySet().remove("a")).isInstanceOf(UnsupportedOperationException.class);
         assertThatThrownBy(() -> table.values().remove(1)).isInstanceOf(UnsupportedOperationException.class);
         assertThatThrownBy(() -> table.tailMap("b").clear()).isInstanceOf(UnsupportedOperationException.class);
@@ -83,14 +83,19 @@ class TablesTest {
         return Hash.of(bytes);
     }
 
+    private static Role role(Random random) {
+        List<Role> all = List.of(Role.values());
+        return all.get(random.nextInt(all.size()));
+    }
+
     private static final List<Function<Random, Comparable<?>>> KEYS = List.of(
             TablesTest::hash,
             random -> new Identity(hash(random)),
             random -> new BlobId(hash(random)),
             random -> new Asset(hash(random)),
             random -> new ProcessId(Kind.all().get(random.nextInt(Kind.all().size())), hash(random)),
-            random -> new MemberKey(Role.values()[random.nextInt(Role.values().length)], new Identity(hash(random))),
-            random -> Role.values()[random.nextInt(Role.values().length)],
+            random -> new MemberKey(role(random), new Identity(hash(random))),
+            TablesTest::role,
             random -> random.nextLong() >> random.nextInt(64),
             random -> random.nextInt() >> random.nextInt(32),
             random -> "a\u0000\uffff\ud83d".substring(random.nextInt(3)).repeat(random.nextInt(4)) + random.nextInt(9));

@@ -67,6 +67,38 @@ class ProjectCommandsTest extends AtAShell {
         assertThat(ran.err()).startsWith("DATA_UNKNOWN: ").contains("start a worker");
     }
 
+    private Shell.Ran create(String options) {
+        return shell.run(("project create --as alice --name p --json " + options).split(" "));
+    }
+
+    private String shown(String options) {
+        return ok("project", "show", create(options).json().get("project").asText())
+                .out();
+    }
+
+    @Test
+    void proj32TheOwnerSaysWhatWorkAndPrivateDataEarnAndSolversSeeIt() {
+        assertThat(shown("")).containsPattern("pay +50% for work, 50% for what an update improves");
+        assertThat(shown("--work-pay 70%")).containsPattern("pay +70% for work, 30% for what an update improves");
+        assertThat(shown("--private-data")).contains("it counts and earns 50%");
+        assertThat(shown("--private-data --private-weight 33.5"))
+                .containsPattern("pay +at most 33.5% for what an update improves")
+                .contains("it counts and earns 33.5%");
+    }
+
+    @Test
+    void proj32SharesThatAreTooSmallOrWouldMeanNothingAreRefused() {
+        assertThat(create("--work-pay 0").err()).contains("INVALID_ARGUMENT: work-pay is 0%; give 25% to 100%");
+        assertThat(create("--private-data --private-weight 1%").err())
+                .contains("INVALID_ARGUMENT: private-weight is 1%");
+        assertThat(create("--private-data --work-pay 50%").err()).contains("give no work-pay");
+        assertThat(create("--private-weight 50%").err()).contains("give no private-weight");
+        Shell.Ran word = create("--work-pay half");
+        assertThat(word.exit()).isEqualTo(2);
+        assertThat(word.err()).contains("write it as in 60%");
+        assertThat(shell.network.entries()).isZero();
+    }
+
     private Session session() {
         return new Session(
                 new NodeGateway(

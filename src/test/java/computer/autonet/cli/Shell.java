@@ -221,7 +221,10 @@ final class Shell implements AutoCloseable {
     private static CommandLine line(Equipment with, String... arguments) {
         var root = new CommandLine(new Root());
         var group = ClientCommands.commands(with).get(arguments.length == 0 ? "" : arguments[0]);
-        return group == null ? ClientCommands.mount(root, with) : ClientCommands.shape(root.addSubcommand(group.get()));
+        String next = arguments.length > 1 ? arguments[1] : "";
+        return group == null
+                ? ClientCommands.mount(root, with)
+                : ClientCommands.shape(root.addSubcommand(ClientCommands.line(group.get(), next)));
     }
 
     private static boolean needsKeystore(String... arguments) {

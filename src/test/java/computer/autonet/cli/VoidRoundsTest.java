@@ -55,6 +55,7 @@ class VoidRoundsTest {
                 List.of(),
                 Tables.empty(),
                 0,
+                Law.WHOLE,
                 3,
                 new PhaseTimes(1, 1, 1, 1, 1, 1),
                 Law.FIRST);

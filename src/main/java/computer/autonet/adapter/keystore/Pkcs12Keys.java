@@ -16,17 +16,16 @@ import java.security.KeyStore;
 import java.security.UnrecoverableKeyException;
 import java.security.cert.Certificate;
 import java.util.Base64;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import org.bouncycastle.pkcs.PKCSException;
+import org.bouncycastle.crypto.InvalidCipherTextException;
 
 /**
  * A PKCS#12 file (RFC 7292) of named identities under one password, which keytool and openssl read too.
  *
  * <p>Each identity is a private key with a self-signed certificate, because the format stores keys beside certificates.
- * The JDK writes the file (AES-256, PBKDF2), Bouncy Castle reads the keys that the JDK cannot: newer ones no longer know secp256k1. Every
+ * The JDK writes the file (AES-256, PBKDF2), and Bouncy Castle reads it: newer JDKs no longer know secp256k1. Every
  * change re-reads the file under a lock and replaces it at once, so that two programs lose nothing of each other and a
  * crash leaves the old file or the new.
  */
@@ -74,10 +73,7 @@ public final class Pkcs12Keys implements KeyFiles.Store {
     public static Pkcs12Keys open(Path file, char[] password) {
         var opened = new Pkcs12Keys(file, password.clone());
         try {
-            byte[] content = Files.readAllBytes(file);
-            opened.keys = opened.isAscii()
-                    ? opened.sealed(content, opened.loaded(KeyStore.getInstance(TYPE), content))
-                    : opened.unsealed(content);
+            opened.keys = opened.read();
         } catch (IOException e) {
             throw opened.inaccessible(e);
         } catch (GeneralSecurityException e) {
@@ -108,7 +104,7 @@ public final class Pkcs12Keys implements KeyFiles.Store {
                             "the key '" + name + "' has an unsupported type",
                             "use an Ed25519, secp256k1 or RSA key of 4096 bits",
                             null));
-        } catch (IOException | PKCSException e) {
+        } catch (InvalidCipherTextException e) {
             throw damaged(e);
         }
     }
@@ -153,23 +149,20 @@ public final class Pkcs12Keys implements KeyFiles.Store {
             store.setKeyEntry(
                     name, KeyForms.privateKey(key), password, new Certificate[] {KeyForms.certificate(name, key)});
             write(store);
-            keys = sealed(Files.readAllBytes(file), store);
+            keys = read();
         });
     }
 
-    /** @param store what the JDK has read from it */
-    private SealedKeys sealed(byte[] content, KeyStore store) throws IOException, GeneralSecurityException {
-        int keys = 0;
-        for (String name : Collections.list(store.aliases())) {
-            if (store.isKeyEntry(name)) {
-                keys++;
-            }
+    private SealedKeys read() throws IOException, GeneralSecurityException {
+        byte[] content = Files.readAllBytes(file);
+        Optional<SealedKeys> usual = SealedKeys.of(content, password);
+        if (usual.isPresent()) {
+            return usual.get();
         }
-        Optional<SealedKeys> found = SealedKeys.of(content, store, keys, password);
-        return found.isPresent() ? found.get() : unsealed(content);
-    }
-
-    private SealedKeys unsealed(byte[] content) throws GeneralSecurityException {
+        if (isAscii()) {
+            // Only for its verdict: it tells a wrong password from damage, and bounds the iterations.
+            loaded(KeyStore.getInstance(TYPE), content);
+        }
         return SealedKeys.opened(loaded(KeyStore.getInstance(TYPE, KeyForms.bouncyCastle()), content), password);
     }
 

@@ -44,7 +44,7 @@ import picocli.CommandLine.Parameters;
             "programs     messages to users' programs: taken, answered, a cold start, and beside greedy ones",
             "votes        100,000 members vote on one proposal",
             "proposals    1,000 members propose a payment each, at once",
-            "rounds       rounds per minute with training removed",
+            "rounds       rounds per minute with training removed, and in a JVM that has just started",
             "overhead     what a round takes beside training, in percent of it, and where the demo's time goes;",
             "             docs/flower.py prints the same of Flower"
         })
@@ -120,6 +120,9 @@ public final class BenchCommand implements Callable<Integer> {
                 }
             } finally {
                 delete(scratch);
+            }
+            if (System.out.checkError()) {
+                return OutputOptions.UNREAD;
             }
         }
         if (output.json()) {

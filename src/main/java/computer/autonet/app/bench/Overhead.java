@@ -76,8 +76,13 @@ final class Overhead implements Benchmark {
     private int stretch(Path scratch) throws IOException, InterruptedException {
         var trainer = new TimedTrainer(new PyTorchTrainer(PyTorchTrainer.defaultCache()));
         Rounds.Measured pace = Rounds.Measured.of(DemoRun.of(scratch, Rounds.WARM_UP + 1, PACE_STRETCH, trainer));
-        long millis = Math.max(1, trainer.busyMillis(Work.TRAINING, pace.fromMillis(), pace.toMillis()));
-        return (int) Math.max(1, Math.round((double) phase.toMillis() * PACE_STRETCH * pace.rounds() / millis));
+        long millis = trainer.busyMillis(Work.TRAINING, pace.fromMillis(), pace.toMillis());
+        return stretch(phase, (double) Math.max(1, millis) / PACE_STRETCH / pace.rounds());
+    }
+
+    /** @param usualMillis of training in a round that is not stretched */
+    static int stretch(Duration phase, double usualMillis) {
+        return (int) Math.max(1, Math.round(phase.toMillis() / usualMillis));
     }
 
     private static void rounds(SortedMap<String, Object> figures, TimedTrainer trainer, Rounds.Measured measured) {

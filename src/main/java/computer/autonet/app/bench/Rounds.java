@@ -6,8 +6,12 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
 
-/** The demo's loop with training removed. The first two rounds are the warm-up. */
+/**
+ * The demo's loop with training removed, one demo after the other, each without its first two rounds. The first demo also tells how fast a
+ * JVM is that has just started.
+ */
 final class Rounds implements Benchmark {
     static final int WARM_UP = 2;
     static final int ALL = 10;
@@ -25,9 +29,13 @@ final class Rounds implements Benchmark {
             return toMillis - fromMillis;
         }
 
+        double perMinute() {
+            return rounds * MILLIS_PER_MINUTE / millis();
+        }
+
         void tell(SortedMap<String, Object> figures) {
             figures.put("rounds", rounds);
-            figures.put("roundsPerMinute", rounds * MILLIS_PER_MINUTE / millis());
+            figures.put("roundsPerMinute", perMinute());
         }
     }
 
@@ -38,9 +46,26 @@ final class Rounds implements Benchmark {
 
     @Override
     public SortedMap<String, Object> measure(Path scratch, int seconds) throws IOException, InterruptedException {
+        long warm = System.nanoTime() + TimeUnit.SECONDS.toNanos(Senders.warmUp(seconds));
+        int demos = 0;
+        Measured cold = demo(scratch, demos++);
+        while (System.nanoTime() < warm) {
+            demo(scratch, demos++);
+        }
+        int rounds = 0;
+        long millis = 0;
+        while (millis < TimeUnit.SECONDS.toMillis(seconds)) {
+            Measured one = demo(scratch, demos++);
+            rounds += one.rounds();
+            millis += one.millis();
+        }
         var figures = new TreeMap<String, Object>();
-        Measured.of(DemoRun.of(scratch.resolve("demo"), ALL, 1, new NoTraining()))
-                .tell(figures);
+        new Measured(rounds, 0, millis).tell(figures);
+        figures.put("coldRoundsPerMinute", cold.perMinute());
         return figures;
+    }
+
+    private static Measured demo(Path scratch, int number) throws IOException, InterruptedException {
+        return Measured.of(DemoRun.of(scratch.resolve("demo-" + number), ALL, 1, new NoTraining()));
     }
 }

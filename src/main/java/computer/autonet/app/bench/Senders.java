@@ -76,7 +76,7 @@ final class Senders {
         return new Senders(gateway, messages, seconds, cpuNanos).run();
     }
 
-    private static int warmUp(int seconds) {
+    static int warmUp(int seconds) {
         return Math.max(LEAST_WARM_UP_SECONDS, seconds / 2);
     }
 

@@ -29,7 +29,7 @@ public final class TestCommand implements Callable<Integer> {
     @Option(
             names = "--all",
             description =
-                    "Also the slow tests, and seven campaigns for half a minute each, as CI does: 45 minutes instead of 8.")
+                    "Also the slow tests, and a short run of eight campaigns, as CI does: 45 minutes instead of 8.")
     boolean all;
 
     @Mixin

@@ -223,8 +223,7 @@ public final class WorkerCommand implements Callable<Integer> {
         stopped.set(true);
         if (over.complete("")) {
             work.close();
-            // After SIGTERM the JVM would end with 143, which supervisors take for a fault.
-            Runtime.getRuntime().halt(0);
+            RunningNode.end(console);
         }
     }
 

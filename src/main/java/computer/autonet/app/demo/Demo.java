@@ -25,6 +25,7 @@ import computer.autonet.engine.work.WorkEngine;
 import computer.autonet.port.Trainer;
 import computer.autonet.port.TrainingPlan;
 import computer.autonet.protocol.committee.CommitteeState;
+import computer.autonet.protocol.crypto.NativeBulk;
 import computer.autonet.protocol.genesis.Genesis;
 import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.law.Parameter;
@@ -129,6 +130,9 @@ final class Demo {
         Genesis genesis = cast.genesis(lesson);
         Hash network = genesis.networkId();
         try (Node node = Node.start(config, genesis, trainer, process -> cast.clock(process, network))) {
+            // The launcher gives a demo the quick compiler only. By now the node has loaded the library, for
+            // signatures.
+            NativeBulk.use();
             DemoResult result = run(node, lesson, cast, able);
             begin(DemoRun.Part.STOP);
             report.accept(result);

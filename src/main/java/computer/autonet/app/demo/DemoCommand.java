@@ -31,9 +31,6 @@ public final class DemoCommand implements Callable<Integer> {
     /** What a shell expects of a program that was stopped by Ctrl-C. */
     private static final int STOPPED = 130;
 
-    /** The exit status that a shell expects if the reader of the output has ended (SIGPIPE). */
-    private static final int UNREAD = 141;
-
     private static final String ANEW = "stopped; this demo cannot be continued, only begun anew in another folder";
 
     @Mixin
@@ -145,7 +142,7 @@ public final class DemoCommand implements Callable<Integer> {
 
     /** On a thread of its own, since the end waits for those that work. */
     private static void unread() {
-        new Thread(() -> System.exit(UNREAD), "autonet-unread").start();
+        new Thread(() -> System.exit(OutputOptions.UNREAD), "autonet-unread").start();
     }
 
     /** Warnings go to the node's log file, and to the terminal only if AUTONET_LOG asks for them. */

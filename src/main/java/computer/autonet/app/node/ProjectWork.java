@@ -63,7 +63,7 @@ public final class ProjectWork implements AutoCloseable {
 
         void failed(ProcessId project, Throwable cause);
 
-        /** It cannot be worked for yet; called once. */
+        /** It cannot be worked for yet; called when the reason changes. */
         void waiting(ProcessId project, String why);
 
         /** One of this node's participants has staked, was charged, or is paid. */
@@ -164,7 +164,7 @@ public final class ProjectWork implements AutoCloseable {
             queue.remove(project);
             underWay.put(project, Optional.empty());
         }
-        await(project, 1);
+        await(project, 1, "");
     }
 
     /** A complete project needs nothing more, and makes room for the next. */
@@ -180,7 +180,8 @@ public final class ProjectWork implements AutoCloseable {
         }
     }
 
-    private void await(ProcessId project, int look) {
+    /** @param told why it is waited for, as far as that was said */
+    private void await(ProcessId project, int look, String told) {
         client.project(project)
                 .thenAcceptAsync(
                         seen -> {
@@ -192,11 +193,13 @@ public final class ProjectWork implements AutoCloseable {
                         },
                         executor)
                 .exceptionally(notYet -> {
-                    if (look == NEWBORN_LOOKS) {
-                        listener.waiting(
-                                project, String.valueOf(Causes.of(notYet).getMessage()));
+                    String why = look < NEWBORN_LOOKS
+                            ? told
+                            : String.valueOf(Causes.of(notYet).getMessage());
+                    if (!why.equals(told)) {
+                        listener.waiting(project, why);
                     }
-                    later(() -> await(project, Math.min(look, NEWBORN_LOOKS) + 1));
+                    later(() -> await(project, Math.min(look + 1, NEWBORN_LOOKS), why));
                     return null;
                 });
     }

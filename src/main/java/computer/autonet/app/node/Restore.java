@@ -183,7 +183,7 @@ public final class Restore {
     }
 
     private boolean isAlone(Lease lease) {
-        return !ask(CassandraLease.heldByOthers(classic(system), OWNER)) && lease.checkLease();
+        return ask(CassandraLease.otherOwners(classic(system), OWNER)).isEmpty() && lease.checkLease();
     }
 
     private void raise(long epoch) throws IOException {

@@ -21,7 +21,7 @@ final class SeedNodes {
                 .toList();
     }
 
-    private static Address address(String seed) {
+    static Address address(String seed) {
         try {
             HostPort at = HostPort.parse(seed);
             return new Address("pekko", Node.SYSTEM, at.bracketed(), at.port());

@@ -2,11 +2,13 @@ package computer.autonet.protocol.crypto;
 
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
+import java.security.Provider;
 import java.util.Arrays;
 import javax.crypto.AEADBadTagException;
 import javax.crypto.Cipher;
 import javax.crypto.spec.GCMParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Authenticated encryption of a blob under a salt: AES-256-GCM with the key HKDF(salt) and an all-zero nonce (MSG-14).
@@ -23,7 +25,14 @@ public final class Sealing {
     private static final int KEY_SIZE = 32;
     private static final int NONCE_SIZE = 12;
 
+    /** Java's own while there is none. */
+    private static volatile @Nullable Provider provider;
+
     private Sealing() {}
+
+    static void computeBy(Provider faster) {
+        provider = faster;
+    }
 
     /** The outcome of opening. */
     public sealed interface Opened {
@@ -38,10 +47,14 @@ public final class Sealing {
     /** The ciphertext; the same for the same arguments. */
     public static byte[] seal(Salt salt, byte[] plaintext) {
         try {
-            return cipher(Cipher.ENCRYPT_MODE, salt).doFinal(plaintext);
+            return seal(provider, salt, plaintext);
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("encryption cannot fail on valid arguments", e);
         }
+    }
+
+    static byte[] seal(@Nullable Provider by, Salt salt, byte[] plaintext) throws GeneralSecurityException {
+        return cipher(by, Cipher.ENCRYPT_MODE, salt).doFinal(plaintext);
     }
 
     public static Opened open(Salt salt, byte[] ciphertext) {
@@ -50,7 +63,8 @@ public final class Sealing {
                     + OVERHEAD + "; fetch the whole blob");
         }
         try {
-            return new Opened.Plaintext(cipher(Cipher.DECRYPT_MODE, salt).doFinal(ciphertext));
+            return new Opened.Plaintext(
+                    cipher(provider, Cipher.DECRYPT_MODE, salt).doFinal(ciphertext));
         } catch (AEADBadTagException e) {
             return new Opened.Unopenable("the salt does not open this ciphertext; use the salt that sealed it and check"
                     + " that the ciphertext has the id that was committed to");
@@ -59,9 +73,9 @@ public final class Sealing {
         }
     }
 
-    private static Cipher cipher(int mode, Salt salt) throws GeneralSecurityException {
+    private static Cipher cipher(@Nullable Provider by, int mode, Salt salt) throws GeneralSecurityException {
         byte[] key = Hkdf.derive(salt.toArray(), new byte[0], PURPOSE, KEY_SIZE);
-        Cipher cipher = Cipher.getInstance(TRANSFORMATION);
+        Cipher cipher = by == null ? Cipher.getInstance(TRANSFORMATION) : Cipher.getInstance(TRANSFORMATION, by);
         cipher.init(mode, new SecretKeySpec(key, "AES"), new GCMParameterSpec(8 * OVERHEAD, new byte[NONCE_SIZE]));
         Arrays.fill(key, (byte) 0);
         return cipher;

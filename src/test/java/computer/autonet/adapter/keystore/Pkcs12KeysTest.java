@@ -146,6 +146,55 @@ class Pkcs12KeysTest {
         assertProblem(Reason.PASSWORD_WRONG, () -> Pkcs12Keys.open(file(), new char[0]));
     }
 
+    /** Else every command would start a provider and decrypt all keys. */
+    @Test
+    void whatTheJdkWritesIsReadKeyByKey() throws IOException {
+        Pkcs12Keys.create(file(), PASSWORD).add("alice", ed("alice"));
+        assertThat(SealedKeys.of(Files.readAllBytes(file()), PASSWORD).map(SealedKeys::names))
+                .contains(List.of("alice"));
+    }
+
+    @Test
+    void noChangedByteGivesAnotherKeyOrATrace() throws IOException {
+        Pkcs12Keys.create(file(), PASSWORD).add("alice", ed("alice"));
+        byte[] intact = Files.readAllBytes(file());
+        int refused = 0;
+        for (int at = 0; at < intact.length; at++) {
+            byte[] changed = intact.clone();
+            changed[at] ^= 1;
+            Files.write(file(), changed);
+            try {
+                Pkcs12Keys keys = Pkcs12Keys.open(file(), PASSWORD);
+                assertThat(keys.names()).as("byte %d", at).containsExactly("alice");
+                assertThat(keys.signer("alice").owner()).isEqualTo(ed("alice").owner());
+            } catch (KeysException e) {
+                assertThat(e.reason()).as("byte %d", at).isIn(Reason.FILE_DAMAGED, Reason.PASSWORD_WRONG);
+                refused++;
+            }
+        }
+        // The MAC does not cover the few bytes that frame the content.
+        assertThat(refused).isGreaterThan(intact.length - 32);
+    }
+
+    /** As keytool before JDK 12 and openssl before version 3 encrypt. */
+    @Test
+    void aKeyUnderAnOlderCipherOpensToo() throws Exception {
+        KeyStore old = KeyStore.getInstance("PKCS12");
+        old.load(null, null);
+        old.setEntry(
+                "alice",
+                new KeyStore.PrivateKeyEntry(
+                        KeyForms.privateKey(ed("alice")),
+                        new Certificate[] {KeyForms.certificate("alice", ed("alice"))}),
+                new KeyStore.PasswordProtection(PASSWORD, "PBEWithSHA1AndDESede", null));
+        var out = new ByteArrayOutputStream();
+        old.store(out, PASSWORD);
+        Files.write(file(), out.toByteArray());
+        assertThat(SealedKeys.of(out.toByteArray(), PASSWORD)).isEmpty();
+        assertThat(Pkcs12Keys.open(file(), PASSWORD).signer("alice").owner())
+                .isEqualTo(ed("alice").owner());
+    }
+
     @Test
     void takenNamesStayWhatTheyWere() {
         var store = Pkcs12Keys.create(file(), PASSWORD);
