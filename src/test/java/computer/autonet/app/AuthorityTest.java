@@ -151,7 +151,7 @@ class AuthorityTest {
         try {
             TlsAuthority.open(authority)
                     .issue(folder.resolve("b"), "node", List.of("b", "network-of-another"), Duration.ofDays(1));
-            assertThat(listens(member, folder.resolve("b"))).isFalse();
+            awaitListens(member, folder.resolve("b"), false);
         } finally {
             member.terminate();
         }

@@ -177,7 +177,10 @@ class ControlPlaneTest {
         assertThat(helm("install", "moved").text()).contains("STATUS: deployed");
         String disk = "persistentvolumeclaim/data-moved-autonet-0";
         kubectl("--namespace=" + SPACE, "wait", "--for=create", disk, "--timeout=60s");
-        kubernetes.does("helm", "uninstall", "moved", "--namespace=" + SPACE, "--wait", "--cascade=foreground");
+        // Helm 4.2's own --wait can end before it has heard of every object, and then fails for one that is still
+        // going.
+        kubernetes.does("helm", "uninstall", "moved", "--namespace=" + SPACE, "--cascade=foreground");
+        kubectl("--namespace=" + SPACE, "wait", "--for=delete", "statefulset/moved-autonet", "--timeout=300s");
         assertThat(kubectl("--namespace=" + SPACE, "get", "persistentvolumeclaims,statefulsets", "--output=name"))
                 .contains(disk)
                 .doesNotContain("moved-autonet\n");

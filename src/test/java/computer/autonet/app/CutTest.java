@@ -12,13 +12,13 @@ class CutTest {
     @TempDir
     private Path folder;
 
-    /** {@code ./autonet soak cuts} also cuts the others, and one way. */
+    /** {@code ./autonet soak cuts} also cuts the others, and both ways. One way is the harder case: the node hears the others to the end. */
     @Test
     void lease08AStrangerSlowsNobodyAndANodeThatIsCutOffEndsAndNothingAcknowledgedIsLost() throws Exception {
         try (var cluster = CutCluster.start(folder, "cut")) {
             // GATE-25. Before the cut, whose check finds these payments, too.
             System.out.println("99 of 100 acknowledged within, before and while a stranger floods: " + cluster.flood());
-            System.out.println("acknowledged " + cluster.cut(0, true));
+            System.out.println("acknowledged " + cluster.cut(0, false));
         }
     }
 }

@@ -26,6 +26,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -62,17 +63,20 @@ class DatabaseStallTest {
                 ProcessId task = Local.await(course.training, 60);
                 var opened = new CompletableFuture<Void>();
                 var lost = new CompletableFuture<Long>();
+                // A write that came early in the stall tells of its first part.
+                var sum = new AtomicLong();
                 try (var watch = client.watch(task, 0, entry -> {
                     opened.complete(null);
-                    if (entry.draft().input() instanceof Input.Tick tick && tick.lostMillis() > 0) {
-                        lost.complete(tick.lostMillis());
+                    if (entry.draft().input() instanceof Input.Tick tick
+                            && sum.addAndGet(tick.lostMillis()) >= (STALL_SECONDS - 3) * 1_000) {
+                        lost.complete(sum.get());
                     }
                 })) {
                     Local.await(opened, 60);
                     stop(cassandra, STALL_SECONDS);
                     assertThat(Local.await(lost, 60))
                             .as("what the host says was lost, of %s", watch)
-                            .isBetween((STALL_SECONDS - 3) * 1_000, (STALL_SECONDS + 15) * 1_000);
+                            .isLessThanOrEqualTo((STALL_SECONDS + 15) * 1_000);
                 }
                 assertThat(Local.await(course.over, 240)).isEmpty();
                 assertThat(course.published).extracting(RoundSummary::round).containsExactly(1, 2);
@@ -95,8 +99,17 @@ class DatabaseStallTest {
      * @return what it measured
      */
     static String stall(Path folder, String keyspace, List<Long> lengths) throws Exception {
-        CassandraServer cassandra = TestCassandra.shared();
-        try (ThreeNodes cluster = ThreeNodes.onLoopback(folder, cassandra, keyspace, false);
+        return stall(folder, keyspace, lengths, seconds -> stop(TestCassandra.shared(), seconds));
+    }
+
+    /** What stands still for a while. */
+    interface Stop {
+        void stop(long seconds) throws Exception;
+    }
+
+    /** @param folder of the nodes' data and logs */
+    static String stall(Path folder, String keyspace, List<Long> lengths, Stop stop) throws Exception {
+        try (ThreeNodes cluster = ThreeNodes.onLoopback(folder, TestCassandra.shared(), keyspace, false);
                 var stranger = new Local()) {
             List<Payments> payments = new ArrayList<>();
             for (int i = 0; i < ThreeNodes.NAMES.size(); i++) {
@@ -108,7 +121,7 @@ class DatabaseStallTest {
                 for (Payments each : payments) {
                     each.await(each.count() + 70, 60);
                 }
-                stop(cassandra, seconds);
+                stop.stop(seconds);
                 Duration answered = cluster.answerAgain(stranger, -1, System.nanoTime(), Payments::payees);
                 measured.add(answered.toMillis() + " ms after " + seconds + " s");
                 assertThat(answered).isLessThan(ANSWER_AGAIN);

@@ -17,6 +17,7 @@ import computer.autonet.testkit.TestCassandra;
 import computer.autonet.testkit.TlsFiles;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -142,7 +143,7 @@ class GuardedDatabaseTest {
                 .contains("DATABASE_REFUSED: ", "unable to find valid certification path");
         // All that the guide has an administrator do.
         try (CqlSession first = CqlSession.builder()
-                .addContactPoint(new InetSocketAddress("127.0.0.1", port))
+                .addContactPoint(new InetSocketAddress(InetAddress.getLoopbackAddress(), port))
                 .withLocalDatacenter(CassandraServer.DATACENTER)
                 .withAuthCredentials(FIRST, FIRST)
                 .withSslContext(Trust.in(authorities))

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import computer.autonet.testkit.Printed;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -16,6 +17,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
 /** Help of every command fits a terminal, is grouped, and shows an example. */
@@ -40,6 +42,23 @@ class HelpTest {
         assertThat(List.of(Printed.by(), Printed.by("--help"), Printed.by("-h")))
                 .containsOnly(LINE.getUsageMessage())
                 .allSatisfy(help -> assertThat(help).contains("Commands:", "  demo ", "  node ", "  verify-proof "));
+    }
+
+    @Test
+    void bashCompletesCommandsAndFlags(@TempDir Path folder) throws Exception {
+        Path script = Files.writeString(folder.resolve("autonet.bash"), Printed.by("completion"));
+        assertThat(completed(script, "autonet acc")).isEqualTo("account");
+        assertThat(completed(script, "autonet demo --priv")).isEqualTo("--private-data");
+    }
+
+    /** What bash offers for the last word of a line. */
+    private static String completed(Path script, String line) throws Exception {
+        String tab = "source \"$0\"; COMP_LINE=$1; COMP_WORDS=($1); COMP_CWORD=$((${#COMP_WORDS[@]} - 1)); "
+                + "_complete_autonet; echo \"${COMPREPLY[@]}\"";
+        Process bash = new ProcessBuilder("bash", "-c", tab, script.toString(), line)
+                .redirectError(ProcessBuilder.Redirect.DISCARD)
+                .start();
+        return new String(bash.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
     }
 
     @Test
@@ -98,7 +117,7 @@ class HelpTest {
         Set<String> shown = new TreeSet<>();
         while (block.find()) {
             CommandLine command = LINE;
-            for (String word : block.group(1).split(" ")) {
+            for (String word : block.group(1).split(" ", -1)) {
                 command = Objects.requireNonNull(command.getSubcommands().get(word), word);
             }
             assertThat(block.group(2)).as("docs/cli.md, %s", block.group(1)).isEqualTo(command.getUsageMessage());

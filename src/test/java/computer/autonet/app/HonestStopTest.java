@@ -55,9 +55,8 @@ class HonestStopTest {
             NetworkClient client = stranger.client(stranger.gateway("127.0.0.1", cluster.gateways.get(other)));
             try (var course = new Course(client, project)) {
                 assertThat(node.status(STOP_SECONDS)).as(node.text()).isZero();
-                assertThat(node.text())
-                        .as("it tells what it waits for")
-                        .containsSubsequence("stopping", "what it owes (", "stopped");
+                // It says what it waits for only after a second, which a round need not last: WorkerTest holds it up.
+                assertThat(node.text()).contains("stopped");
                 cluster.again(stopped);
                 assertThat(Local.await(course.over, 300)).isEmpty();
                 assertThat(course.published).extracting(RoundSummary::round).containsExactly(1, 2, 3, 4);

@@ -2,6 +2,8 @@ package computer.autonet.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import computer.autonet.testkit.Campaign;
 import computer.autonet.testkit.Forked;
 import java.nio.file.Path;
@@ -13,7 +15,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Ctrl-C in each part of a demo, from the start of its JVM to the check at its end: it stops soon and without a trace. Twenty seeds in a row
+ * Ctrl-C in each part of a demo, from the start of its JVM to the check at its end: it stops soon and without a trace, goes on when it
+ * is started again, and has charged nobody. Twenty seeds in a row
  * go through all moments; later ones come a little after them.
  */
 @Tag("soak")
@@ -79,6 +82,26 @@ class InterruptsSoak {
             boolean over = demo.text().contains("query the model");
             assertThat(status).as(demo.text()).isIn(ended ? 0 : STOPPED, over ? 0 : STOPPED);
             assertThat(demo.text()).doesNotContain("\tat ", "Exception");
+        }
+        try (Forked again = Forked.start(
+                folder.resolve(seed + "-again.txt"),
+                List.of(),
+                "demo",
+                "--rounds",
+                "3",
+                "--data-dir",
+                data,
+                "--json")) {
+            assertThat(again.status(MOMENT_SECONDS)).as(again.text()).isZero();
+            JsonNode result = new ObjectMapper()
+                    .readTree(again.text().substring(again.text().indexOf("\n{") + 1));
+            assertThat(result.get("rounds").findValuesAsText("round"))
+                    .as(again.text())
+                    .containsExactly("1", "2", "3");
+            assertThat(result.get("participants").findValues("slashed"))
+                    .as(again.text())
+                    .isNotEmpty()
+                    .allSatisfy(slashed -> assertThat(slashed.decimalValue()).isZero());
         }
         return millis + " ms after '" + moment.strip() + "'";
     }

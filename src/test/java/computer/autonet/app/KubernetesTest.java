@@ -166,6 +166,8 @@ class KubernetesTest {
                   environment: {JDK_JAVA_OPTIONS: "-XX:TieredStopAtLevel=1"}
                   resources: {requests: {cpu: 100m, memory: 1Gi}, limits: {memory: 1500Mi}}
                   settings: |
+                    # Five nodes on two cores hear one another seconds late.
+                    cluster.stable-after = 15s
                     work = [
                       { role = proposer, identity = proposer, data { set = digits, seed = 1, share = ${POD_INDEX}, shares = %d } }
                       { role = aggregator, identity = aggregator }
@@ -369,7 +371,7 @@ class KubernetesTest {
         guide.does("helm rollback");
         guide.does("kubectl rollout restart");
         Files.writeString(folder.resolve("kept.yaml"), guide.does("helm get values"));
-        guide.does("helm uninstall", "--wait");
+        guide.does("helm uninstall");
         for (int node = 0; node < NODES; node++) {
             kubernetes.does("kubectl", "-n", SPACE, "wait", "--for=delete", "pod/autonet-" + node, "--timeout=600s");
         }

@@ -97,6 +97,36 @@ class LauncherTest {
         assertThat(checkout.resolve("err")).content().endsWith("\nKIND_UNFIT: counter: no field\n");
     }
 
+    /** The boot class paths of the JVMs that a command starts, where the JDK is by that maker. */
+    private List<String> bootPathsUnder(String maker) throws Exception {
+        Files.writeString(checkout.resolve("jdk/release"), "JAVA_VERSION=\"17.0.1\"\nIMPLEMENTOR=\"" + maker + "\"\n");
+        script(
+                "jdk/bin/java",
+                "boot=none",
+                "for word; do",
+                "  case $word in",
+                "    -Xbootclasspath/a:*) boot=$word ;;",
+                "    -XX:DumpLoadedClassList=*) echo java/lang/Object >\"${word#*=}\" ;;",
+                "  esac",
+                "done",
+                "echo \"$boot\" >>\"${0%/*}/started\"");
+        assertThat(launch("status").waitFor()).isZero();
+        return Files.readAllLines(checkout.resolve("jdk/bin/started"));
+    }
+
+    /** An archive that was made with another boot class path would be passed over without a word. */
+    @Test
+    void rehearsalArchiveAndCommandHaveBouncyCastleOnTheSameBootClassPath() throws Exception {
+        List<String> paths = bootPathsUnder("Debian");
+        assertThat(paths).hasSize(3).containsOnly(paths.get(0));
+        assertThat(paths.get(0)).contains("/bcprov-");
+    }
+
+    @Test
+    void oraclesJdkKeepsBouncyCastleOnTheClassPath() throws Exception {
+        assertThat(bootPathsUnder("Oracle Corporation")).containsExactly("none", "none", "none");
+    }
+
     @Test
     void theFirstLineOfProgressComesBeforeMavenStarts() throws Exception {
         script("bin/mvn", "cd \"$(dirname \"$0\")/..\" && cp err told-before", "exit 1");
@@ -225,7 +255,7 @@ class LauncherTest {
         Process soak = new ProcessBuilder("./autonet", "soak").start();
         List<String> listed = soak.inputReader().lines().toList();
         assertThat(listed).allMatch(line -> line.matches("  [a-z]+ +[A-Z][^*/]+\\."));
-        assertThat(listed.stream().map(line -> line.strip().split(" ")[0]))
+        assertThat(listed.stream().map(line -> line.strip().split(" ", 2)[0]))
                 .containsExactlyInAnyOrderElementsOf(classes);
     }
 

@@ -23,19 +23,28 @@ import computer.autonet.testkit.ThreeNodes;
 import computer.autonet.testkit.TinyProject;
 import java.io.File;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Three nodes on one database, with payments and new projects all the time: what their memory and the journal come to. */
+/**
+ * Three nodes on one database, with payments all the time: what their memory and the journal come to. Projects are founded before,
+ * since under this load each would take seconds. After each third the senders rest until all is certified, and heaps are compared then: a project that waits needs memory, and so
+ * does a message until a certificate covers it, but afterwards it must need none.
+ */
 @Tag("soak")
 class LoadSoak {
     private static final String[] STAKES = {
@@ -51,12 +60,31 @@ class LoadSoak {
     private static final int TRAINED = 20;
 
     private static final int SENDERS = 64;
+    private static final int THIRDS = 3;
+    private static final Pattern CERTIFIED = Pattern.compile("(?m)^autonet_certified_timestamp_seconds (.*)$");
 
-    /** As the launcher starts nodes. Tests start them with less of both, since they are short. */
-    private static final List<String> FLAGS = List.of("-Xmx2g", "-XX:TieredStopAtLevel=4");
+    /**
+     * Heap and compiler as the launcher starts nodes; tests start them with less of both, since they are short. By default the collector
+     * also leaves some garbage in place, as arrays of int that would count as used.
+     */
+    private static final List<String> FLAGS = List.of("-Xmx2g", "-XX:TieredStopAtLevel=4", "-XX:MarkSweepDeadRatio=0");
 
-    /** Between a third of the time and its end. */
+    /**
+     * In a session of its own a node has its share of the processors as a whole, as it has under systemd or in a pod. Else its
+     * collector competes with every thread of the others, and a full collection takes seconds. It ends with the test.
+     */
+    private static final List<String> OWN_SHARE = System.getProperty("os.name").equals("Linux")
+            ? List.of("setsid", "setpriv", "--pdeathsig", "KILL")
+            : List.of();
+
+    /** From when all projects are founded to the end. */
     private static final double GROWTH = 1.25;
+
+    /** Before then a heap grows because the node warms up. A shorter run has one part, and shows only that all is acknowledged, trained and certified. */
+    private static final long WARM_NANOS = TimeUnit.MINUTES.toNanos(2);
+
+    /** Lines about what takes most of a heap. */
+    private static final int CLASSES_SHOWN = 16;
 
     @TempDir
     private Path folder;
@@ -67,15 +95,16 @@ class LoadSoak {
                 throws IOException, InterruptedException {
             List<Long> heaps = new ArrayList<>();
             for (int node = 0; node < ThreeNodes.NAMES.size(); node++) {
-                new ProcessBuilder("jcmd", cluster.nodes.get(node).pid() + "", "GC.run")
-                        .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-                        .start()
-                        .waitFor();
-                heaps.add((long) cluster.metrics(node)
-                        .lines()
-                        .filter(line -> line.startsWith("jvm_memory_used_bytes{area=\"heap\""))
-                        .mapToDouble(line -> Double.parseDouble(line.substring(line.lastIndexOf(' ') + 1)))
-                        .sum());
+                // It collects garbage first, and counts what is left at that moment.
+                Process jcmd =
+                        new ProcessBuilder("jcmd", cluster.nodes.get(node).pid() + "", "GC.class_histogram").start();
+                List<String> classes =
+                        jcmd.inputReader(StandardCharsets.UTF_8).lines().toList();
+                assertThat(jcmd.waitFor()).as("%s", classes).isZero();
+                String total = classes.get(classes.size() - 1);
+                heaps.add(Long.parseLong(total.substring(total.lastIndexOf(' ') + 1)));
+                System.out.println("heap of node " + node + ", " + total);
+                classes.stream().skip(1).limit(CLASSES_SHOWN).forEach(System.out::println);
             }
             long messages = senders.stream().mapToLong(Payments::count).sum();
             try (Stream<Path> files = Files.walk(cassandra.log().resolveSibling("data"))) {
@@ -87,6 +116,34 @@ class LoadSoak {
         }
     }
 
+    /** The time since a third began, of which each minute is told. */
+    private static final class Minutes {
+        private final long begun = System.nanoTime();
+        private final List<Payments> senders;
+        private long told;
+
+        Minutes(List<Payments> senders) {
+            this.senders = senders;
+        }
+
+        long passed() {
+            return System.nanoTime() - begun;
+        }
+
+        void await(long nanos) throws InterruptedException {
+            var never = new CountDownLatch(1);
+            do {
+                never.await(Math.min(nanos - passed(), TimeUnit.SECONDS.toNanos(1)), TimeUnit.NANOSECONDS);
+                long minute = TimeUnit.NANOSECONDS.toMinutes(passed());
+                if (minute > told) {
+                    told = minute;
+                    System.out.println("after " + minute + " min: "
+                            + senders.stream().mapToLong(Payments::count).sum() + " payments");
+                }
+            } while (passed() < nanos);
+        }
+    }
+
     @Test
     void memoryStaysFlatHoweverMuchIsRecorded() throws Exception {
         Campaign.run("load", seed -> run(folder.resolve(seed + ""), "load" + seed));
@@ -94,7 +151,10 @@ class LoadSoak {
 
     private static String run(Path folder, String keyspace) throws Exception {
         CassandraServer cassandra = TestCassandra.shared();
-        var here = new ThreeNodes.Place("127.0.0.1", List.of(), List.of(), FLAGS);
+        long length = Campaign.lengthNanos();
+        boolean warm = length / THIRDS >= WARM_NANOS;
+        long part = warm ? length / THIRDS : length;
+        var here = new ThreeNodes.Place("127.0.0.1", OWN_SHARE, List.of(), warm ? FLAGS : List.of());
         try (ThreeNodes cluster = ThreeNodes.start(
                         Files.createDirectories(folder),
                         "127.0.0.1:" + cassandra.port(),
@@ -108,53 +168,89 @@ class LoadSoak {
                     .toList();
             SigningKey owner = TinyProject.owner(cluster.network(""));
             SigningKey customer = endowed(clients.get(0), owner, "customer", "200000");
-            List<Payments> senders = new ArrayList<>();
-            for (int number = 0; number < SENDERS; number++) {
-                SigningKey sender = endowed(clients.get(0), owner, "sender " + number, "100");
-                senders.add(new Payments(clients.get(number % clients.size()), sender, 1));
-            }
+            List<SigningKey> payers = IntStream.range(0, SENDERS)
+                    .mapToObj(number -> endowed(clients.get(0), owner, "sender " + number, "100"))
+                    .toList();
             var kind = new TinyProject(
                     1,
                     2,
                     3,
                     PHASES,
                     Optional.of(cluster.keys(0).signer("proposer").identity()));
-            List<ProcessId> projects = new ArrayList<>();
+            long projects = length / TimeUnit.MILLISECONDS.toNanos(PROJECT_MILLIS);
             List<ProcessId> trained = new ArrayList<>();
-            Optional<Sizes> third = Optional.empty();
-            var never = new CountDownLatch(1);
-            long begun = System.nanoTime();
-            long length = Campaign.lengthNanos();
-            while (System.nanoTime() - begun < length) {
+            for (int founded = 0; founded < projects; founded++) {
                 // Nodes work for the owner. By one client: two that act for the same identity at once take each other's
                 // nonces.
-                if (projects.size() % TRAINED == 0) {
+                if (founded % TRAINED == 0) {
                     trained.add(kind.found(clients.get(0), owner));
-                    projects.add(trained.get(trained.size() - 1));
                 } else {
-                    projects.add(kind.found(clients.get(0), customer));
+                    kind.found(clients.get(0), customer);
                 }
-                if (third.isEmpty() && System.nanoTime() - begun > length / 3) {
-                    third = Optional.of(Sizes.of(cluster, cassandra, senders));
+            }
+            List<Payments> all = new ArrayList<>();
+            List<Sizes> sizes = new ArrayList<>();
+            long busyNanos = 0;
+            while (sizes.size() < (warm ? THIRDS : 1)) {
+                List<Payments> senders = IntStream.range(0, SENDERS)
+                        .mapToObj(number -> new Payments(clients.get(number % clients.size()), payers.get(number), 1))
+                        .toList();
+                all.addAll(senders);
+                var clock = new Minutes(all);
+                clock.await(part);
+                Payments.stop(senders);
+                busyNanos += clock.passed();
+                complete(clients.get(0), trained);
+                certified(cluster, clients.get(0), owner);
+                sizes.add(Sizes.of(cluster, cassandra, all));
+            }
+            Sizes first = sizes.get(0);
+            Sizes last = sizes.get(sizes.size() - 1);
+            // Each payment is one message in the payer's log and one in the payee's.
+            String figures = 2 * last.messages() + " messages of payments in "
+                    + TimeUnit.NANOSECONDS.toSeconds(busyNanos) + " s and " + projects + " projects, " + trained.size()
+                    + " of them trained; heaps of "
+                    + sizes.stream()
+                            .map(then -> megabytes(then.heaps()) + " MB after " + 2 * then.messages())
+                            .collect(Collectors.joining(", "))
+                    + (warm
+                            ? "; " + (last.disk() - first.disk()) / (last.messages() - first.messages())
+                                    + " bytes a payment on the database's disk"
+                            : "")
+                    + "; nodes were given up " + cluster.said("cut off")
+                    + " times";
+            System.out.println(figures);
+            assertThat(all).as("payments that were given up").allMatch(sender -> sender.failed() == 0);
+            if (warm) {
+                // One node at a time has some 23 MB more than the others, each time another: heaps are compared by
+                // rank.
+                List<Long> before = first.heaps().stream().sorted().toList();
+                List<Long> after = last.heaps().stream().sorted().toList();
+                for (int rank = 0; rank < after.size(); rank++) {
+                    assertThat((double) after.get(rank)).as(figures).isLessThan(GROWTH * before.get(rank));
                 }
-                long next = begun + TimeUnit.MILLISECONDS.toNanos(PROJECT_MILLIS) * projects.size();
-                never.await(next - System.nanoTime(), TimeUnit.NANOSECONDS);
             }
-            Payments.stop(senders);
-            Sizes last = Sizes.of(cluster, cassandra, senders);
-            complete(clients.get(0), trained);
-            Sizes first = third.orElseThrow();
-            for (int node = 0; node < last.heaps().size(); node++) {
-                assertThat((double) last.heaps().get(node))
-                        .as("heap of node %d", node)
-                        .isLessThan(GROWTH * first.heaps().get(node));
+            return figures;
+        }
+    }
+
+    /** Until each node has a certificate of all that was recorded before. */
+    private static void certified(ThreeNodes cluster, NetworkClient client, SigningKey owner) throws Exception {
+        long before = Instant.now().getEpochSecond();
+        // Without a later entry no later certificate is made.
+        endowed(client, owner, "latest", "0.001");
+        long deadline = Patience.until(300);
+        var never = new CountDownLatch(1);
+        for (int node = 0; node < ThreeNodes.NAMES.size(); node++) {
+            while (CERTIFIED
+                    .matcher(cluster.metrics(node))
+                    .results()
+                    .noneMatch(line -> Double.parseDouble(line.group(1)) >= before)) {
+                assertThat(System.nanoTime())
+                        .as("node %d has a certificate", node)
+                        .isLessThan(deadline);
+                never.await(1, TimeUnit.SECONDS);
             }
-            // Each is one in the payer's log and one in the payee's.
-            return 2 * last.messages() + " messages of payments and " + projects.size() + " projects, "
-                    + trained.size() + " of them trained, heaps of "
-                    + megabytes(first.heaps()) + " MB after a third and " + megabytes(last.heaps())
-                    + " at the end, then " + (last.disk() - first.disk()) / (last.messages() - first.messages())
-                    + " bytes a payment on the database's disk";
         }
     }
 

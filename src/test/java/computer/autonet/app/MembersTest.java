@@ -26,12 +26,15 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import javax.net.ssl.SSLSocket;
@@ -75,6 +78,11 @@ class MembersTest {
             }
             // Those who meet anew meet with it.
             cluster.nodes.get(1).kill();
+            // LEASE-08: it finds them by their leases where no seed is left.
+            Files.writeString(
+                    cluster.settings(1),
+                    "autonet.cluster.seeds = [\"127.0.0.1:" + Local.freePort() + "\"]\n",
+                    StandardOpenOption.APPEND);
             cluster.again(1);
             even(cluster);
 
@@ -130,7 +138,12 @@ class MembersTest {
     private static void supervised(ThreeNodes cluster) throws Exception {
         String at = cluster.nodes.get(0).await("metrics", 10).strip().replace("/metrics", "");
         assertThat(get(at + "/alive").statusCode()).isEqualTo(200);
-        assertThat(get(at + "/ready").body()).isEqualTo("ready\n");
+        // It tells what the last look found, and the first may have come too early.
+        long deadline = Patience.until(60);
+        while (!get(at + "/ready").body().equals("ready\n")) {
+            assertThat(System.nanoTime()).as("it is ready").isLessThan(deadline);
+            new CountDownLatch(1).await(100, TimeUnit.MILLISECONDS);
+        }
         assertThat(get(at + "/elsewhere").statusCode()).isEqualTo(404);
         String offered = cluster.metrics(0);
         for (String file : List.of("alerts.yaml", "dashboard.json")) {
@@ -210,8 +223,7 @@ class MembersTest {
                                 .replaceAll("operator.port = .*", "operator.port = 0")
                                 .replace("/c.p12", "/" + name + ".p12")
                                 .replace("/c.password", "/" + name + ".password")
-                        + "\nautonet { " + more + " }\n"
-                        + "pekko.cluster.shutdown-after-unsuccessful-join-seed-nodes = 10s\n");
+                        + "\nautonet { " + more + " }\n");
         return settings;
     }
 
@@ -226,7 +238,12 @@ class MembersTest {
 
     /** NODE-14. */
     private void staysOut(ThreeNodes cluster, String tls) throws Exception {
-        try (Forked stranger = start(settings(cluster, "d", "cluster.tls = \"" + tls + "\""))) {
+        Path settings = settings(cluster, "d", "cluster.tls = \"" + tls + "\"");
+        Files.writeString(
+                settings,
+                "pekko.cluster.shutdown-after-unsuccessful-join-seed-nodes = 10s\n",
+                StandardOpenOption.APPEND);
+        try (Forked stranger = start(settings)) {
             assertThat(stranger.status(STAY_OUT_SECONDS)).as(stranger.text()).isEqualTo(2);
             assertThat(stranger.text()).contains("SEEDS_UNREACHABLE").doesNotContain("joined");
         }

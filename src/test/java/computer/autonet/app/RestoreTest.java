@@ -231,6 +231,7 @@ class RestoreTest {
     }
 
     @Test
+    @org.junit.jupiter.api.Tag("slow")
     void audit12AProgramWhoseNetworkIsGoneLivesOnInAnEmptyNode() throws Exception {
         String source = "n = 0 Handlers.add('a', 'Add', function(m) n = n + 1 m.reply({Data = tostring(n)}) end)";
         Tag lua = new Tag(

@@ -43,8 +43,11 @@ class SpreadBlobsTest {
     }
 
     private static long known(GatewayService gateway) {
-        return Local.await(gateway.getOverlay(GetOverlayRequest.getDefaultInstance()), SECONDS)
-                .getNodesCount();
+        // The connection to a node that has started again may still be the old one.
+        return Local.await(
+                gateway.getOverlay(GetOverlayRequest.getDefaultInstance())
+                        .handle((overlay, away) -> away == null ? overlay.getNodesCount() : -1),
+                SECONDS);
     }
 
     private static long nodes(SpreadBlob blob) {
@@ -108,7 +111,7 @@ class SpreadBlobsTest {
             assertThat(nodes(repaired)).isEqualTo(2);
 
             cluster.again(0);
-            await("the node is known again", () -> known(gateways.get(1)) == 2);
+            await("all know one another again", () -> gateways.stream().allMatch(gateway -> known(gateway) == 2));
             assertThat(nodes(Local.await(gateways.get(0).statBlob(asked), SECONDS)
                             .getBlobs(0)))
                     .isEqualTo(3);

@@ -35,8 +35,8 @@ import org.junit.jupiter.api.io.TempDir;
 class StallTest {
     private static final PhaseTimes PHASES = new PhaseTimes(40_000, 40_000, 40_000, 40_000, 40_000, 40_000);
 
-    /** The node that this test asks is not stopped. */
-    private static final int ASKED = 0;
+    /** The node that this test asks is not stopped. It is the youngest: the oldest places the shards, and has most to lose. */
+    static final int ASKED = 2;
 
     static final int DATABASE = -1;
 
@@ -57,7 +57,7 @@ class StallTest {
 
     @Test
     void aNodeThatStoodStillWorksAgainAndNobodyElsePaysForIt() throws Exception {
-        run(folder, "stall_node", List.of(new Stall(1, 5), new Stall(2, 20)));
+        run(folder, "stall_node", List.of(new Stall(1, 5), new Stall(0, 20)));
     }
 
     /** @return what stood still, for how long, and after how many rounds */
@@ -102,6 +102,9 @@ class StallTest {
                     .as("charged of %s, which was to miss %s rounds at most", key, times)
                     .isLessThanOrEqualTo(most);
         });
+        assertThat(cluster.metrics(ASKED))
+                .containsPattern("(?m)^autonet_atn_total\\{flow=\"staked\"} [1-9]")
+                .containsPattern("(?m)^autonet_atn_total\\{flow=\"earned\"} [1-9]");
         return String.join(", ", made);
     }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import computer.autonet.app.StallTest.Stall;
 import computer.autonet.app.demo.DiskStallTest;
 import computer.autonet.testkit.Campaign;
+import computer.autonet.testkit.StoppableDisk;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -17,15 +18,15 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * A database, a disk or a node stands still for five seconds to two minutes, four times a trial. Seeds take turns: the database of
- * three nodes beside payments; the same while a project trains; the disk of a demo; nodes while a project trains. The first trial of
- * each kind has the longest and the shortest stall.
+ * three nodes beside payments; the same while a project trains; the disk of a demo; nodes while a project trains; the disks of
+ * three nodes beside payments. The first trial of each kind has the longest and the shortest stall.
  */
 @Tag("soak")
 class StallsSoak {
     private static final long SHORTEST = 5;
     private static final long LONGEST = 120;
     private static final int STALLS = 4;
-    private static final int KINDS = 4;
+    private static final int KINDS = 5;
 
     @TempDir
     private Path folder;
@@ -51,6 +52,7 @@ class StallsSoak {
                                             .map(seconds -> new Stall(StallTest.DATABASE, seconds))
                                             .toList());
                 case 3 -> "disk: " + disk(own, lengths);
+                case 0 -> "disks of three nodes: " + disks(own, keyspace, lengths);
                 // The node that StallTest asks goes on.
                 default ->
                     "nodes: "
@@ -58,7 +60,7 @@ class StallsSoak {
                                     own,
                                     keyspace,
                                     lengths.stream()
-                                            .map(seconds -> new Stall(random.nextInt(1, 3), seconds))
+                                            .map(seconds -> new Stall(random.nextInt(StallTest.ASKED), seconds))
                                             .toList());
             };
         });
@@ -67,6 +69,12 @@ class StallsSoak {
     /** In seconds; short ones are as frequent as long ones. */
     private static long length(SplittableRandom random) {
         return Math.round(SHORTEST * Math.pow((double) LONGEST / SHORTEST, random.nextDouble()));
+    }
+
+    private static String disks(Path folder, String keyspace, List<Long> lengths) throws Exception {
+        try (var disk = StoppableDisk.in(folder)) {
+            return DatabaseStallTest.stall(disk.folder(), keyspace, lengths, disk::stop);
+        }
     }
 
     private static String disk(Path folder, List<Long> lengths) throws Exception {

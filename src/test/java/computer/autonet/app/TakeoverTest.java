@@ -33,7 +33,7 @@ class TakeoverTest {
     /** What says that a shard of accounts moves, and how long after it the next one does (rebalance-interval). */
     private static final String MOVES = "account: Starting rebalance for shards";
 
-    private static final Duration BETWEEN_MOVES = Duration.ofSeconds(10);
+    private static final Duration BETWEEN_MOVES = Duration.ofSeconds(4);
 
     /** A node is dead before the next move and not yet known to be: that takes over four seconds. */
     private static final Duration BEFORE_A_MOVE = Duration.ofMillis(1_500);
@@ -74,7 +74,7 @@ class TakeoverTest {
                     }
                 } else {
                     // Those that come back get their shards in two moves.
-                    assertThat(cluster.awaitMore(MOVES, moves, BETWEEN_MOVES.multipliedBy(3)))
+                    assertThat(cluster.awaitMore(MOVES, moves, Duration.ofSeconds(Patience.seconds(30))))
                             .as("a shard has moved to the node that came back")
                             .isTrue();
                     new CountDownLatch(1)

@@ -38,8 +38,8 @@ class CommittedLogsTest {
 
     /** The SHA-256 of each manifest, which has the heads and state roots of all logs and so stands for all of them. */
     private static final Map<String, String> MANIFESTS = Map.of(
-            "v1/round", "0433e6211d37500b8e6db46e17620cac910df0aef6e272f79172baa1c37aaf04",
-            "v1/acts", "89432dbb76ca3fe2b3c8de580a87c114dfaf2535950667510dc887cc80edbabd");
+            "v1/round", "d9baee5bd15dd52fbabe6c7046f54a8f2de14067588563b0a2fb5cdf9b6f8e41",
+            "v1/acts", "6dff9f1f3f60dc18b539c1501db9889ddf8a8ad939da5cc192b03ebf1f4a03c1");
 
     @ParameterizedTest
     @ValueSource(strings = {"v1/round", "v1/acts"})

@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -73,6 +74,7 @@ class ExportEdgesTest {
     }
 
     @Test
+    @Tag("slow")
     void audit02ALongLogIsReadPartByPart() throws IOException {
         for (int paid = 0; paid <= LogSource.PART; paid++) {
             pay(2, 3);

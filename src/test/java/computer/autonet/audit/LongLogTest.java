@@ -2,14 +2,20 @@ package computer.autonet.audit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import computer.autonet.base.Amount;
 import computer.autonet.base.Bytes;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
+import computer.autonet.protocol.account.AccountCommand;
 import computer.autonet.protocol.crypto.SigningKey;
+import computer.autonet.protocol.process.Input;
+import computer.autonet.protocol.process.Payload;
 import computer.autonet.protocol.solver.SolverCommand;
 import computer.autonet.protocol.solver.SolverRules;
 import computer.autonet.testkit.Patience;
+import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -20,7 +26,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A log that does not fit in memory is exported and verified nevertheless. */
+/** A log that does not fit in memory is exported and verified nevertheless, also where another log lies about it. */
 @Tag("slow")
 class LongLogTest {
     private static final int HEAP_MIB = 64;
@@ -66,14 +72,37 @@ class LongLogTest {
     static final class Small {
         private Small() {}
 
-        public static void main(String[] arguments) {
+        public static void main(String[] arguments) throws IOException {
             Path folder = Path.of(arguments[0]);
             var network = new KernelNetwork(List.of(KernelNetwork.key("owner")));
-            new Exporter(new Endless(network), note -> {}).write(folder);
+            var endless = new Endless(network);
+            new Exporter(endless, note -> {}).write(folder);
             AuditReport verdict = new Verifier(new ExportFolder(folder)).verify();
             if (!verdict.holds() || verdict.entries() != ENTRIES) {
                 throw new AssertionError(verdict.entries() + " entries, " + verdict.problem());
             }
+            forge(network, endless.solver, folder);
+            Finding found =
+                    new Verifier(new ExportFolder(folder)).verify().problem().orElseThrow();
+            if (!found.what().contains("entry " + (ENTRIES - 1) + " of " + endless.solver + " did not send")) {
+                throw new AssertionError(found.toString());
+            }
+        }
+
+        /** Adds a log that has received something from the last entry of the long one, which sent nothing. */
+        private static void forge(KernelNetwork network, ProcessId source, Path folder) throws IOException {
+            ProcessId receiver = network.account(KernelNetwork.key("receiver"));
+            var asked = new Payload.Ask(new AccountCommand.Transfer(source.hash(), Amount.ofTokens(1)));
+            network.offer(
+                    receiver,
+                    new Input.FromProcess(source, ENTRIES - 1, 0, network.nowMillis, Hash.digest("made up"), 1, asked));
+            byte[] entry = network.log(receiver).get(0).stored().toArray();
+            Files.write(
+                    new ExportFolder(folder).log(receiver),
+                    ByteBuffer.allocate(Integer.BYTES + entry.length)
+                            .putInt(entry.length)
+                            .put(entry)
+                            .array());
         }
     }
 
@@ -99,6 +128,8 @@ class LongLogTest {
             small.destroyForcibly();
         }
         var export = new ExportFolder(folder);
-        assertThat(Files.size(export.log(export.processes().get(0)))).isGreaterThan((long) HEAP_MIB << 20);
+        assertThat(export.processes())
+                .anySatisfy(
+                        process -> assertThat(Files.size(export.log(process))).isGreaterThan((long) HEAP_MIB << 20));
     }
 }

@@ -401,6 +401,7 @@ class ProgramsTest {
 
     /** Images are gone when newer ones have replaced them. Whoever judges, exports or restores needs none of these. */
     @Test
+    @org.junit.jupiter.api.Tag("slow")
     void prog18Audit12WhoeverLacksAnOldImageComputesAgain() {
         byte[] counter = module("/computer/autonet/app/bench/counter.wasm");
         network.blobs.put(BlobId.of(counter), counter);

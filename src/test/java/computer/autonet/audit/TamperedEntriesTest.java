@@ -29,6 +29,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Exports whose entries were changed, dropped, added, forged or decided otherwise. */
@@ -69,6 +70,7 @@ class TamperedEntriesTest extends Exported {
     }
 
     @Test
+    @Tag("slow")
     void audit03DroppedAddedAndSwappedEntriesAreFoundAndNamed() throws IOException {
         List<Bytes> whole = stored(scene.project);
         for (int i = 0; i < whole.size(); i++) {

@@ -68,7 +68,7 @@ class TamperedFilesTest extends Exported {
     @Test
     void audit05ACountThatTheLogDoesNotHaveIsFound() throws IOException {
         String manifest = Files.readString(folder.resolve("manifest.json"));
-        long last = scene.network.log(scene.project).size() - 1;
+        long last = scene.network.log(scene.project).size() - 1L;
         for (long claimed : List.of(last, last + 2)) {
             restate(scene.project, said -> said.setEntries(claimed));
             assertThat(problem().process()).isEqualTo(scene.project.toString());

@@ -54,6 +54,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 @Timeout(60)
+@SuppressWarnings("FutureReturnValueIgnored") // a failing gateway hands to the client what its lambda returns
 class NetworkClientTest {
     private static final SigningKey ALICE =
             Ed25519Key.ofSeed(Hash.digest("alice").toArray());

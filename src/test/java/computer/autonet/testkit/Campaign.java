@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.LocalDate;
+import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -117,7 +118,7 @@ public final class Campaign {
         String row = String.format(
                 Locale.ROOT,
                 "| %s | `./autonet soak %s` | %s | %s | %s | %d cores, load %.0f |%n",
-                LocalDate.now(),
+                LocalDate.now(ZoneId.systemDefault()),
                 name,
                 seeds.isEmpty() ? "0" : seeds.size() + ", seeds " + seeds.get(0) + " to " + seeds.get(seeds.size() - 1),
                 sorted.isEmpty() ? "" : sorted.get(sorted.size() / 2) / 1_000.0 + " s",

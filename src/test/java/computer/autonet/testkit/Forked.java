@@ -86,7 +86,7 @@ public final class Forked implements AutoCloseable {
     static Forked java(Path output, List<String> prefix, List<String> flags, String... arguments) throws IOException {
         List<String> command = new ArrayList<>(prefix);
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        command.addAll(List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"));
+        command.addAll(List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-XX:MetaspaceSize=256m"));
         command.addAll(flags);
         command.addAll(List.of(arguments));
         var builder = new ProcessBuilder(command);

@@ -13,7 +13,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
@@ -41,7 +40,7 @@ public final class Local implements AutoCloseable {
     final ActorSystem system = ActorSystem.create(
             "stranger", ConfigFactory.parseString(CONFIG).withFallback(ConfigFactory.defaultReference()));
     private final List<GatewayServiceClient> open = new ArrayList<>();
-    private final Map<GatewayServiceClient, HostPort> places = new IdentityHashMap<>();
+    private final IdentityHashMap<GatewayServiceClient, HostPort> places = new IdentityHashMap<>();
     private final List<RemoteGateway> remotes = new ArrayList<>();
 
     public GatewayServiceClient gateway(String host, int port) {
@@ -79,7 +78,7 @@ public final class Local implements AutoCloseable {
             try (ServerSocket socket = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
                 return socket.getLocalPort();
             } catch (BindException taken) {
-                continue;
+                // The next one may be free.
             }
         }
     }

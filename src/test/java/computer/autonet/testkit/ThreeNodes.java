@@ -129,15 +129,12 @@ public final class ThreeNodes implements AutoCloseable {
     public void whole() throws IOException, InterruptedException {
         long deadline = Patience.until(START_SECONDS);
         var never = new CountDownLatch(1);
-        for (Forked node : nodes) {
-            URI metrics = URI.create(node.latest("metrics", START_SECONDS));
-            while (!isWhole(metrics)) {
-                if (System.nanoTime() > deadline) {
-                    throw new AssertionError(
-                            "no cluster of three in " + Patience.seconds(START_SECONDS) + " s\n" + said());
-                }
-                never.await(100, TimeUnit.MILLISECONDS);
+        // A node that was given up starts anew, and has its figures at another port then.
+        while (!isWhole()) {
+            if (System.nanoTime() > deadline) {
+                throw new AssertionError("no cluster of three in " + Patience.seconds(START_SECONDS) + " s\n" + said());
             }
+            never.await(100, TimeUnit.MILLISECONDS);
         }
     }
 
@@ -153,7 +150,7 @@ public final class ThreeNodes implements AutoCloseable {
         return all.toString();
     }
 
-    /** Whether each of the three has the three of them as members now. */
+    /** Whether each of the three has the three of them as members now, and reaches them. */
     public boolean isWhole() throws InterruptedException {
         try {
             for (Forked node : nodes) {
@@ -168,7 +165,9 @@ public final class ThreeNodes implements AutoCloseable {
     }
 
     private boolean isWhole(URI metrics) throws IOException, InterruptedException {
-        return read(metrics).contains("autonet_cluster_members " + (double) nodes.size());
+        String told = read(metrics);
+        return told.contains("autonet_cluster_members " + (double) nodes.size())
+                && told.contains("autonet_cluster_unreachable 0.0");
     }
 
     /** All end at once, and lose their disks and the database: when they start again they use an empty keyspace. */

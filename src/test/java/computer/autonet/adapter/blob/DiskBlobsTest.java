@@ -278,10 +278,14 @@ class DiskBlobsTest {
         }
     }
 
-    /** BLOB-01: a put that was refused at its first chunk does not become an empty blob when its sender says that it is done. */
     /** Empty, or broken, but only when it is let go: until then it occupies the thread that reads it. */
     private static InputStream blocking(CountDownLatch begun, CountDownLatch free, boolean breaks) {
         return new InputStream() {
+            @Override
+            public int read(byte[] into, int from, int most) throws IOException {
+                return most == 0 ? 0 : read();
+            }
+
             @Override
             public int read() throws IOException {
                 begun.countDown();
@@ -298,6 +302,7 @@ class DiskBlobsTest {
         };
     }
 
+    /** BLOB-01: a put that was refused at its first chunk does not become an empty blob when its sender says that it is done. */
     @Test
     void aRefusedPutLeavesNothingWhateverItsSenderStillSays() throws Exception {
         CountDownLatch begun = new CountDownLatch(1);

@@ -44,7 +44,7 @@ class KilledAtAnyMomentTest {
     private static final String TO = "0x00000000000000000000000000000000000000b2";
     private static final String SENDER = LocalChain.address(LocalChain.key("sender"));
     /** For another JVM to start and to confirm something, on a machine that has much else to do. */
-    private static final Duration PATIENCE = Duration.ofSeconds(120);
+    private static final Duration PATIENCE = Duration.ofMinutes(2);
 
     private static final long LONGEST_FLOW_NANOS = 1_500_000_000;
     private static final long LONGEST_GAP_NANOS = 200_000_000;
@@ -294,7 +294,8 @@ class KilledAtAnyMomentTest {
             while (true) {
                 var sent = patiently(() -> pipeline.send(TO, "0x", BigInteger.ONE));
                 note(folder.resolve("sent"), ".");
-                sent.thenAccept(receipt -> note(folder.resolve("confirmed"), receipt.getTransactionHash() + "\n"));
+                var unused = sent.thenAccept(
+                        receipt -> note(folder.resolve("confirmed"), receipt.getTransactionHash() + "\n"));
             }
         }
 

@@ -104,7 +104,7 @@ class TransactionPipelineTest {
             }
         }
         int expected = wanted;
-        LocalChain.await(() -> !down() && received() == expected, Duration.ofSeconds(120));
+        LocalChain.await(() -> !down() && received() == expected, Duration.ofMinutes(2));
         assertThat(received()).as("seed %d", seed).isEqualTo(expected);
         pipeline.close();
     }
@@ -185,7 +185,7 @@ class TransactionPipelineTest {
         try (TransactionPipeline pipeline = open(new TransactionPipeline.Settings(
                 local.gas(), 1_000, 3, Duration.ZERO, local.poll(), local.stuckAfter(), local.settleAfter()))) {
             for (int i = 0; i < 3; i++) {
-                pipeline.send(TO, "0x", BigInteger.ONE);
+                var unused = pipeline.send(TO, "0x", BigInteger.ONE);
             }
             assertThatThrownBy(() -> pipeline.send(TO, "0x", BigInteger.ONE))
                     .isInstanceOfSatisfying(
@@ -298,7 +298,7 @@ class TransactionPipelineTest {
     /** False when the chain was down, so that nothing was sent. */
     private static boolean sendOrDown(TransactionPipeline pipeline) {
         try {
-            pipeline.send(TO, "0x", BigInteger.ONE);
+            var unused = pipeline.send(TO, "0x", BigInteger.ONE);
             return true;
         } catch (ChainException e) {
             return false;

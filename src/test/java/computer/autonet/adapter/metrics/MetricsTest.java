@@ -2,11 +2,31 @@ package computer.autonet.adapter.metrics;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
 class MetricsTest {
+    private static final Pattern OF_THE_JVM = Pattern.compile("\\b(?:jvm|process)_[a-z_]+");
+
+    @Test
+    void whatDashboardAndAlertsAskOfTheJvmIsThereBeforeAnythingHappened() throws IOException {
+        Path monitoring = Path.of("deploy", "monitoring");
+        String asked = Files.readString(monitoring.resolve("dashboard.json"))
+                + Files.readString(monitoring.resolve("alerts.yaml"));
+        try (var metrics = new Metrics()) {
+            String offered = metrics.scrape();
+            assertThat(OF_THE_JVM.matcher(asked).results().map(MatchResult::group))
+                    .isNotEmpty()
+                    .allSatisfy(series -> assertThat(offered).contains("\n" + series));
+        }
+    }
+
     @Test
     void aTableHasASeriesForEachRowThatIsThereAtAScrape() {
         var scrapes = new AtomicInteger();

@@ -85,6 +85,7 @@ class ImagesTest implements Evaluator.Shelf {
     }
 
     @Test
+    @org.junit.jupiter.api.Tag("slow")
     void prog12AnImageHasWhatHasChangedAndWhoeverReadsAllOfItsBlobsGoesOnFromThere() {
         var host = new Programs();
         eval(host, "t = {} for i = 1, 20000 do t[i] = 'row ' .. i end n = 0");

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.Optional;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What a module becomes before it runs. */
@@ -78,6 +79,7 @@ class MeterTest {
 
     /** PROG-03: compiled or interpreted, the same values, the same traps and the same gas. */
     @Test
+    @Tag("slow")
     void prog03MachinesAgreeOnArithmetic() throws UnusableModule {
         for (int seed = 0; seed < 150; seed++) {
             var expression = new Expression(new SplittableRandom(seed));

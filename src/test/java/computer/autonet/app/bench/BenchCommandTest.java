@@ -9,6 +9,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -57,6 +58,28 @@ class BenchCommandTest {
     }
 
     @Test
+    void nothingMoreIsMeasuredWhenNobodyReadsTheFigures() {
+        PrintStream out = System.out;
+        PrintStream err = System.err;
+        var told = new ByteArrayOutputStream();
+        var closed = new PrintStream(new ByteArrayOutputStream(), true, StandardCharsets.UTF_8);
+        closed.close();
+        System.setOut(closed);
+        System.setErr(new PrintStream(told, true, StandardCharsets.UTF_8));
+        try {
+            assertThat(new CommandLine(new BenchCommand()).execute("yuma", "fedavg", "--seconds", "1"))
+                    .isEqualTo(141);
+        } finally {
+            System.setOut(out);
+            System.setErr(err);
+            System.clearProperty("autonet.terminal.level");
+        }
+        assertThat(told.toString(StandardCharsets.UTF_8))
+                .contains("measuring yuma")
+                .doesNotContain("measuring fedavg");
+    }
+
+    @Test
     void averagingIsMeasuredInGigabytesPerSecond() throws IOException {
         JsonNode fedavg = figures("fedavg", 1);
         assertThat(names(fedavg)).containsExactlyInAnyOrder("updates", "parameters", "gigabytesPerSecond");
@@ -78,13 +101,18 @@ class BenchCommandTest {
     }
 
     @Test
+    void trainingIsStretchedToFillThePhaseAndNeverShortened() {
+        assertThat(Overhead.stretch(Duration.ofSeconds(10), 250)).isEqualTo(40);
+        assertThat(Overhead.stretch(Duration.ofMillis(50), 250)).isEqualTo(1);
+    }
+
+    @Test
     @Tag("slow")
-    void roundsAreStretchedByTrainingAndThePartsOfADemoAddUpToIt() throws IOException {
+    void thePartsOfADemoWithLongRoundsAddUpToIt() throws IOException {
         JsonNode overhead = figures("overhead", "--phase", "1s");
-        assertThat(overhead.get("roundStepsOfEachSolver").intValue()).isGreaterThanOrEqualTo(100);
         double training = overhead.get("roundTrainingMillis").doubleValue();
         double beside = overhead.get("roundBesideTrainingMillis").doubleValue();
-        assertThat(training).isBetween(200.0, 20_000.0);
+        assertThat(training).isPositive();
         assertThat(overhead.get("roundMillis").doubleValue()).isCloseTo(training + beside, within(1.0));
         assertThat(overhead.get("overheadPercent").doubleValue()).isCloseTo(100 * beside / training, within(0.1));
         assertThat(overhead.get("processorSeconds").doubleValue()).isPositive();

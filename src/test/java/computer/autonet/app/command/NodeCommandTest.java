@@ -54,8 +54,9 @@ class NodeCommandTest {
                     .contains("NETWORK_DIFFERS: this cluster is of network");
 
             String metrics = founder.await("metrics", LIMIT_SECONDS);
+            awaitMetric(metrics, "autonet_serving 1.0");
             assertThat(read(metrics))
-                    .contains("autonet_cluster_members 1.0", "autonet_fresh 1.0", "autonet_serving 1.0")
+                    .contains("autonet_cluster_members 1.0", "autonet_fresh 1.0")
                     .contains("autonet_entities", "autonet_shards", "autonet_certified_timestamp_seconds")
                     .contains("autonet_blobs_bytes", "jvm_memory_used_bytes")
                     .contains("autonet_tls_end_timestamp_seconds NaN")

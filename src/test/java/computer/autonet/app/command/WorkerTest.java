@@ -109,6 +109,34 @@ class WorkerTest {
                 assertThat(worker.status(START_SECONDS)).isZero();
                 assertThat(worker.text()).doesNotContain("PROJECT_COMPLETE");
             }
+            heldUp(node, network, port);
+        }
+    }
+
+    /** WORK-15: it cannot say that it is away while its node stands still, and tells what it waits for. */
+    private void heldUp(Forked node, Path network, int port) throws Exception {
+        ProcessId project;
+        try (var stranger = new Local()) {
+            NetworkClient client = stranger.client(stranger.gateway("127.0.0.1", port));
+            project = new TinyProject(1, 3, 3, PHASES).found(client, TinyProject.owner(network));
+            try (Forked worker =
+                    Forked.start(folder.resolve("held.txt"), List.of(), worker(network, port, project, "solver-2"))) {
+                worker.await("staked", START_SECONDS);
+                Identity laptop = NodeKeystore.existing(
+                                network.resolve("laptop.p12"), network.resolve("laptop.password"))
+                        .signer("solver-2")
+                        .identity();
+                node.suspend();
+                try {
+                    worker.terminate();
+                    assertThat(worker.await("stopping", START_SECONDS))
+                            .contains("what it owes (solver " + laptop.brief() + ": an answer of the network)");
+                } finally {
+                    node.resume();
+                }
+                assertThat(worker.status(START_SECONDS)).isZero();
+                assertThat(worker.text()).contains("stopped").doesNotContain("undone");
+            }
         }
     }
 

@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -76,6 +77,7 @@ class DemoJsonTest {
 
     /** What was promised to other programs, and beside it what they may meet. */
     @Test
+    @Tag("slow")
     void aRoundOnAFolderOfUnevenlySharedImagesEndsWithOneObjectThatHasThesePartsAndNoOthers() throws Exception {
         images("train", 600);
         images("t10k", 100);

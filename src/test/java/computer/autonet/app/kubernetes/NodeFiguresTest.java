@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
 import computer.autonet.adapter.metrics.Metrics;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.http.HttpClient;
 import java.time.Instant;
@@ -26,7 +27,7 @@ class NodeFiguresTest {
 
     @Test
     void kube05ANodeThatStopsInTheMiddleOfItsAnswerHoldsUpNobody() throws Exception {
-        HttpServer node = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+        HttpServer node = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         node.createContext("/metrics", exchange -> exchange.sendResponseHeaders(200, 100));
         node.start();
         try {

@@ -47,7 +47,7 @@ class DatabaseTest {
     /** NODE-08. */
     @Test
     void onlyWhatWillBeSoTheNextTimeEndsANode() {
-        var node = new DefaultEndPoint(new InetSocketAddress("127.0.0.1", 9042));
+        var node = new DefaultEndPoint(new InetSocketAddress(InetAddress.getLoopbackAddress(), 9042));
         String incorrect = "Provided username a and/or password are incorrect";
         assertThat(Database.lasts(new AuthenticationException(node, incorrect))).isTrue();
         assertThat(Database.lasts(new CertificateException("No subject alternative names matching")))

@@ -2,6 +2,7 @@ package computer.autonet.app.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import computer.autonet.adapter.metrics.Metrics;
 import computer.autonet.adapter.training.PyTorchTrainer;
 import computer.autonet.adapter.work.WorkFolder;
 import computer.autonet.base.Amount;
@@ -100,6 +101,7 @@ class ProjectWorkTest {
     @AfterEach
     void end() {
         work.close();
+        engine.close();
         threads.shutdownNow();
         local.close();
     }
@@ -197,7 +199,55 @@ class ProjectWorkTest {
         work.project(project);
         await("joined " + project);
         assertThat(moved.poll(SECONDS, TimeUnit.SECONDS)).isEqualTo("AGGREGATOR STAKED 3000");
-        join(project, OWNER, Role.PROPOSER);
+        openARound(project, OWNER);
+        // The proposer says that it is there, and never proposes.
+        for (int attempt = 1; attempt < TinyProject.ATTEMPTS; attempt++) {
+            assertThat(network.tickNext()).isTrue();
+            Local.await(client.submit(OWNER, project, new ProjectCommand.Attend(Role.PROPOSER, true)), SECONDS);
+        }
+        assertThat(network.tickNext()).isTrue();
+        await("paused round 1 came to nothing 10 times, last: too few proposed " + project);
+        Local.await(client.submit(OWNER, project, new ProjectCommand.Resume()), SECONDS);
+        await("continues " + project);
+    }
+
+    @Test
+    void node15_whatAParticipantOfThisNodeIsChargedShowsInItsSeries() throws Exception {
+        var phases = new PhaseTimes(60_000, 60_000, 60_000, 60_000, 60_000, 60_000);
+        ProcessId project = new TinyProject(1, 1, 3, phases, Optional.of(ME.identity())).found(client, OWNER);
+        var proposer = Job.of(Role.PROPOSER, "me", Stake.USUAL, Optional.of(new Job.Data("digits", 1, 0, 1, "iid")));
+        // An engine without a majority in reach takes no step, so its proposer is silent.
+        try (var metrics = new Metrics();
+                var cutOff = new WorkEngine(
+                        client,
+                        new PyTorchTrainer(PyTorchTrainer.defaultCache()),
+                        new WorkFolder(folder),
+                        threads,
+                        () -> false,
+                        WorkListener.NONE);
+                var silent = new ProjectWork(
+                        client,
+                        cutOff,
+                        new Mine(),
+                        List.of(proposer),
+                        threads,
+                        new CountingListener(metrics, new Told(told, moved)))) {
+            silent.project(project);
+            await("joined " + project);
+            engine.aggregator(OWNER, project, Stake.USUAL, Duties.OWED);
+            openARound(project, ME);
+            assertThat(network.tickNext()).isTrue();
+
+            assertThat(moved.poll(SECONDS, TimeUnit.SECONDS)).isEqualTo("PROPOSER STAKED 3000");
+            assertThat(moved.poll(SECONDS, TimeUnit.SECONDS)).isEqualTo("PROPOSER CHARGED 30");
+            assertThat(metrics.scrape())
+                    .contains("autonet_atn_total{flow=\"staked\"} 3000.0")
+                    .contains("autonet_atn_total{flow=\"charged\"} 30.0");
+        }
+    }
+
+    private void openARound(ProcessId project, SigningKey proposer) {
+        join(project, proposer, Role.PROPOSER);
         join(project, OTHERS.get(0), Role.SOLVER);
         // They also give the beacon that says who proposes.
         OTHERS.subList(1, OTHERS.size())
@@ -210,15 +260,6 @@ class ProjectWorkTest {
         })) {
             assertThat(Local.await(opened, SECONDS)).isTrue();
         }
-        // The proposer says that it is there, and never proposes.
-        for (int attempt = 1; attempt < TinyProject.ATTEMPTS; attempt++) {
-            assertThat(network.tickNext()).isTrue();
-            Local.await(client.submit(OWNER, project, new ProjectCommand.Attend(Role.PROPOSER, true)), SECONDS);
-        }
-        assertThat(network.tickNext()).isTrue();
-        await("paused round 1 came to nothing 10 times, last: too few proposed " + project);
-        Local.await(client.submit(OWNER, project, new ProjectCommand.Resume()), SECONDS);
-        await("continues " + project);
     }
 
     private void join(ProcessId project, SigningKey member, Role role) {

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 class TurnedAwayTest {
-    private static final Exception FAILED = new IllegalStateException("nothing runs here any more");
+    private final Exception failed = new IllegalStateException("nothing runs here any more");
 
     private final ActorSystem<Void> system = ActorSystem.create(
             Behaviors.empty(),
@@ -27,13 +27,13 @@ class TurnedAwayTest {
 
     @Test
     void aStartThatFailsBecauseTheClusterGaveTheNodeUpIsNoFaultOfTheProgram() {
-        assertThat(TurnedAway.whileStarting(system, FAILED)).isEmpty();
+        assertThat(TurnedAway.whileStarting(system, failed)).isEmpty();
 
         CoordinatedShutdown.get(system).runAll(CoordinatedShutdown.clusterDowningReason());
-        assertThat(TurnedAway.whileStarting(system, FAILED))
+        assertThat(TurnedAway.whileStarting(system, failed))
                 .get()
                 .isInstanceOf(CutOffException.class)
                 .extracting(Throwable::getCause)
-                .isEqualTo(FAILED);
+                .isEqualTo(failed);
     }
 }

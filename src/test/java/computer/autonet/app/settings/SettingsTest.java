@@ -104,6 +104,16 @@ class SettingsTest {
                 .orElseThrow();
     }
 
+    /** Pekko compares addresses as text. */
+    @Test
+    void aNodeCallsItselfAsSeedsAreWritten() {
+        Map.of("Node-A", "node-a", "::1", "[::1]", "[FE80::2]", "[fe80::2]")
+                .forEach((given, used) -> assertThat(
+                                Settings.load(null, Map.of(), Map.of("AUTONET_CLUSTER_HOST", given))
+                                        .getString("pekko.remote.artery.canonical.hostname"))
+                        .isEqualTo(used));
+    }
+
     @Test
     void listsAreWrittenWithCommasRepeatedOrInBrackets() {
         Setting seeds = setting("cluster.seeds");

@@ -105,6 +105,11 @@ class ConsoleTest {
                     .isEqualTo("passed: 24\n");
             assertThat(run("/console-reader.mjs", () -> propose(client, EVE, dao, "Read at night"), address))
                     .isEqualTo("passed\n");
+            for (int more = 0; more < 100; more++) {
+                pose(client);
+            }
+            assertThat(views(address, "#/organisations", "The first 100 of 101"))
+                    .isEqualTo("passed: 3\n");
             binding.unbind(Duration.ofSeconds(5)).toCompletableFuture().join();
         }
     }

@@ -22,6 +22,7 @@ import computer.autonet.v1.GatewayService;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
+import java.net.InetAddress;
 import java.net.Socket;
 import java.net.URI;
 import java.net.URLEncoder;
@@ -346,7 +347,8 @@ class HttpEdgeTest {
 
     /** Sends text as it is, and reads until the server closes. */
     private static String raw(String text) throws IOException {
-        try (var socket = new Socket("127.0.0.1", binding.address().getPort())) {
+        try (var socket =
+                new Socket(InetAddress.getLoopbackAddress(), binding.address().getPort())) {
             socket.setSoTimeout(20_000);
             socket.getOutputStream().write(text.getBytes(StandardCharsets.ISO_8859_1));
             socket.getOutputStream().flush();
@@ -423,8 +425,10 @@ class HttpEdgeTest {
     void http04WhoDripsAHeaderIsCutOffAndWhoWatchesIsNot() throws Exception {
         HttpBinding hasty = await(HttpBinding.bind(
                 node.system, "127.0.0.1", 0, Wires.open(), List.of(), node.endpoint, Duration.ofMillis(700)));
-        try (var dripping = new Socket("127.0.0.1", hasty.address().getPort());
-                var watching = new Socket("127.0.0.1", hasty.address().getPort())) {
+        try (var dripping = new Socket(
+                        InetAddress.getLoopbackAddress(), hasty.address().getPort());
+                var watching = new Socket(
+                        InetAddress.getLoopbackAddress(), hasty.address().getPort())) {
             watching.setSoTimeout(20_000);
             watching.getOutputStream()
                     .write(("GET /v1/Watch?process=" + account(ADA) + " HTTP/1.1\r\nHost: 127.0.0.1\r\n\r\n")
@@ -472,7 +476,8 @@ class HttpEdgeTest {
         List<Socket> idle = new ArrayList<>();
         try {
             for (int i = 0; i < 500; i++) {
-                idle.add(new Socket("127.0.0.1", binding.address().getPort()));
+                idle.add(new Socket(
+                        InetAddress.getLoopbackAddress(), binding.address().getPort()));
             }
             ok(to("/v1/GetNetwork"));
         } finally {

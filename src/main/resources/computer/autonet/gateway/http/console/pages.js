@@ -158,11 +158,13 @@ const inputOf = entry => {
   return [input.tick ? 'a deadline' : input.computed ? 'a computed result' : 'a message'];
 };
 
+const happened = ({ name, body = {} }) => Object.keys(body).length ? tree(body, name) : el('div', {}, words(name));
+
 const newest = entries => section('Log', table(`Entries ${entries[0].slot} to ${entries.at(-1).slot}`, ['#slot', 'time', 'what came in', 'what happened'],
   entries.toReversed().map(entry => [
     entry.slot, el('time', {}, time(entry.timestampMillis)), el('span', {}, inputOf(entry)),
     el('div', {}, entry.events?.bounced ? el('span', { class: 'bad' }, `${entry.events.bounced.code}: ${entry.events.bounced.detail}`)
-      : (entry.events?.events ?? []).map(event => tree(event.body ?? {}, event.name)))])));
+      : (entry.events?.events ?? []).map(happened))])));
 
 const eventsOf = entries => entries.flatMap(entry => entry.events?.events ?? []);
 
