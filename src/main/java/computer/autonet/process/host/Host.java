@@ -28,7 +28,10 @@ public record Host(
         Routes routes,
         HostSettings settings,
         Outages outages) {
+    /** HOST-23: to the node, each look of a process whose clock is ahead would seem to follow an outage that long. */
     Host stampedBy(InstantSource other) {
-        return new Host(genesis, laws, guard, other, fencing, blobs, verifier, routes, settings, outages);
+        return other.equals(clock)
+                ? this
+                : new Host(genesis, laws, guard, other, fencing, blobs, verifier, routes, settings, new Outages());
     }
 }

@@ -4,9 +4,9 @@ import computer.autonet.port.Fencing;
 import computer.autonet.protocol.process.Kernel;
 import java.time.Duration;
 import java.time.InstantSource;
-import java.util.ArrayDeque;
-import java.util.Deque;
+import java.util.ArrayList;
 import java.util.Iterator;
+import java.util.List;
 import org.apache.pekko.actor.typed.ActorSystem;
 
 /**
@@ -24,8 +24,8 @@ final class Outages {
 
     private record Outage(long from, long until) {}
 
-    /** In order, apart from each other, and as long as they can move a deadline: at most some hundreds. */
-    private final Deque<Outage> known = new ArrayDeque<>();
+    /** Apart from each other, and as long as they can move a deadline: at most some hundreds. */
+    private final List<Outage> known = new ArrayList<>();
 
     private long lastBeat = Long.MAX_VALUE;
 
@@ -50,8 +50,17 @@ final class Outages {
     synchronized void beat(long now) {
         if (lastBeat != Long.MAX_VALUE) {
             note(lastBeat, now);
+            if (now < lastBeat) {
+                forgetAfter(now);
+            }
         }
         lastBeat = now;
+    }
+
+    /** The clock was set back. Its jump ahead looked like an outage, which would hold up all deadlines when that time comes. */
+    private void forgetAfter(long now) {
+        known.removeIf(outage -> outage.from >= now);
+        known.replaceAll(outage -> new Outage(outage.from, Math.min(outage.until, now)));
     }
 
     /** Nothing was recorded from then until then that was to be. */

@@ -108,9 +108,9 @@ class DemoTest {
                 "solver:pair coordinator:cartel aggregator:copy",
                 "solver:trio coordinator:rubbish proposer:mislabel",
                 "solver:scaled solver:near-copy solver:poison",
-                "proposer:late-joiner solver:late-joiner coordinator:late-joiner aggregator:late-joiner host:clock",
-                // Alone: beside a clock that is ahead, each wait for a withheld output takes a minute longer.
-                "committee:withhold");
+                "proposer:late-joiner solver:late-joiner coordinator:late-joiner aggregator:late-joiner",
+                // Beside a clock that is ahead, the deadline for a withheld output must pass all the same.
+                "committee:withhold host:clock");
     }
 
     @Test

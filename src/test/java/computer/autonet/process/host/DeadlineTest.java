@@ -22,6 +22,7 @@ import computer.autonet.protocol.task.Commitments;
 import computer.autonet.protocol.task.Seat;
 import computer.autonet.testkit.People;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.List;
 import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -186,6 +187,27 @@ class DeadlineTest {
             var moved = host.entries(SELF).get(1).draft();
             assertThat(moved.input()).isEqualTo(new Input.Tick(HostFixture.START + TURN_MILLIS, TURN_MILLIS - 1_000));
             assertThat(moved.events()).isEmpty();
+        }
+    }
+
+    @Test
+    void host23AProcessWhoseClockIsAheadMovesNoDeadlineOfOthers() {
+        try (var host = new HostFixture()) {
+            host.outages.beat(HostFixture.START);
+            ActorRef<Request> aggregator = withJob(host);
+            var seal = new AggregatorCommand.SealModel(Hash.digest("a round"), Hash.digest("seal"));
+            ProcessId other = ProcessId.owned(Kind.AGGREGATOR, People.GENESIS.networkId(), TASK.hash());
+            InstantSource ahead = InstantSource.offset(host.hand, Duration.ofMinutes(4));
+            host.submit(
+                    host.start(other, AggregatorActor.KIND, ahead), People.sign(ALICE, other, seal, 1, ahead.millis()));
+            for (int second = 0; second < 10; second++) {
+                host.hand.pass(1_000);
+                host.outages.beat(host.hand.millis);
+            }
+            host.submit(aggregator, People.sign(ALICE, SELF, seal, 1, host.hand.millis));
+            assertThat(host.entries(SELF))
+                    .hasSize(2)
+                    .allSatisfy(entry -> assertThat(entry.draft().extendedMillis()).isZero());
         }
     }
 

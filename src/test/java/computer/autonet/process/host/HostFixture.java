@@ -132,7 +132,11 @@ public final class HostFixture implements AutoCloseable {
     volatile LawSchedule laws = LawSchedule.unchanged(People.GENESIS.law());
 
     public ActorRef<Request> start(ProcessId id, HostedKind kind) {
-        return kit.spawn(Placement.of(id, LEASE, shard.getRef(), host, kind));
+        return start(id, kind, hand);
+    }
+
+    ActorRef<Request> start(ProcessId id, HostedKind kind, InstantSource stamps) {
+        return kit.spawn(Placement.of(id, LEASE, shard.getRef(), host.stampedBy(stamps), kind));
     }
 
     /** As a crash does it: at once, without a word. */

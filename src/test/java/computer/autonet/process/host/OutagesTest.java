@@ -28,6 +28,16 @@ class OutagesTest {
     }
 
     @Test
+    void aClockThatJumpsAheadAndIsSetBackHasLostOnlyTheTimeBetween() {
+        outages.beat(1_000);
+        outages.beat(241_000);
+        for (long at = 1_500; at <= 60_000; at += 500) {
+            outages.beat(at);
+        }
+        assertThat(outages.lostMillis(0, 60_000)).isEqualTo(500);
+    }
+
+    @Test
     void aNodeThatWasSuspendedNoticesItAtTheFirstQuestion() {
         outages.beat(1_000);
         outages.beat(1_500);
