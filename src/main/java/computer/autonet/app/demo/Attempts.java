@@ -9,9 +9,11 @@ import computer.autonet.protocol.project.MemberKey;
 import computer.autonet.protocol.project.ProjectEvent;
 import computer.autonet.protocol.project.RoundSummary;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingQueue;
 
 /** The attempts at rounds, in order, as read from a project's log. */
@@ -30,6 +32,15 @@ final class Attempts {
             long roundOpenedMillis,
             long endedMillis) {}
 
+    /** What a member has earned and was charged in all. The project's state forgets that when the member leaves. */
+    record Balance(Amount earned, Amount charged) {
+        static final Balance NONE = new Balance(Amount.ZERO, Amount.ZERO);
+
+        Balance plus(Balance more) {
+            return new Balance(earned.plus(more.earned), charged.plus(more.charged));
+        }
+    }
+
     private sealed interface Item {}
 
     private record Ended(Attempt attempt) implements Item {}
@@ -38,6 +49,7 @@ final class Attempts {
 
     private final LinkedBlockingQueue<Item> items = new LinkedBlockingQueue<>();
     private final SortedMap<MemberKey, Amount> charges = new TreeMap<>();
+    private final Map<MemberKey, Balance> balances = new ConcurrentHashMap<>();
     private int round;
     private long roundOpenedMillis;
 
@@ -51,7 +63,11 @@ final class Attempts {
                 }
             } else if (event instanceof ProjectEvent.Charged charged) {
                 charges.merge(charged.member(), charged.amount(), Amount::plus);
+                balances.merge(charged.member(), new Balance(Amount.ZERO, charged.amount()), Balance::plus);
             } else if (event instanceof ProjectEvent.AttemptEnded ended) {
+                for (Earning earning : ended.earnings()) {
+                    balances.merge(earning.member(), new Balance(earning.amount(), Amount.ZERO), Balance::plus);
+                }
                 items.add(new Ended(new Attempt(
                         ended.summary(),
                         ended.earnings(),
@@ -65,6 +81,11 @@ final class Attempts {
                 items.add(new Over(paused.reason()));
             }
         }
+    }
+
+    /** It has all attempts that {@link #next} has given. */
+    Balance balance(MemberKey member) {
+        return balances.getOrDefault(member, Balance.NONE);
     }
 
     /**

@@ -1,19 +1,16 @@
 package computer.autonet.app.demo;
 
-import computer.autonet.protocol.project.Member;
 import computer.autonet.protocol.project.MemberKey;
 import computer.autonet.protocol.project.RoundSummary;
 import computer.autonet.protocol.role.Role;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Predicate;
 
 /** By what a participant was found out, as the summaries of attempts tell. */
 final class Caught {
     private Caught() {}
 
-    /** @param member absent if it never joined */
-    static String by(List<RoundSummary> rounds, Cast.Player player, Optional<Member> member) {
+    static String by(List<RoundSummary> rounds, Cast.Player player, Attempts.Balance balance) {
         var key = new MemberKey(player.role(), player.identity());
         if (any(rounds, round -> round.wrong().contains(key))) {
             return switch (player.role()) {
@@ -30,11 +27,10 @@ final class Caught {
             return "measurement";
         }
         // A summary does not name aggregators that were silent; their stake tells.
-        if (player.role() == Role.AGGREGATOR
-                && member.filter(joined -> !joined.charged().isZero()).isPresent()) {
+        if (player.role() == Role.AGGREGATOR && !balance.charged().isZero()) {
             return "silence";
         }
-        boolean earned = member.filter(joined -> !joined.earned().isZero()).isPresent();
+        boolean earned = !balance.earned().isZero();
         if (!earned && !player.behaviour().comesInTime()) {
             return "never drawn";
         }

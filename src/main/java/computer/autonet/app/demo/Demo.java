@@ -29,7 +29,6 @@ import computer.autonet.protocol.crypto.NativeBulk;
 import computer.autonet.protocol.genesis.Genesis;
 import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.law.Parameter;
-import computer.autonet.protocol.project.Member;
 import computer.autonet.protocol.project.MemberKey;
 import computer.autonet.protocol.project.PhaseTimes;
 import computer.autonet.protocol.project.ProjectState;
@@ -49,7 +48,6 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
@@ -228,7 +226,7 @@ final class Demo {
                     var certifier = new Certifier(node.client(), engine::members, node.awareness()::fresh).start();
                     var watch = node.client().watch(project, 0, attempts::follow)) {
                 lesson.start(engine, project, cast);
-                return finish(node, lesson, cast, project, table.show(attempts, options.rounds));
+                return finish(node, lesson, cast, project, attempts, table.show(attempts, options.rounds));
             }
         } finally {
             threads.shutdownNow();
@@ -250,7 +248,8 @@ final class Demo {
         return project;
     }
 
-    private DemoResult finish(Node node, Lesson lesson, Cast cast, ProcessId project, List<DemoResult.Round> rounds)
+    private DemoResult finish(
+            Node node, Lesson lesson, Cast cast, ProcessId project, Attempts attempts, List<DemoResult.Round> rounds)
             throws IOException {
         begin(DemoRun.Part.CENTRAL);
         screen.status("training centrally with the same number of steps, for comparison");
@@ -266,16 +265,16 @@ final class Demo {
                 node.client().committee().toCompletableFuture().join().state();
         List<DemoResult.Participant> participants = new ArrayList<>();
         for (Cast.Player player : cast.players()) {
-            Member member = state.roster().get(new MemberKey(player.role(), player.identity()));
+            Attempts.Balance balance = attempts.balance(new MemberKey(player.role(), player.identity()));
             Amount withheld = withheld(committee, node.genesis().law(), player);
             participants.add(new DemoResult.Participant(
                     player.name(),
                     player.identity().toString(),
                     player.role().label(),
                     player.behaviourLabel(),
-                    atn(member == null ? Amount.ZERO : member.earned()),
-                    atn(withheld.plus(member == null ? Amount.ZERO : member.charged())),
-                    withheld.isZero() ? Caught.by(state.summaries(), player, Optional.ofNullable(member)) : "silence"));
+                    atn(balance.earned()),
+                    atn(withheld.plus(balance.charged())),
+                    withheld.isZero() ? Caught.by(state.summaries(), player, balance) : "silence"));
         }
         Path export = dataDir.resolve("export-" + stamp("HHmmss-SSS"));
         Exporter.Exported exported = export(GatewayLogSource.of(node.api()), export, participants, screen);
