@@ -18,6 +18,9 @@ final class Outcomes {
     private static final long MOST_BYTES_OF_SETS = 16 << 20;
     private static final long MOST_APPRAISALS = 64;
 
+    /** An update as a model of so many parameters: a solver can reveal the same one in projects whose models differ. */
+    record SizedUpdate(Update update, int parameters) {}
+
     /** A solver's set as it is stored, and what opens it. */
     record SealedSet(BlobId ciphertext, Salt salt) {}
 
@@ -29,7 +32,7 @@ final class Outcomes {
     record Readable(ProcessId task, List<Identity> proposers, List<Identity> solvers, List<BlobId> known) {}
 
     /** Committees and aggregators all read the same ones. */
-    final Once<Update, Optional<Parameters>> updates =
+    final Once<SizedUpdate, Optional<Parameters>> updates =
             new Once<>(MOST_PARAMETERS, read -> read.map(Parameters::count).orElse(0));
 
     /** A solver shares the same one in every round. */

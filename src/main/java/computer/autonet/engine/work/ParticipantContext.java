@@ -158,7 +158,7 @@ public record ParticipantContext(
 
     /** WORK-09: a revealed update; nothing if it is not what was committed to, or no parameters of the model. */
     CompletionStage<Optional<Parameters>> update(Update update, int parameters) {
-        return outcomes.updates.get(update, () -> read(update, parameters));
+        return outcomes.updates.get(new Outcomes.SizedUpdate(update, parameters), () -> read(update, parameters));
     }
 
     private CompletionStage<Optional<Parameters>> read(Update update, int parameters) {
