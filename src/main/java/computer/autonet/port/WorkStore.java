@@ -3,7 +3,7 @@ package computer.autonet.port;
 import java.util.Optional;
 
 /**
- * Remembers, across crashes, the little that a participant must not make twice: an update that it has sealed. What is
+ * Remembers, across crashes, the little that a participant must not make twice: a truth, an update or a vote. What is
  * saved under a key stays what it is; saving again under the same key is ignored. Old keys may be forgotten. Safe for
  * use by several threads.
  */

@@ -120,15 +120,27 @@ public class CoordinatorDuty implements Duty {
                 .thenAccept(receipt -> context.tell(new WorkEvent.Opened(terms.round())));
     }
 
+    /** WORK-07: what was once measured for this committee, else a new vote, which is saved before its seal is sent. */
     private CompletionStage<Vote> measuredVote(ProcessId task, TaskState.Seating seating) {
         Measured known = measured;
         if (known != null && known.task().equals(task) && known.committee() == seating.committee()) {
             return CompletableFuture.completedFuture(known.vote());
         }
-        return vote(task, seating.evidence()).thenApply(vote -> {
-            measured = new Measured(task, seating.committee(), vote);
-            return vote;
-        });
+        String key = "vote-" + task.hash() + "-" + seating.committee() + "-" + context.me();
+        return context.store()
+                .load(key)
+                .<CompletionStage<Vote>>map(saved -> CompletableFuture.completedFuture(SavedVotes.decode(saved)))
+                .orElseGet(() ->
+                        vote(task, seating.evidence()).thenApplyAsync(vote -> saved(key, vote), context.executor()))
+                .thenApply(vote -> {
+                    measured = new Measured(task, seating.committee(), vote);
+                    return vote;
+                });
+    }
+
+    private Vote saved(String key, Vote vote) {
+        context.store().save(key, SavedVotes.encode(vote));
+        return vote;
     }
 
     /** What this coordinator says about the evidence; the same whenever it is asked. */

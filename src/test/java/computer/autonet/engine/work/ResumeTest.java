@@ -3,6 +3,7 @@ package computer.autonet.engine.work;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import computer.autonet.base.Amount;
+import computer.autonet.base.ProcessId;
 import computer.autonet.engine.adversary.Behaviour;
 import computer.autonet.protocol.project.ProjectState;
 import computer.autonet.protocol.project.Stage;
@@ -10,6 +11,7 @@ import computer.autonet.protocol.role.Role;
 import computer.autonet.protocol.task.TaskState;
 import computer.autonet.protocol.task.VoidReason;
 import java.util.List;
+import java.util.concurrent.CompletionStage;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -98,6 +100,42 @@ class ResumeTest {
             assertThat(town.trainer.trainings.get())
                     .as("the machine of all seats repeats two trainings once, and nobody trains anew")
                     .isEqualTo(2 + 2);
+        }
+    }
+
+    @Test
+    void work07WithItsFolderASeatOpensWhatItSealedWithoutMeasuringAgain() {
+        try (var town = new Town(1, 2, 3)) {
+            var others = town.engine();
+            town.proposer(others, 1, Behaviour.HONEST);
+            town.aggregator(others, 2);
+            town.solver(others, 3, Behaviour.HONEST);
+            town.solver(others, 4, Behaviour.HONEST);
+            town.coordinator(others, 13, Behaviour.HONEST);
+            town.coordinator(others, 14, Behaviour.HONEST);
+            var folder = new Town.Folder();
+            Duties neverOpens = new Duties() {
+                @Override
+                public Duty coordinator(ParticipantContext context) {
+                    return new CoordinatorDuty(context) {
+                        @Override
+                        protected CompletionStage<Void> open(ProcessId task, TaskState.Opening state) {
+                            return NOTHING;
+                        }
+                    };
+                }
+            };
+            var first = town.engine(folder);
+            town.participants.add(first.coordinator(Town.key(15), town.project, Town.STAKE, neverOpens));
+            town.run(taskIs(town, TaskState.Opening.class));
+            first.close();
+
+            var machine = new SoftmaxTrainer();
+            town.coordinator(town.engine(folder, machine), 15, Behaviour.HONEST);
+            town.await(state -> state.stage() instanceof Stage.Complete);
+            assertThat(town.member(Role.COORDINATOR, 15).earned()).isGreaterThan(Amount.ZERO);
+            assertThat(machine.trainings).hasValue(0);
+            assertThat(machine.measurements).hasValue(0);
         }
     }
 
