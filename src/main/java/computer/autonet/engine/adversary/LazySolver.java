@@ -23,7 +23,7 @@ final class LazySolver extends CheatingSolver {
 
     @Override
     protected CompletionStage<Trainer.Trained> train(ProcessId task, TaskTerms terms, Parameters base) {
-        TrainingPlan plan = plan(task, terms);
+        TrainingPlan plan = plan(terms);
         TrainingPoint start = TrainingPoint.start(base.toArray());
         return advance(plan, start).thenCompose(first -> follow(plan, new ArrayList<>(List.of(start.root())), first));
     }

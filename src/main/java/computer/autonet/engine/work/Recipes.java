@@ -3,9 +3,10 @@ package computer.autonet.engine.work;
 import computer.autonet.base.Commitment;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
-import computer.autonet.base.ProcessId;
 import computer.autonet.port.ModelSpec;
 import computer.autonet.port.TrainingPlan;
+import computer.autonet.protocol.project.Recipe;
+import computer.autonet.protocol.task.TaskTerms;
 import java.nio.ByteBuffer;
 
 /** Converts between a project's recipe and a trainer's plan. */
@@ -17,13 +18,13 @@ public final class Recipes {
      *
      * @throws computer.autonet.port.TrainingException RECIPE_INVALID if no trainer here can build it
      */
-    public static ModelSpec model(computer.autonet.protocol.project.Recipe recipe) {
+    public static ModelSpec model(Recipe recipe) {
         return new ModelSpec(
                 ModelSpec.Architecture.ofLabel(recipe.model()), recipe.rows(), recipe.cols(), recipe.classes());
     }
 
     /** The same recipe for a trainer. */
-    public static TrainingPlan toTrainer(computer.autonet.protocol.project.Recipe recipe) {
+    public static TrainingPlan toTrainer(Recipe recipe) {
         return new TrainingPlan(
                 model(recipe),
                 recipe.seed(),
@@ -34,14 +35,14 @@ public final class Recipes {
     }
 
     /** WORK-06: what a solver does in a task, and whoever repeats it. */
-    static TrainingPlan toTrainer(computer.autonet.protocol.project.Recipe recipe, ProcessId task, Identity solver) {
-        return toTrainer(recipe).withSeed(solverSeed(recipe.seed(), task, solver));
+    static TrainingPlan toTrainer(TaskTerms terms, Identity solver) {
+        return toTrainer(terms.recipe()).withSeed(solverSeed(terms, solver));
     }
 
     /** The same recipe for a project. */
-    public static computer.autonet.protocol.project.Recipe toProject(TrainingPlan recipe) {
+    public static Recipe toProject(TrainingPlan recipe) {
         ModelSpec model = recipe.model();
-        return new computer.autonet.protocol.project.Recipe(
+        return new Recipe(
                 model.architecture().label(),
                 model.rows(),
                 model.cols(),
@@ -53,11 +54,11 @@ public final class Recipes {
                 recipe.segmentSteps());
     }
 
-    /** A solver's own order of its data, which it finds again after a crash. */
-    private static long solverSeed(long recipeSeed, ProcessId task, Identity solver) {
+    /** A solver's own order of its data. Not by the task's id, which depends on what else the project has logged, such as a stall. */
+    private static long solverSeed(TaskTerms terms, Identity solver) {
         Hash mixed = Commitment.tagged("autonet/order/1")
-                .with(Hash.digest(Long.toString(recipeSeed)))
-                .with(task.hash())
+                .with(Hash.digest(Long.toString(terms.recipe().seed())))
+                .with(terms.reference())
                 .with(solver.address())
                 .hash();
         return ByteBuffer.wrap(mixed.toArray()).getLong();

@@ -73,7 +73,7 @@ final class Repetition {
             // convicts it.
             return CompletableFuture.completedFuture(Finding.UNREADABLE);
         }
-        TrainingPlan plan = Recipes.toTrainer(terms.recipe(), task, solver);
+        TrainingPlan plan = Recipes.toTrainer(terms, solver);
         Hash committed = Tables.at(evidence.commitments(), solver);
         Optional<Sample> sample = evidence.sample(solver);
         if (sample.isPresent()) {

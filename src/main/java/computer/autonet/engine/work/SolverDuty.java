@@ -187,7 +187,7 @@ public class SolverDuty implements Duty {
         if (known != null && known.task().equals(task)) {
             return CompletableFuture.completedFuture(known.run().only(places));
         }
-        TrainingPlan plan = plan(task, terms);
+        TrainingPlan plan = plan(terms);
         return ShownRun.of(
                 TrainingPoint.start(base.toArray()),
                 terms.recipe().segments(),
@@ -197,8 +197,8 @@ public class SolverDuty implements Duty {
     }
 
     /** The recipe, with this solver's own order of examples (WORK-06). */
-    protected final TrainingPlan plan(ProcessId task, TaskTerms terms) {
-        return Recipes.toTrainer(terms.recipe(), task, context.me());
+    protected final TrainingPlan plan(TaskTerms terms) {
+        return Recipes.toTrainer(terms, context.me());
     }
 
     /** From a point of this solver's training to the next. */
@@ -252,7 +252,7 @@ public class SolverDuty implements Duty {
 
     /** What this solver makes of the base. */
     protected CompletionStage<Trainer.Trained> train(ProcessId task, TaskTerms terms, Parameters base) {
-        TrainingPlan recipe = plan(task, terms);
+        TrainingPlan recipe = plan(terms);
         int every = Math.max(1, recipe.steps() / TOLD_STEPS);
         int segments = terms.recipe().segments();
         var points = new TreeMap<Integer, TrainingPoint>();

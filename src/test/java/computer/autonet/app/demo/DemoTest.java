@@ -84,17 +84,12 @@ class DemoTest {
                 .isEqualTo(again.exportedLogs());
     }
 
-    /**
-     * So two runs of a seed pay the same for the same models, on whatever machine and in whatever folder. Alone, because a node that
-     * stands still for seconds logs that (PROC-24), and later tasks then have other ids and other orders of data.
-     */
+    /** So two runs of a seed pay the same for the same models, on whatever machine and in whatever folder. */
     @Tag("slow")
-    @Tag("alone")
     @Test
     void theWholeDemoPrintsWhatReadmeShowsToTheLastDigit() throws Exception {
         String shown = Ran.demo(options(new DemoOptions().rounds)).all(folder).replace(folder.toString(), "FOLDER");
         assertThat(ShownDemo.ofTheSeed(shown)).isEqualTo(ShownDemo.ofTheSeed(ShownDemo.inReadme()));
-        assertThat(shown).as("without a terminal").contains("(rejected: solver-");
     }
 
     /** Short runs: adversaries of different roles do not disturb one another, so they share one. */
@@ -130,6 +125,9 @@ class DemoTest {
         assertThat(result.rounds()).hasSize(options.rounds);
         assertThat(result.finalAccuracy()).isGreaterThan(0.93);
         assertThat(result.ledger().held()).isEqualByComparingTo(result.ledger().issued());
+        if (kinds.contains("solver:poison")) {
+            assertThat(ran.screen()).as("without a terminal").contains("(rejected: solver-");
+        }
         assertThat(ran.adversaries()).hasSizeGreaterThanOrEqualTo(options.adversaries.size());
         assertThat(result.participants())
                 .filteredOn(p -> p.behaviour().equals("honest"))

@@ -64,6 +64,9 @@ public class DiskStallTest {
             assertThat(said).doesNotContain("\tat ");
             JsonNode result = new ObjectMapper().readTree(said.substring(said.indexOf("\n{") + 1));
             assertThat(result.get("rounds")).hasSize(rounds);
+            assertThat(ShownDemo.rounds(said))
+                    .as("a stall changes no bit (WORK-06)")
+                    .isEqualTo(ShownDemo.rounds(ShownDemo.inReadme()).subList(0, rounds));
             assertThat(result.get("participants"))
                     .isNotEmpty()
                     .allSatisfy(
