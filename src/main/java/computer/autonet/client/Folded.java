@@ -9,6 +9,7 @@ import java.util.concurrent.Flow.Publisher;
 import java.util.concurrent.Flow.Subscriber;
 import java.util.concurrent.Flow.Subscription;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -43,19 +44,23 @@ public final class Folded<T, R> implements Subscriber<T> {
     static <T, R> CompletionStage<R> of(Publisher<T> stream, R first, BiFunction<R, T, R> step, Executor later) {
         var folded = new Folded<T, R>(first, step);
         stream.subscribe(folded);
-        folded.listen(later);
+        // The timer outlives most streams by far, and must not keep them and their elements in memory.
+        var open = new AtomicReference<@Nullable Folded<?, ?>>(folded);
+        var unused = folded.whole.whenComplete((value, failure) -> open.set(null));
+        listen(open, later);
         return folded.whole;
     }
 
-    private void listen(Executor later) {
+    private static void listen(AtomicReference<@Nullable Folded<?, ?>> open, Executor later) {
         later.execute(() -> {
-            if (whole.isDone()) {
+            Folded<?, ?> folded = open.get();
+            if (folded == null) {
                 return;
             }
-            if (silentSinceLastAsked()) {
-                end(new TimeoutException());
+            if (folded.silentSinceLastAsked()) {
+                folded.end(new TimeoutException());
             } else {
-                listen(later);
+                listen(open, later);
             }
         });
     }
