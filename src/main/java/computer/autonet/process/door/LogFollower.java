@@ -23,6 +23,11 @@ import org.apache.pekko.stream.typed.javadsl.ActorSource;
 final class LogFollower {
     private final ProcessId id;
     private final ReadLog log;
+    private final long fromSlot;
+
+    /** Whether it began at a place that an earlier read had found. */
+    private final boolean remembered;
+
     private long nextSlot;
     private long nextSequence;
     private boolean read;
@@ -31,9 +36,9 @@ final class LogFollower {
         this.id = id;
         this.log = log;
         this.nextSlot = fromSlot;
-        // An entry's sequence is at least its slot plus 1, because slots begin with 0 and skip what is beside the
-        // chain.
-        this.nextSequence = fromSlot + 1;
+        this.fromSlot = fromSlot;
+        this.nextSequence = log.sequences.least(id, fromSlot);
+        this.remembered = nextSequence > fromSlot + 1;
     }
 
     /** The entries from a slot up to the head of the journal. */
@@ -101,6 +106,15 @@ final class LogFollower {
                 .map(found -> {
                     nextSequence = found.sequence() + 1;
                     long slot = EntryCodec.slot(found.stored());
+                    if (slot > nextSlot && remembered) {
+                        // The place was that of a write which a later host has replaced.
+                        log.sequences.forget(id);
+                        throw new Unanswered(new IllegalStateException(id + " has no slot " + nextSlot + " there"));
+                    }
+                    // Not further: a reader that stops early comes back for what follows.
+                    if (slot <= fromSlot) {
+                        log.sequences.found(id, slot, found.sequence());
+                    }
                     if (slot < nextSlot) {
                         return Optional.<Bytes>empty();
                     }

@@ -33,6 +33,8 @@ final class ReadLog {
      */
     record Found(long sequence, Bytes stored) {}
 
+    final Sequences sequences = new Sequences();
+
     private final ActorSystem<?> system;
     private final CurrentEventsByPersistenceIdQuery events;
     private final CurrentPersistenceIdsQuery ids;

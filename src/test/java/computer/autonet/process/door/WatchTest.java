@@ -6,6 +6,7 @@ import static computer.autonet.testkit.People.BOB;
 import static computer.autonet.testkit.People.account;
 import static computer.autonet.testkit.People.transfer;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import computer.autonet.base.Amount;
 import computer.autonet.base.Bytes;
@@ -27,6 +28,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.LongStream;
 import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
 import org.apache.pekko.cluster.sharding.ShardRegion.CurrentShardRegionState;
 import org.apache.pekko.cluster.sharding.typed.GetShardRegionState;
@@ -53,6 +55,54 @@ class WatchTest {
     private static SealedEntry next(SinkQueueWithCancel<Bytes> watch) {
         Optional<Bytes> stored = await((CompletionStage<Optional<Bytes>>) watch.pull());
         return EntryCodec.read(account(ALICE), stored.orElseThrow());
+    }
+
+    private static List<Long> slots(TestNode node, ReadLog log, long from) {
+        return await(LogFollower.recorded(account(ALICE), log, from).runWith(Sink.seq(), node.system)).stream()
+                .map(EntryCodec::slot)
+                .toList();
+    }
+
+    /** Has Alice pay until 20 records beside the chain stand between her entries, and gives these. */
+    private static List<ReadLog.Found> withMarks(TestNode node, ReadLog log) {
+        for (long nonce = 1; nonce < 1_000; nonce++) {
+            transfers(node, nonce, nonce);
+            List<ReadLog.Found> all = await(log.entries(account(ALICE), 0).runWith(Sink.seq(), node.system));
+            if (all.get(all.size() - 1).sequence() >= all.size() + 20) {
+                return all;
+            }
+        }
+        throw new AssertionError("no delivery was recorded");
+    }
+
+    @Test
+    void host12AReadOfTheEndOfALogBeginsWhereTheLastOneDidAndEveryOtherIsComplete() {
+        try (var node = new TestNode(directory, CLOCK, "autonet.process.marks-batch = 1")) {
+            var log = new ReadLog(node.system);
+            List<ReadLog.Found> all = withMarks(node, log);
+            long last = all.size() - 1;
+            assertThat(slots(node, log, last)).containsExactly(last);
+            assertThat(log.sequences.least(account(ALICE), last))
+                    .isEqualTo(all.get(all.size() - 1).sequence());
+            var other = new ReadLog(node.system);
+            for (long from = 0; from <= all.size(); from++) {
+                List<Long> rest = LongStream.range(from, all.size()).boxed().toList();
+                assertThat(slots(node, log, from)).as("behind the known place").isEqualTo(rest);
+                assertThat(slots(node, other, from)).as("going forward").isEqualTo(rest);
+            }
+        }
+    }
+
+    @Test
+    void host12APlaceThatIsWrongLosesNoEntry() {
+        try (var node = new TestNode(directory, CLOCK, "autonet.process.marks-batch = 1")) {
+            var log = new ReadLog(node.system);
+            List<ReadLog.Found> all = withMarks(node, log);
+            log.sequences.found(account(ALICE), 5, all.get(6).sequence());
+            assertThatThrownBy(() -> slots(node, log, 5))
+                    .hasStackTraceContaining("the journal did not answer: ask again");
+            assertThat(slots(node, log, 5)).hasSize(all.size() - 5).startsWith(5L);
+        }
     }
 
     @Test
