@@ -30,6 +30,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Predicate;
 
 /** The people of the governance demo: they sign, are refused, and wait for what others decide. */
 final class Citizens {
@@ -133,15 +134,20 @@ final class Citizens {
     }
 
     <T> T until(ProcessId proposal, Class<T> phase) throws InterruptedException {
+        return phase.cast(until(proposal, ProposalState.class, phase::isInstance));
+    }
+
+    /** The state of a process as soon as it is like that. */
+    <S> S until(ProcessId process, Class<S> type, Predicate<S> reached) throws InterruptedException {
         long end = System.nanoTime() + PATIENCE_MILLIS * 1_000_000;
         while (System.nanoTime() < end) {
-            ProposalState now = state(proposal);
-            if (phase.isInstance(now)) {
-                return phase.cast(now);
+            S now = state(process, type);
+            if (reached.test(now)) {
+                return now;
             }
             Thread.sleep(LOOK_MILLIS);
         }
-        throw new IllegalStateException(proposal + " did not go on in " + PATIENCE_MILLIS / 1_000 + " s");
+        throw new IllegalStateException(process + " did not go on in " + PATIENCE_MILLIS / 1_000 + " s");
     }
 
     /** A vote, with those of all who have delegated theirs. */

@@ -124,6 +124,10 @@ final class Demo {
                 dataDir);
         screen.status("loading the training library");
         CompletionStage<Void> able = trainer.warmUp();
+        if (Files.exists(projectFile())) {
+            // The deadlines of a round that was interrupted run again as soon as the node does.
+            able.toCompletableFuture().join();
+        }
         screen.status("starting the node");
         Genesis genesis = cast.genesis(lesson);
         Hash network = genesis.networkId();
@@ -233,9 +237,13 @@ final class Demo {
         }
     }
 
+    private Path projectFile() {
+        return dataDir.resolve("project");
+    }
+
     /** Founds and funds the project, unless this folder's journal has it already. */
     private ProcessId project(Node node, Lesson lesson, Cast cast) throws IOException {
-        Path file = dataDir.resolve("project");
+        Path file = projectFile();
         if (Files.exists(file)) {
             screen.line("resuming from the journal");
             return ProcessId.parse(

@@ -29,6 +29,7 @@ import computer.autonet.protocol.charter.Procedure;
 import computer.autonet.protocol.constitution.ConstitutionCommand;
 import computer.autonet.protocol.crypto.Ed25519Key;
 import computer.autonet.protocol.dao.DaoCommand;
+import computer.autonet.protocol.dao.DaoState;
 import computer.autonet.protocol.genesis.Genesis;
 import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.law.Parameter;
@@ -142,7 +143,7 @@ final class GovernanceDemo {
 
     // What happens
 
-    private ProcessId assembly(Citizens people) {
+    private ProcessId assembly(Citizens people) throws InterruptedException {
         people.say("An organisation of those who lock ATN; votes weigh what is locked.");
         var deposit = new Deposit(Asset.ATN, Amount.ofTokens(10));
         ProcessId dao = people.found(
@@ -150,7 +151,7 @@ final class GovernanceDemo {
                 "assembly",
                 Citizens.charter(
                         new Electorate.Stakers(deposit),
-                        new Procedure.Vote(2_000, 5_000, 1_000, 200_000, 500_001, true)),
+                        new Procedure.Vote(2_000, 10_000, 1_000, 200_000, 500_001, true)),
                 List.of(),
                 FUND);
         long now = Citizens.await(people.node().client().network()).nowMillis();
@@ -161,6 +162,8 @@ final class GovernanceDemo {
                     people.account(name),
                     DaoCommand.Join.lock(dao, deposit, Amount.ofTokens(100 + 50L * i), now));
         }
+        // The accounts have the locks, and tell the organisation by themselves.
+        people.until(dao, DaoState.Founded.class, founded -> founded.members().size() == PEOPLE.size());
         people.act(
                 "dana",
                 dao,
@@ -193,9 +196,8 @@ final class GovernanceDemo {
                         "ben", dao, Citizens.proposal("Dearer seats", law(Parameter.SOLVER_STAKE, 60_000_000), pay))
                 .created()
                 .get(0);
-        people.until(proposal, ProposalState.Discussing.class);
-        RollBook book = Citizens.await(
-                RollBook.read(people.node().client(), ((ProposalState.Put) people.state(proposal)).motion()));
+        ProposalState.Put put = people.until(proposal, ProposalState.Put.class);
+        RollBook book = Citizens.await(RollBook.read(people.node().client(), put.motion()));
         say(people, "eve", proposal, "Newcomers have less.", book);
         say(people, "cem", proposal, "Whoever risks 60 ATN thinks before he cheats.", book);
         people.until(proposal, ProposalState.Voting.class);

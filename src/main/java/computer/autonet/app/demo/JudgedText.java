@@ -122,13 +122,7 @@ final class JudgedText {
 
     /** COURT-04: only those judge a text who were there before it. */
     private void awaitJurors(ProcessId court) throws InterruptedException {
-        long end = System.nanoTime() + PATIENCE_MILLIS * 1_000_000;
-        while (people.state(court, CourtState.Founded.class).jurors().size() < JURORS.size()) {
-            if (System.nanoTime() >= end) {
-                throw new IllegalStateException("not all judges have enlisted at " + court);
-            }
-            Thread.sleep(LOOK_MILLIS);
-        }
+        people.until(court, CourtState.Founded.class, now -> now.jurors().size() >= JURORS.size());
     }
 
     private void lock(String who, ProcessId court, String purpose, Amount amount, Backed command) {
