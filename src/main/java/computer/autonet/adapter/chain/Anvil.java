@@ -31,8 +31,8 @@ public final class Anvil implements AutoCloseable {
     private static final int MAX_FAILURES = 5;
     /** So long a look waits for an answer: anvil answers within milliseconds, on a crowded machine within a second. */
     private static final Duration LOOK_TIMEOUT = Duration.ofSeconds(3);
-    /** A whole state may be large. */
-    private static final Duration DUMP_TIMEOUT = Duration.ofMinutes(1);
+    /** For what is asked once, so that a busy machine does not make it fail; and a whole state may be large. */
+    private static final Duration ACT_TIMEOUT = Duration.ofMinutes(1);
 
     private final AnvilSettings settings;
     private final Path state;
@@ -98,14 +98,14 @@ public final class Anvil implements AutoCloseable {
 
     /** Gives an account ether, which local chains can. */
     public synchronized void setBalance(String address, BigInteger wei) {
-        rpc.call("anvil_setBalance", List.of(address, "0x" + wei.toString(16)), LOOK_TIMEOUT);
+        rpc.call("anvil_setBalance", List.of(address, "0x" + wei.toString(16)), ACT_TIMEOUT);
         changed = true;
     }
 
     /** Lets time pass on the chain, and makes a block at its end. */
     public synchronized void passTime(long seconds) {
-        rpc.call("evm_increaseTime", List.of(seconds), LOOK_TIMEOUT);
-        rpc.call("evm_mine", List.of(), LOOK_TIMEOUT);
+        rpc.call("evm_increaseTime", List.of(seconds), ACT_TIMEOUT);
+        rpc.call("evm_mine", List.of(), ACT_TIMEOUT);
         changed = true;
     }
 
@@ -115,7 +115,7 @@ public final class Anvil implements AutoCloseable {
      */
     public synchronized void snapshot() {
         byte[] zipped = HexFormat.of()
-                .parseHex(rpc.call("anvil_dumpState", List.of(), DUMP_TIMEOUT)
+                .parseHex(rpc.call("anvil_dumpState", List.of(), ACT_TIMEOUT)
                         .asText()
                         .substring(2));
         try (var unzipped = new GZIPInputStream(new ByteArrayInputStream(zipped))) {

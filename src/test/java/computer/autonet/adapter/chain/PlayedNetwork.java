@@ -22,7 +22,7 @@ final class PlayedNetwork implements AutoCloseable {
     static final List<Secp256k1Key> SIGNERS = LocalChain.keys("signer", 4);
     static final Committee SEATED = LocalChain.committee(SIGNERS, BigInteger.ONE);
     static final int COORDINATOR = 2;
-    static final long SCALE = 60;
+    static final long SCALE = 6;
     private static final int PROPOSER = 0;
     private static final int SOLVER = 1;
     private static final int AGGREGATOR = 3;
