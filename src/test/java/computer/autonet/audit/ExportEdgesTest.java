@@ -75,6 +75,7 @@ class ExportEdgesTest {
 
     @Test
     @Tag("slow")
+    @Tag("computing")
     void audit02ALongLogIsReadPartByPart() throws IOException {
         for (int paid = 0; paid <= LogSource.PART; paid++) {
             pay(2, 3);

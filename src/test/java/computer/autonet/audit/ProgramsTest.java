@@ -311,6 +311,7 @@ class ProgramsTest {
     /** It takes an hour's gas to show. */
     @Test
     @org.junit.jupiter.api.Tag("slow")
+    @org.junit.jupiter.api.Tag("computing")
     void prog07Prog08AProgramWithoutGasWaitsForTheHourOrForWhoPays() {
         ProcessId program = spawn("x = 1");
         Outcome refused = send(ALICE, program, "return x", "Action", "Eval");
@@ -402,6 +403,7 @@ class ProgramsTest {
     /** Images are gone when newer ones have replaced them. Whoever judges, exports or restores needs none of these. */
     @Test
     @org.junit.jupiter.api.Tag("slow")
+    @org.junit.jupiter.api.Tag("computing")
     void prog18Audit12WhoeverLacksAnOldImageComputesAgain() {
         byte[] counter = module("/computer/autonet/app/bench/counter.wasm");
         network.blobs.put(BlobId.of(counter), counter);

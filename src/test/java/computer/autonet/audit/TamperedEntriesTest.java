@@ -71,6 +71,7 @@ class TamperedEntriesTest extends Exported {
 
     @Test
     @Tag("slow")
+    @Tag("computing")
     void audit03DroppedAddedAndSwappedEntriesAreFoundAndNamed() throws IOException {
         List<Bytes> whole = stored(scene.project);
         for (int i = 0; i < whole.size(); i++) {

@@ -129,11 +129,13 @@ public final class Forked implements AutoCloseable {
         long deadline = Patience.until(seconds);
         var never = new CountDownLatch(1);
         while (true) {
+            // Before the look: it may say the line and end in between.
+            boolean alive = process.isAlive();
             Optional<String> found = look.look();
             if (found.isPresent()) {
                 return found.get();
             }
-            if (!process.isAlive() || System.nanoTime() > deadline) {
+            if (!alive || System.nanoTime() > deadline) {
                 throw new AssertionError("no line " + what + " in " + Patience.seconds(seconds) + " s, alive: "
                         + process.isAlive() + "\n" + text());
             }

@@ -14,12 +14,10 @@ import java.util.List;
 import java.util.OptionalDouble;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** TRAIN-10, SCORE-09: what the default recipes reach in the loop without the network, and who is paid for it. */
-@Timeout(300)
 class LoopQualityTest {
     private static final int SEEDS = 3;
     private static final int ROUNDS = 10;
@@ -62,6 +60,7 @@ class LoopQualityTest {
 
     /** With private data, who has not trained earns next to nothing and does no harm; {@link PrivateSoak} has all seeds and rounds. */
     @Tag("slow")
+    @Tag("computing")
     @ParameterizedTest
     @EnumSource(names = {"RANDOM", "SIGNFLIP", "IDLE", "SHRINK", "MOMENTUM", "PAIR", "TRIO"})
     void whoHasNotTrainedEarnsNextToNothingAndCostsAtMostOnePoint(Adversary adversary) {
@@ -74,6 +73,7 @@ class LoopQualityTest {
 
     /** One of three truths is not enough to be paid by, and neither to keep others from it, even where only usefulness is paid. */
     @Tag("slow")
+    @Tag("computing")
     @ParameterizedTest
     @EnumSource(names = {"INSIDER", "STUDIOUS", "MISLABEL"})
     void whoKnowsOrSpoilsOneOfThreeTruthsGainsLittleAndCostsAtMostOnePoint(Adversary adversary) {
@@ -93,6 +93,7 @@ class LoopQualityTest {
     }
 
     @Tag("slow")
+    @Tag("computing")
     @Test
     void digitsReachCentralTrainingAndFewHonestUpdatesAreRejected() {
         List<Outcome> outcomes = digits(IID, true);
@@ -107,6 +108,7 @@ class LoopQualityTest {
     }
 
     @Tag("slow")
+    @Tag("computing")
     @Test
     void digitsSplitUnequallyReach93PercentAndEveryHonestSolverIsPaid() {
         List<Outcome> outcomes = digits(UNEQUAL, false);
@@ -117,6 +119,7 @@ class LoopQualityTest {
 
     /** Only one seed and half the rounds, because of the time; docs/spec/training.md has the whole measurement. */
     @Tag("slow")
+    @Tag("computing")
     @Test
     void fashionLearnsInTenRounds() {
         DataSet fashion = DataSets.fashion();

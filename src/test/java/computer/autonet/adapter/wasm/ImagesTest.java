@@ -86,6 +86,7 @@ class ImagesTest implements Evaluator.Shelf {
 
     @Test
     @org.junit.jupiter.api.Tag("slow")
+    @org.junit.jupiter.api.Tag("computing")
     void prog12AnImageHasWhatHasChangedAndWhoeverReadsAllOfItsBlobsGoesOnFromThere() {
         var host = new Programs();
         eval(host, "t = {} for i = 1, 20000 do t[i] = 'row ' .. i end n = 0");

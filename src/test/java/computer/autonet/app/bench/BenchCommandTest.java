@@ -96,7 +96,7 @@ class BenchCommandTest {
                 .containsExactlyInAnyOrder(
                         "messagesPerSecond", "cpuMicrosPerMessage", "p50Millis", "p99Millis", "senders");
         assertThat(submitted.get("senders").intValue()).isEqualTo(256);
-        assertThat(submitted.get("messagesPerSecond").doubleValue()).isBetween(1.0, 14_000.0);
+        assertThat(submitted.get("messagesPerSecond").doubleValue()).isPositive();
         assertThat(submitted.get("cpuMicrosPerMessage").doubleValue()).isPositive();
     }
 

@@ -207,7 +207,8 @@ class DeadlineTest {
             host.submit(aggregator, People.sign(ALICE, SELF, seal, 1, host.hand.millis));
             assertThat(host.entries(SELF))
                     .hasSize(2)
-                    .allSatisfy(entry -> assertThat(entry.draft().extendedMillis()).isZero());
+                    .allSatisfy(
+                            entry -> assertThat(entry.draft().extendedMillis()).isZero());
         }
     }
 

@@ -101,6 +101,7 @@ class JuryProfitTest {
     @ParameterizedTest
     @CsvSource({"2", "20", "40", "60", "80", "98"})
     @Tag("slow")
+    @Tag("computing")
     void court05WhoLiesEarnsLessThanWhoDoesNot(int liars) {
         double honest = earned(liars, false, false);
         assertThat(honest).isPositive();

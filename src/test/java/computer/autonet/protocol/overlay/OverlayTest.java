@@ -243,6 +243,7 @@ class OverlayTest {
     /** Of 2,000 nodes a fifth answers nothing, or names only one another. */
     @Test
     @Tag("slow")
+    @Tag("computing")
     void over08ASearchFindsTheNearestPastWhoeverIsSilentOrLies() {
         var random = new Random(4);
         List<OverlayId> nodes = Stream.generate(() -> new OverlayId(random.nextLong(), random.nextLong()))

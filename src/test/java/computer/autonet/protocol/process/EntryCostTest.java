@@ -84,6 +84,7 @@ class EntryCostTest {
 
     @Test
     @Tag("slow")
+    @Tag("computing")
     void anEntryOfAMillionRowsCostsAtMostTwiceOneOfAThousand() {
         cost(1_000);
         assertThat(cost(1_000_000)).isLessThan(2 * cost(1_000));

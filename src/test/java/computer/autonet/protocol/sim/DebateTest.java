@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Test;
 
 /** Organisations decide and pay as their members want, whatever fails meanwhile. */
 @Tag("slow")
+@Tag("computing")
 class DebateTest {
     private static final int SEEDS = 10;
 

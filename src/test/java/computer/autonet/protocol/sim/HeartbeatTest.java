@@ -62,12 +62,14 @@ class HeartbeatTest {
 
     @Test
     @Tag("slow")
+    @Tag("computing")
     void cert13WhileHalfOfTheStakeSignsNothingNoRoundBeginsAndNobodyPaysAndThenWorkGoesOnByItself() {
         signNothingFor(20 * MINUTE);
     }
 
     @Test
     @Tag("slow")
+    @Tag("computing")
     void cert13SoItIsAfterThreeDays() {
         signNothingFor(3 * 24 * 60 * MINUTE);
     }
@@ -101,6 +103,7 @@ class HeartbeatTest {
 
     @Test
     @Tag("slow")
+    @Tag("computing")
     void cert13Comm09IfHalfOfTheStakeIsDownForThreeDaysWorkHaltsAndTheRestGoesOnAloneAfterItsPatience() {
         begin();
         workshop.until(5 * MINUTE, () -> workshop.state().stage() instanceof Stage.Funding);
@@ -133,6 +136,7 @@ class HeartbeatTest {
 
     @Test
     @Tag("slow")
+    @Tag("computing")
     void cert13WhileNobodyAsksForABeaconThoseWhoAreDownStillCountAndWorkWaitsForThem() {
         begin();
         workshop.certify(0, 2);

@@ -171,6 +171,7 @@ class StateCommandTableTest {
 
     @Test
     @Tag("slow")
+    @Tag("computing")
     void theColumnFromNamesWhoSentWhatTheRulesAccepted() throws IOException {
         var seen = new TreeMap<String, Set<String>>();
         for (World world : played()) {
@@ -217,6 +218,7 @@ class StateCommandTableTest {
 
     @Test
     @Tag("slow")
+    @Tag("computing")
     void whatIsAcceptedInALogActsInTheTable() throws IOException {
         var seen = new TreeSet<String>();
         for (World world : played()) {
@@ -238,6 +240,7 @@ class StateCommandTableTest {
     /** Each message of a log is put to the other states that its process had, from the one who sent it. */
     @Test
     @Tag("slow")
+    @Tag("computing")
     void whatTheTablesRefuseIsRefusedWithThatCode() throws IOException {
         var refusing = new TreeSet<String>();
         for (Kind kind : Gibberish.KINDS) {
