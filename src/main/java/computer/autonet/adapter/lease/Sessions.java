@@ -29,9 +29,6 @@ final class Sessions {
     /** After so long the request that begins a session may be lost, and another one is begun. */
     private static final long BEGIN_NANOS = TimeUnit.SECONDS.toNanos(2);
 
-    /** A session that no lease names is ended by nobody. Its row expires a day after its last beat, and that ends it, too. */
-    private static final String EXPIRING = "USING TTL 86400";
-
     private static final String ALIVE = " UPDATE %1$s USING TTL ? SET alive = true WHERE name = ?; APPLY BATCH";
 
     private final LeaseTable table;
@@ -104,8 +101,7 @@ final class Sessions {
 
     private CompletionStage<String> begin(String name) {
         return table.applied(
-                        "BEGIN BATCH INSERT INTO %1$s (name, beat) VALUES (?, 0) IF NOT EXISTS " + EXPIRING + ";"
-                                + ALIVE,
+                        "BEGIN BATCH INSERT INTO %1$s (name, beat) VALUES (?, 0) IF NOT EXISTS;" + ALIVE,
                         name,
                         ttlSeconds,
                         name)
@@ -124,7 +120,7 @@ final class Sessions {
     private synchronized CompletionStage<Boolean> beat(String name) {
         long beat = ++beats;
         return table.transact(
-                        "BEGIN BATCH UPDATE %1$s " + EXPIRING + " SET beat = ? WHERE name = ? IF beat < ?;" + ALIVE,
+                        "BEGIN BATCH UPDATE %1$s SET beat = ? WHERE name = ? IF beat < ?;" + ALIVE,
                         beat,
                         name,
                         beat,

@@ -165,22 +165,6 @@ class CassandraLeaseTest extends LeaseBehaviour {
         }
     }
 
-    @Test
-    void lease12TheRowOfASessionThatNobodyEndsExpires() throws Exception {
-        try (CqlSession session = TestCassandra.shared().session()) {
-            CassandraLeaseStore store = store(session);
-            assertThat(await(store.take("expiring", "expiring/1", LASTING))).hasValue(1);
-            Supplier<Integer> secondsLeft = () -> session.execute(
-                            "SELECT TTL(beat) FROM " + TABLE + " WHERE name = ?", sessionOf(session, "expiring"))
-                    .all()
-                    .get(0)
-                    .getInt(0);
-            assertThat(secondsLeft.get()).isBetween(80_000, 86_400);
-            assertThat(await(store.renew("expiring", "expiring/1", 1, LASTING))).isTrue();
-            assertThat(secondsLeft.get()).isBetween(80_000, 86_400);
-        }
-    }
-
     /** A taking whose answer is lost, and a release that never arrives. */
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
