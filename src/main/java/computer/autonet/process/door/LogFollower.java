@@ -2,7 +2,6 @@ package computer.autonet.process.door;
 
 import computer.autonet.base.Bytes;
 import computer.autonet.base.ProcessId;
-import computer.autonet.codec.EntryCodec;
 import computer.autonet.process.host.HostSettings;
 import computer.autonet.process.host.Live;
 import computer.autonet.process.host.Request;
@@ -23,11 +22,6 @@ import org.apache.pekko.stream.typed.javadsl.ActorSource;
 final class LogFollower {
     private final ProcessId id;
     private final ReadLog log;
-    private final long fromSlot;
-
-    /** Whether it began at a place that an earlier read had found. */
-    private final boolean remembered;
-
     private long nextSlot;
     private long nextSequence;
     private boolean read;
@@ -36,9 +30,9 @@ final class LogFollower {
         this.id = id;
         this.log = log;
         this.nextSlot = fromSlot;
-        this.fromSlot = fromSlot;
-        this.nextSequence = log.sequences.least(id, fromSlot);
-        this.remembered = nextSequence > fromSlot + 1;
+        // An entry's sequence is at least its slot plus 1, because slots begin with 0 and skip what is beside the
+        // chain.
+        this.nextSequence = fromSlot + 1;
     }
 
     /** The entries from a slot up to the head of the journal. */
@@ -101,20 +95,11 @@ final class LogFollower {
     }
 
     private Source<Bytes, NotUsed> missing() {
+        Source<ReadLog.Found, NotUsed> entries = read ? log.entries(id, nextSequence) : log.including(id, nextSlot);
         read = true;
-        return log.entries(id, nextSequence)
-                .map(found -> {
+        return entries.map(found -> {
                     nextSequence = found.sequence() + 1;
-                    long slot = EntryCodec.slot(found.stored());
-                    if (slot > nextSlot && remembered) {
-                        // The place was that of a write which a later host has replaced.
-                        log.sequences.forget(id);
-                        throw new Unanswered(new IllegalStateException(id + " has no slot " + nextSlot + " there"));
-                    }
-                    // Not further: a reader that stops early comes back for what follows.
-                    if (slot <= fromSlot) {
-                        log.sequences.found(id, slot, found.sequence());
-                    }
+                    long slot = found.slot();
                     if (slot < nextSlot) {
                         return Optional.<Bytes>empty();
                     }

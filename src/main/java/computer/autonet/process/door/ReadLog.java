@@ -4,11 +4,13 @@ import computer.autonet.base.Bytes;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
+import computer.autonet.codec.EntryCodec;
 import computer.autonet.process.host.JournalRecord;
 import computer.autonet.process.host.ProcessActor;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.pekko.NotUsed;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.persistence.query.PersistenceQuery;
@@ -31,7 +33,11 @@ final class ReadLog {
      *
      * @param sequence its number there; other than slots it also counts what is beside the chain
      */
-    record Found(long sequence, Bytes stored) {}
+    record Found(long sequence, Bytes stored) {
+        long slot() {
+            return EntryCodec.slot(stored);
+        }
+    }
 
     final Sequences sequences = new Sequences();
 
@@ -59,6 +65,34 @@ final class ReadLog {
                 .mapError(Exception.class, Unanswered::new)
                 .filter(found -> found.event() instanceof JournalRecord.Entry)
                 .map(found -> new Found(found.sequenceNr(), ((JournalRecord.Entry) found.event()).stored()));
+    }
+
+    /** The entries recorded up to now from a slot on, and some before it. */
+    Source<Found, NotUsed> including(ProcessId id, long slot) {
+        // The entry before it shows that the place is right, also where the log has not grown.
+        long known = sequences.least(id, slot - 1);
+        Source<Found, NotUsed> entries = known > slot ? checked(id, slot, known) : entries(id, slot + 1);
+        return entries.map(found -> {
+            // Not further: a reader that stops early comes back for what follows.
+            if (found.slot() < slot) {
+                sequences.found(id, found.slot(), found.sequence());
+            }
+            return found;
+        });
+    }
+
+    /** A known place is wrong if it was that of a write which a later host has replaced. */
+    private Source<Found, NotUsed> checked(ProcessId id, long slot, long known) {
+        var right = new AtomicBoolean();
+        return entries(id, known)
+                .takeWhile(found -> right.get() || found.slot() <= slot && right.compareAndSet(false, true))
+                .concatLazy(Source.lazySource(() -> {
+                    if (right.get()) {
+                        return Source.<Found>empty();
+                    }
+                    sequences.forget(id);
+                    return entries(id, slot + 1);
+                }));
     }
 
     /** Whether anything was ever recorded of a process: events are never deleted, so then there is a first one. */

@@ -6,7 +6,6 @@ import static computer.autonet.testkit.People.BOB;
 import static computer.autonet.testkit.People.account;
 import static computer.autonet.testkit.People.transfer;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import computer.autonet.base.Amount;
 import computer.autonet.base.Bytes;
@@ -82,8 +81,8 @@ class WatchTest {
             List<ReadLog.Found> all = withMarks(node, log);
             long last = all.size() - 1;
             assertThat(slots(node, log, last)).containsExactly(last);
-            assertThat(log.sequences.least(account(ALICE), last))
-                    .isEqualTo(all.get(all.size() - 1).sequence());
+            assertThat(log.sequences.least(account(ALICE), last - 1))
+                    .isEqualTo(all.get(all.size() - 2).sequence());
             var other = new ReadLog(node.system);
             for (long from = 0; from <= all.size(); from++) {
                 List<Long> rest = LongStream.range(from, all.size()).boxed().toList();
@@ -98,10 +97,11 @@ class WatchTest {
         try (var node = new TestNode(directory, CLOCK, "autonet.process.marks-batch = 1")) {
             var log = new ReadLog(node.system);
             List<ReadLog.Found> all = withMarks(node, log);
-            log.sequences.found(account(ALICE), 5, all.get(6).sequence());
-            assertThatThrownBy(() -> slots(node, log, 5))
-                    .hasStackTraceContaining("the journal did not answer: ask again");
-            assertThat(slots(node, log, 5)).hasSize(all.size() - 5).startsWith(5L);
+            for (long wrong : List.of(all.get(6).sequence(), 1_000_000L)) {
+                log.sequences.forget(account(ALICE));
+                log.sequences.found(account(ALICE), 4, wrong);
+                assertThat(slots(node, log, 5)).hasSize(all.size() - 5).startsWith(5L);
+            }
         }
     }
 
