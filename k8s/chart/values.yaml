@@ -22,11 +22,12 @@ network:
   #       readOnly: true
   #       volumeAttributes:
   #         csi.cert-manager.io/issuer-name: autonet
-  #         csi.cert-manager.io/dns-names: ${POD_NAME}
+  #         csi.cert-manager.io/dns-names: ${POD_NAME},autonet.${POD_NAMESPACE} # members must have one name in common
   #         csi.cert-manager.io/key-usages: server auth,client auth
   #         csi.cert-manager.io/fs-group: "10001"
   tlsVolume: {}
   # A Secret with the same three for the gateway and the HTTP API, which may be the same one; empty for connections without TLS.
+  # docs/operate.md says what a certificate needs that "autonet network certify" did not make.
   gatewayTlsSecret: ""
   # A Secret with ca.crt: only clients with a certificate of this authority are served. It needs the one before.
   clientSecret: ""
@@ -95,6 +96,8 @@ backup:
   schedule: ""
   # A PersistentVolumeClaim that takes the backups, each in a folder of its own. Nothing removes old ones.
   claim: ""
+  # A backup that has not ended after so long fails, so that the next one can begin.
+  deadlineSeconds: 21600
   resources:
     requests: {cpu: 500m, memory: 1Gi}
     limits: {memory: 1Gi}

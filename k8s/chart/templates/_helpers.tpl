@@ -80,15 +80,7 @@ terminationGracePeriodSeconds: {{ $all.Values.nodes.drainSeconds }}
 {{- with $all.Values.priorityClassName }}
 priorityClassName: {{ . }}
 {{- end }}
-{{- with $all.Values.image.pullSecrets }}
-imagePullSecrets: {{ toYaml . | nindent 2 }}
-{{- end }}
-{{- with $all.Values.nodeSelector }}
-nodeSelector: {{ toYaml . | nindent 2 }}
-{{- end }}
-{{- with $all.Values.tolerations }}
-tolerations: {{ toYaml . | nindent 2 }}
-{{- end }}
+{{- with include "autonet.placement" $all | trim }}{{ . | nindent 0 }}{{ end }}
 securityContext:
   runAsNonRoot: true
   runAsUser: 10001
@@ -156,6 +148,19 @@ lifecycle:
 - {name: AUTONET_OVERLAY_ZONE, valueFrom: {fieldRef: {fieldPath: "metadata.labels['topology.kubernetes.io/zone']"}}}
 {{- with .Values.cassandra.secret }}
 - {name: AUTONET_CASSANDRA_USERNAME, valueFrom: {secretKeyRef: {name: {{ . }}, key: username, optional: true}}}
+{{- end }}
+{{- end }}
+
+{{- /* Where every pod may run, and how it gets its image. */}}
+{{- define "autonet.placement" -}}
+{{- with $.Values.image.pullSecrets }}
+imagePullSecrets: {{ toYaml . | nindent 2 }}
+{{- end }}
+{{- with $.Values.nodeSelector }}
+nodeSelector: {{ toYaml . | nindent 2 }}
+{{- end }}
+{{- with $.Values.tolerations }}
+tolerations: {{ toYaml . | nindent 2 }}
 {{- end }}
 {{- end }}
 

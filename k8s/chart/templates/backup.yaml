@@ -17,6 +17,8 @@ spec:
     spec:
       # A backup that did not hold is left as it is, and its Job tells why; the next one begins anew.
       backoffLimit: 0
+      # No later one begins while this one runs, or waits for its disk.
+      activeDeadlineSeconds: {{ int .deadlineSeconds }}
       template:
         metadata:
           labels: {{ include "autonet.labels" $ | nindent 12 }}
@@ -25,14 +27,13 @@ spec:
           restartPolicy: Never
           automountServiceAccountToken: false
           enableServiceLinks: false
-          {{- with $.Values.image.pullSecrets }}
-          imagePullSecrets: {{ toYaml . | nindent 12 }}
-          {{- end }}
+          {{- with include "autonet.placement" $ | trim }}{{ . | nindent 10 }}{{ end }}
           securityContext:
             runAsNonRoot: true
             runAsUser: 10001
             runAsGroup: 10001
             fsGroup: 10001
+            fsGroupChangePolicy: OnRootMismatch
             seccompProfile: {type: RuntimeDefault}
           containers:
             - name: backup

@@ -36,7 +36,7 @@ metadata:
   name: {{ $name }}
   labels: {{ include "autonet.labels" $ | nindent 4 }}
 spec:
-  clusterIP: None
+  # Not headless: a node looks the name up once, and the next pod has another address.
   selector: {{ include "autonet.selector" $ | nindent 4 }}
     app.kubernetes.io/component: database
   ports:
@@ -61,15 +61,7 @@ spec:
     spec:
       automountServiceAccountToken: false
       enableServiceLinks: false
-      {{- with $.Values.image.pullSecrets }}
-      imagePullSecrets: {{ toYaml . | nindent 8 }}
-      {{- end }}
-      {{- with $.Values.nodeSelector }}
-      nodeSelector: {{ toYaml . | nindent 8 }}
-      {{- end }}
-      {{- with $.Values.tolerations }}
-      tolerations: {{ toYaml . | nindent 8 }}
-      {{- end }}
+      {{- with include "autonet.placement" $ | trim }}{{ . | nindent 6 }}{{ end }}
       # The user that the image has for it.
       securityContext:
         runAsNonRoot: true

@@ -4,6 +4,10 @@
 {{- if not ($.Capabilities.APIVersions.Has "autonet.computer/v1alpha1/AutonetCluster") }}
 {{- fail "operator.enabled needs the kind AutonetCluster: an administrator adds it with kubectl apply -f k8s/autonetcluster.yaml" }}
 {{- end }}
+{{- $quorum := .quorum | default (add1 (div $.Values.nodes.replicas 2)) }}
+{{- if and $.Values.nodes.autoscaling.enabled (lt (int $.Values.nodes.autoscaling.minReplicas) (int $quorum)) }}
+{{- fail (printf "nodes.autoscaling.minReplicas is below the operator's quorum of %d: raise it, or set operator.quorum" (int $quorum)) }}
+{{- end }}
 apiVersion: autonet.computer/v1alpha1
 kind: AutonetCluster
 metadata:
@@ -13,7 +17,7 @@ metadata:
 spec:
   {{- $kept := include "autonet.replicas" (dict "all" $ "group" "apps/v1" "kind" "StatefulSet") }}
   replicas: {{ include "autonet.replicas" (dict "all" $ "group" "autonet.computer/v1alpha1" "kind" "AutonetCluster" "new" $kept) }}
-  quorum: {{ .quorum | default (add1 (div $.Values.nodes.replicas 2)) }}
+  quorum: {{ $quorum }}
 ---
 apiVersion: v1
 kind: ServiceAccount
@@ -66,15 +70,7 @@ spec:
       serviceAccountName: {{ $name }}-operator
       automountServiceAccountToken: true
       enableServiceLinks: false
-      {{- with $.Values.image.pullSecrets }}
-      imagePullSecrets: {{ toYaml . | nindent 8 }}
-      {{- end }}
-      {{- with $.Values.nodeSelector }}
-      nodeSelector: {{ toYaml . | nindent 8 }}
-      {{- end }}
-      {{- with $.Values.tolerations }}
-      tolerations: {{ toYaml . | nindent 8 }}
-      {{- end }}
+      {{- with include "autonet.placement" $ | trim }}{{ . | nindent 6 }}{{ end }}
       securityContext: {runAsNonRoot: true, runAsUser: 10001, runAsGroup: 10001, seccompProfile: {type: RuntimeDefault}}
       containers:
         - name: operator

@@ -1,6 +1,7 @@
 package computer.autonet.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -70,6 +71,40 @@ class ChartTest {
                         "autonet /keystore/keystore.p12 $(POD_NAME).p12",
                         "autonet /keystore/keystore.password $(POD_NAME).password",
                         "autonet-gateway" + genesis);
+    }
+
+    @Test
+    void everyPodRunsWhereTheOthersDoAndCanPullItsImage() throws Exception {
+        List<JsonNode> objects = rendered(
+                "gateways.replicas=2,operator.enabled=true,cassandra.trial.enabled=true",
+                "backup.schedule=@daily,backup.claim=backups",
+                "image.pullSecrets[0].name=login,nodeSelector.pool=ours,tolerations[0].key=tainted");
+        assertThat(objects.stream().flatMap(object -> object.findParents("containers").stream()))
+                .as("node, gateway, operator, database, backup and test")
+                .hasSize(6)
+                .allSatisfy(pod -> {
+                    assertThat(pod.at("/imagePullSecrets/0/name").asText()).isEqualTo("login");
+                    assertThat(pod.at("/nodeSelector/pool").asText()).isEqualTo("ours");
+                    assertThat(pod.at("/tolerations/0/key").asText()).isEqualTo("tainted");
+                });
+    }
+
+    @Test
+    void neitherAReplacedTrialDatabaseNorABackupThatHangsIsWaitedForWithoutAnEnd() throws Exception {
+        List<JsonNode> objects = rendered("cassandra.trial.enabled=true,backup.schedule=@daily,backup.claim=backups");
+        assertThat(named(objects, "Service", "autonet-database").path("spec").has("clusterIP"))
+                .as("its address is not that of a pod")
+                .isFalse();
+        assertThat(named(objects, "CronJob", "autonet-backup")
+                        .at("/spec/jobTemplate/spec/activeDeadlineSeconds")
+                        .asLong())
+                .isEqualTo(21_600);
+    }
+
+    @Test
+    void anAutoscalerThatWouldAskForFewerNodesThanTheQuorumIsRefused() {
+        assertThatThrownBy(() -> rendered("operator.enabled=true,nodes.replicas=7,nodes.autoscaling.enabled=true"))
+                .hasMessageContaining("below the operator's quorum of 4");
     }
 
     @Test
