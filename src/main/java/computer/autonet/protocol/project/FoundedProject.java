@@ -295,7 +295,7 @@ record FoundedProject(ProjectState.Founded state, Context context)
                 Code.NOT_YOURS, "the project belongs to " + state.owner().brief(), "ask its owner");
     }
 
-    /** PROJ-16: by the proposers in turn, for the round in turn, within the owner's recipe. */
+    /** PROJ-16: by the proposers in turn, for the round in turn, with the owner's recipe. */
     @Override
     public Decision<ProjectEvent> on(ProjectCommand.Propose command) {
         if (!(state.stage() instanceof Stage.Proposing stage)) {
@@ -322,20 +322,14 @@ record FoundedProject(ProjectState.Founded state, Context context)
                     "round " + command.round() + " was proposed, round " + state.round() + " is open",
                     "propose round " + state.round());
         }
-        Recipe most = state.terms().recipe();
+        // With fewer steps or a smaller rate, solvers would be paid for work that teaches the model nothing.
+        Recipe owners = state.terms().recipe();
         Recipe asked = command.recipe();
-        if (!asked.sameModel(most)
-                || asked.steps() < 1
-                || asked.steps() > most.steps()
-                || asked.batch() < 1
-                || asked.batch() > most.batch()
-                || asked.learningRateMicros() < 1
-                || asked.learningRateMicros() > most.learningRateMicros()
-                || asked.segmentSteps() != most.segmentSteps()) {
+        if (!asked.withSeed(owners.seed()).equals(owners)) {
             return Decision.refuse(
                     Code.INVALID_ARGUMENT,
-                    "the recipe asks for more than the owner allows, or another model",
-                    "ask for at most " + most);
+                    "the recipe differs from the owner's in more than its seed",
+                    "propose " + owners);
         }
         var progress = progress();
         progress.propose(proposer, new Bid(new TruthSeal(command.truth(), command.truthCiphertext()), asked));

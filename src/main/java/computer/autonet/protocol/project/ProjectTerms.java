@@ -17,7 +17,7 @@ import java.util.TreeSet;
 /**
  * What a project's owner fixes when founding it.
  *
- * @param recipe model, and the most that a proposer may ask of a solver
+ * @param recipe how solvers train; a proposer chooses only its seed
  * @param initialModel blob of the parameters that round 1 starts from
  * @param rounds how many models are to be published
  * @param reward what each round pays, from the project's escrow

@@ -70,11 +70,6 @@ public record Recipe(
         return (steps + segmentSteps - 1) / segmentSteps;
     }
 
-    /** Whether both train the same network. */
-    public boolean sameModel(Recipe other) {
-        return model.equals(other.model) && rows == other.rows && cols == other.cols && classes == other.classes;
-    }
-
     public Recipe withSeed(long value) {
         return new Recipe(model, rows, cols, classes, value, steps, batch, learningRateMicros, segmentSteps);
     }

@@ -1100,6 +1100,23 @@ class ProjectRulesTest {
         refused(project.ask(PROPOSER, proposal(1)), Code.WRONG_PHASE);
     }
 
+    /** Attack: a proposer asks for next to no training, for which its solvers get all the pay for work. */
+    @Test
+    void proj16AProposerCannotMakeTheWorkLess() {
+        var owners = new Recipe("mlp", 8, 8, 10, 1, 100, 32, 1_000, 32);
+        found(Bench.terms(owners));
+        gather();
+        for (Recipe less : List.of(
+                new Recipe("mlp", 8, 8, 10, 1, 99, 32, 1_000, 32),
+                new Recipe("mlp", 8, 8, 10, 1, 100, 1, 1_000, 32),
+                new Recipe("mlp", 8, 8, 10, 1, 100, 32, 1, 32))) {
+            refused(
+                    project.ask(PROPOSER, new ProjectCommand.Propose(1, Hash.digest("t"), blob("c"), less)),
+                    Code.INVALID_ARGUMENT);
+        }
+        accepted(project.ask(PROPOSER, new ProjectCommand.Propose(1, Hash.digest("t"), blob("c"), owners.withSeed(2))));
+    }
+
     @Test
     void proj17ATruthThatWasRevealedBouncesWhenItComesAgain() {
         found(Bench.terms("mlp", 1, 5, Amount.ofTokens(1)));
