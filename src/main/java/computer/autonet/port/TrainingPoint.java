@@ -19,9 +19,36 @@ import java.util.List;
 public record TrainingPoint(int step, float[] parameters, float[] first, float[] second) {
     private static final int LEAF_SIZE = 4_096;
 
+    /** Of a gradient. One of a model that is of any use is smaller by orders of magnitude. */
+    private static final float LARGEST_MOMENT = 1e4f;
+
     /** Before the first step. */
     public static TrainingPoint start(float[] base) {
         return new TrainingPoint(0, base, new float[base.length], new float[base.length]);
+    }
+
+    /** No training has a point of which this is false. */
+    public boolean isFinite() {
+        for (float parameter : parameters) {
+            if (!Float.isFinite(parameter)) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /** TRAIN-12: beside far larger moments a gradient is rounded away, and all later points follow without any training. */
+    public boolean hasOrdinaryMoments() {
+        for (int i = 0; i < first.length; i++) {
+            // Also false of what is not a number.
+            boolean ordinary = Math.abs(first[i]) <= LARGEST_MOMENT
+                    && second[i] >= 0
+                    && second[i] <= LARGEST_MOMENT * LARGEST_MOMENT;
+            if (!ordinary) {
+                return false;
+            }
+        }
+        return true;
     }
 
     /** With arrays of its own. */

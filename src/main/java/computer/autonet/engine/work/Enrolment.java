@@ -6,6 +6,7 @@ import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
+import computer.autonet.client.NetworkClient;
 import computer.autonet.client.NetworkInfo;
 import computer.autonet.client.RefusedException;
 import computer.autonet.protocol.account.AccountCommand;
@@ -13,6 +14,7 @@ import computer.autonet.protocol.account.AccountState;
 import computer.autonet.protocol.account.KeyUse;
 import computer.autonet.protocol.coordinator.CoordinatorCommand;
 import computer.autonet.protocol.coordinator.CoordinatorRules;
+import computer.autonet.protocol.crypto.Sealing;
 import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.law.Parameter;
 import computer.autonet.protocol.process.Code;
@@ -32,12 +34,16 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.IntStream;
 
 /**
  * Joins a participant to a project: it declares the project, then locks its stake, each once (WORK-11). A participant that has
  * staked and is no longer a member does not rejoin by itself.
  */
 final class Enrolment {
+    /** No model multiplies so many of them that the product leaves the range of a float. */
+    private static final float LARGEST_PARAMETER = 1e4f;
+
     private final ParticipantContext context;
     private final Duty duty;
     private final Stake stake;
@@ -238,14 +244,26 @@ final class Enrolment {
         Recipe recipe = project.terms().recipe();
         return context.model(project.base(), recipe).thenAccept(base -> {
             int expected = context.trainer().parameterCount(Recipes.model(recipe));
-            if (base.count() != expected) {
-                throw new RefusedException(
-                        Code.INVALID_ARGUMENT.name(),
-                        "the project's model " + project.base() + " has " + base.count()
-                                + " parameters, and its terms ask for " + expected,
-                        "join another project");
-            }
+            refuseUnless(
+                    base.count() == expected,
+                    "the project's model " + project.base() + " has " + base.count()
+                            + " parameters, and its terms ask for " + expected);
+            refuseUnless(
+                    IntStream.range(0, expected).allMatch(i -> Math.abs(base.at(i)) <= LARGEST_PARAMETER),
+                    "the project's model " + project.base() + " has parameters so large that a training may overflow");
+            int samples = Math.min(project.terms().samples(), recipe.segments());
+            long shown = ShownRun.size(recipe.segments(), samples, expected) + Sealing.OVERHEAD;
+            refuseUnless(
+                    samples == 0 || shown <= NetworkClient.MAX_BLOB,
+                    "the " + samples + " samples of a training have " + shown + " bytes, and a blob at most "
+                            + NetworkClient.MAX_BLOB);
         });
+    }
+
+    private static void refuseUnless(boolean fit, String fault) {
+        if (!fit) {
+            throw new RefusedException(Code.INVALID_ARGUMENT.name(), fault, "join another project");
+        }
     }
 
     private CompletionStage<Void> prepared(NetworkInfo info, AccountState account, Situation situation) {

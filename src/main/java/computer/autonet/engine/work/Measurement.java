@@ -102,7 +102,7 @@ final class Measurement {
             SortedMap<Identity, Parameters> standing,
             SortedSet<Identity> unreadable,
             SortedSet<Identity> forged,
-            SortedSet<Identity> copied) {}
+            SortedSet<Identity> worthless) {}
 
     private CompletionStage<Checked> checked(
             ProcessId task, TaskState.Evidence evidence, Update update, Parameters base, int count, SeenImages seen) {
@@ -123,7 +123,7 @@ final class Measurement {
                     sorted.standing().put(solver, checked.get(i).parameters().orElseThrow());
                 case UNREADABLE -> sorted.unreadable().add(solver);
                 case FORGED -> sorted.forged().add(solver);
-                case COPIED -> sorted.copied().add(solver);
+                case WORTHLESS -> sorted.worthless().add(solver);
             }
         }
         return sorted;
@@ -160,7 +160,7 @@ final class Measurement {
                 .thenApply(found -> {
                     var rejected = new TreeSet<>(updates.keySet());
                     rejected.removeAll(found.scores().keySet());
-                    rejected.addAll(sorted.copied());
+                    rejected.addAll(sorted.worthless());
                     List<Identity> unreadable = List.copyOf(sorted.unreadable());
                     List<Identity> forged = List.copyOf(sorted.forged());
                     context.tell(new WorkEvent.Sealed(

@@ -20,6 +20,7 @@ import computer.autonet.protocol.learning.Parameters;
 import computer.autonet.protocol.process.Code;
 import computer.autonet.protocol.process.Command;
 import computer.autonet.protocol.process.Receipt;
+import computer.autonet.protocol.project.MemberKey;
 import computer.autonet.protocol.project.Recipe;
 import computer.autonet.protocol.role.Role;
 import computer.autonet.protocol.task.TaskState;
@@ -40,6 +41,7 @@ import java.util.stream.Stream;
  * What one participant works with: its key, the network, the trainer.
  *
  * @param outcomes which it shares with the other participants of its engine
+ * @param misses its own
  * @param executor where it computes; never the trainer's thread or the network's
  * @param working false once it is closed, and training then stops
  * @param recorded called with each recorded act, so that the next reading includes it
@@ -52,13 +54,11 @@ public record ParticipantContext(
         Trainer trainer,
         WorkStore store,
         Outcomes outcomes,
+        Misses misses,
         Executor executor,
         WorkListener listener,
         BooleanSupplier working,
         Consumer<Receipt> recorded) {
-    /** A blob that was committed to and is nowhere after so many looks counts as withheld; about six seconds. */
-    private static final int MAX_LOOKS = 6;
-
     private static final long FIRST_PAUSE_MILLIS = 200;
 
     /** A dead node has left the cluster after half of this. One that still answers nobody keeps the blob back. */
@@ -106,7 +106,8 @@ public record ParticipantContext(
                             if (!(cause instanceof RefusedException refused) || refused.is(Code.FULL)) {
                                 return CompletableFuture.failedFuture(cause);
                             }
-                            if (look >= MAX_LOOKS || refused.is(Code.TOO_LARGE)) {
+                            if (refused.is(Code.TOO_LARGE)
+                                    || misses.givesUp(look, network.timer().millis())) {
                                 return CompletableFuture.completedFuture(Optional.empty());
                             }
                             Executor later = network.timer().after(FIRST_PAUSE_MILLIS << (look - 1));
@@ -134,9 +135,14 @@ public record ParticipantContext(
         return state(terms.before().get())
                 .thenComposeAsync(
                         state -> {
-                            TaskState.Evidence evidence = ((TaskState.Decided) state).evidence();
-                            List<Update> updates =
-                                    List.copyOf(evidence.solutions().values());
+                            var decided = (TaskState.Decided) state;
+                            TaskState.Evidence evidence = decided.evidence();
+                            // Who kept its update back then could have some seats read it now, and others not.
+                            List<Identity> silent =
+                                    MemberKey.in(Role.SOLVER, decided.result().silent());
+                            List<Update> updates = evidence.solutions().values().stream()
+                                    .filter(update -> !silent.contains(update.solver()))
+                                    .toList();
                             return model(
                                             evidence.terms().base(),
                                             evidence.terms().recipe())

@@ -31,8 +31,11 @@ final class Repetition {
         UNREADABLE,
         /** The update or its trace is not what this training gives. */
         FORGED,
-        /** The same bits, from much the same images as those of another that joined before (TASK-20). */
-        COPIED
+        /**
+         * The same bits, but from much the same images as those of another that joined before (TASK-20), or from moments that make
+         * training needless (TRAIN-12).
+         */
+        WORTHLESS
     }
 
     private final ParticipantContext context;
@@ -58,7 +61,7 @@ final class Repetition {
                                                         && !seen.add(
                                                                 update.solver(),
                                                                 read.get().examples())
-                                                ? Finding.COPIED
+                                                ? Finding.WORTHLESS
                                                 : finding,
                                         context.executor()));
     }
@@ -106,14 +109,17 @@ final class Repetition {
     /** WORK-19: whether each of these segments leads to the point that follows it. */
     private CompletionStage<Finding> sampled(TrainingPlan plan, Examples examples, ShownRun run, List<Integer> places) {
         return finding(Sequentially.each(
-                        places,
-                        place -> context.trainer()
-                                .advance(plan, Tables.at(run.shown(), place), examples)
-                                .thenApplyAsync(
-                                        next -> next.root()
-                                                .equals(run.trace().points().get(place + 1)),
-                                        context.executor()))
-                .thenApply(stand -> stand.stream().allMatch(Boolean::booleanValue)));
+                                places,
+                                place -> context.trainer()
+                                        .advance(plan, Tables.at(run.shown(), place), examples)
+                                        .thenApplyAsync(
+                                                next -> next.root()
+                                                        .equals(run.trace()
+                                                                .points()
+                                                                .get(place + 1)),
+                                                context.executor()))
+                        .thenApply(stand -> stand.stream().allMatch(Boolean::booleanValue)))
+                .thenApply(found -> found == Finding.STANDS && !run.hasOrdinaryMoments() ? Finding.WORTHLESS : found);
     }
 
     private static CompletionStage<Finding> finding(CompletionStage<Boolean> stands) {

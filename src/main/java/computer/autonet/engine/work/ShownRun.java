@@ -89,11 +89,16 @@ record ShownRun(Trace trace, SortedMap<Integer, TrainingPoint> shown) {
         return Optional.of(new ShownRun(new Trace(roots), shown));
     }
 
-    /** Whether it begins at the base, and each point that is shown is the one whose root it names. */
+    boolean hasOrdinaryMoments() {
+        return shown.values().stream().allMatch(TrainingPoint::hasOrdinaryMoments);
+    }
+
+    /** Whether it begins at the base, and each point that is shown is finite and the one whose root it names. */
     boolean agrees(float[] base, int steps, int segmentSteps) {
         return TrainingPoint.start(base).root().equals(trace.points().get(0))
                 && shown.entrySet().stream()
                         .allMatch(each -> each.getValue().step() == Math.min(steps, each.getKey() * segmentSteps)
+                                && each.getValue().isFinite()
                                 && each.getValue().root().equals(trace.points().get(each.getKey())));
     }
 }

@@ -105,7 +105,18 @@ public final class WorkEngine implements AutoCloseable {
             Function<ParticipantContext, Duty> maker) {
         var open = new AtomicBoolean(true);
         var context = new ParticipantContext(
-                key, role, project, network, trainer, store, outcomes, executor, listener, open::get, logs::recorded);
+                key,
+                role,
+                project,
+                network,
+                trainer,
+                store,
+                outcomes,
+                new Misses(),
+                executor,
+                listener,
+                open::get,
+                logs::recorded);
         Duty duty = maker.apply(context);
         var enrolment = new Enrolment(
                 context,

@@ -9,6 +9,7 @@ import computer.autonet.port.TrainingException;
 import computer.autonet.port.TrainingPlan;
 import computer.autonet.port.TrainingPoint;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
@@ -41,6 +42,9 @@ public final class SoftmaxTrainer implements Trainer {
         this.error = error;
         this.executor = executor;
     }
+
+    /** What its points have as each second moment. */
+    volatile float moment;
 
     final AtomicInteger trainings = new AtomicInteger();
 
@@ -132,6 +136,7 @@ public final class SoftmaxTrainer implements Trainer {
         }
         parameters[0] += error;
         var point = new TrainingPoint(last, parameters, new float[parameters.length], new float[parameters.length]);
+        Arrays.fill(point.second(), moment);
         if (!watcher.reached(point, recipe.steps(), loss)) {
             throw new TrainingException(TrainingException.Reason.CANCELLED, "stopped", "start again");
         }

@@ -126,10 +126,23 @@ public final class Town implements AutoCloseable {
     /** @param model that round 1 starts from */
     ProcessId found(
             Parameters model, int rounds, int solvers, int coordinators, boolean privateData, int truths, int samples) {
+        // Enough data, steps and batch that no draw of batches leaves an honest solver without a score (τ = 0.01 nats).
+        var plan = new TrainingPlan(MODEL, 7, 60, 64, 500_000, 6);
+        return found(plan, model, rounds, solvers, coordinators, privateData, truths, samples);
+    }
+
+    ProcessId found(
+            TrainingPlan plan,
+            Parameters model,
+            int rounds,
+            int solvers,
+            int coordinators,
+            boolean privateData,
+            int truths,
+            int samples) {
         SigningKey owner = key(0);
         BlobId initial = get(client.putBlob(owner, model.encode()));
-        // Enough data, steps and batch that no draw of batches leaves an honest solver without a score (τ = 0.01 nats).
-        var recipe = Recipes.toProject(new TrainingPlan(MODEL, 7, 60, 64, 500_000, 6));
+        var recipe = Recipes.toProject(plan);
         var terms = new ProjectTerms(
                 "stripes",
                 recipe,

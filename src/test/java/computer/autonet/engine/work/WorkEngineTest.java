@@ -66,7 +66,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Whole projects over the real rules, with every role and every behaviour. */
 @Timeout(180)
 class WorkEngineTest {
-    private static void staff(Town town, WorkEngine engine, int solvers, int coordinators) {
+    static void staff(Town town, WorkEngine engine, int solvers, int coordinators) {
         town.proposer(engine, 1, Behaviour.HONEST);
         town.aggregator(engine, 2);
         for (int i = 0; i < solvers; i++) {
@@ -77,7 +77,7 @@ class WorkEngineTest {
         }
     }
 
-    private static void finishes(Town town) {
+    static void finishes(Town town) {
         town.run();
         assertThat(town.state().stage()).as(String.join("\n", town.events)).isInstanceOf(Stage.Complete.class);
     }
@@ -793,7 +793,7 @@ class WorkEngineTest {
         }
     }
 
-    private static void uncharged(Town town, Role role) {
+    static void uncharged(Town town, Role role) {
         assertThat(town.state().roster().entrySet())
                 .filteredOn(member -> member.getKey().role() == role)
                 .isNotEmpty()

@@ -1,0 +1,115 @@
+package computer.autonet.engine.work;
+
+import static computer.autonet.engine.work.WorkEngineTest.finishes;
+import static computer.autonet.engine.work.WorkEngineTest.staff;
+import static computer.autonet.engine.work.WorkEngineTest.uncharged;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import computer.autonet.base.Amount;
+import computer.autonet.base.ProcessId;
+import computer.autonet.port.Examples;
+import computer.autonet.port.ModelSpec;
+import computer.autonet.port.Trace;
+import computer.autonet.port.Trainer;
+import computer.autonet.port.TrainingPlan;
+import computer.autonet.port.TrainingPoint;
+import computer.autonet.protocol.learning.Parameters;
+import computer.autonet.protocol.project.ProjectState;
+import computer.autonet.protocol.project.RoundSummary;
+import computer.autonet.protocol.role.Role;
+import computer.autonet.protocol.task.TaskTerms;
+import java.util.Arrays;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** Solvers and owners whose bytes are well-formed, and whose numbers no training has. */
+@Timeout(180)
+class HostileNumbersTest {
+    private static final class ShowsNoNumbers extends SolverDuty {
+        ShowsNoNumbers(ParticipantContext context, Examples data) {
+            super(context, data);
+        }
+
+        @Override
+        protected CompletionStage<Trainer.Trained> train(ProcessId task, TaskTerms terms, Parameters base) {
+            return CompletableFuture.completedFuture(
+                    new Trainer.Trained(base.toArray(), new Trace(List.of(task.hash()))));
+        }
+
+        @Override
+        protected CompletionStage<TrainingPoint> advance(TrainingPlan plan, TrainingPoint from) {
+            float[] parameters = from.parameters().clone();
+            parameters[0] = Float.NaN;
+            return CompletableFuture.completedFuture(
+                    new TrainingPoint(from.step() + plan.segmentSteps(), parameters, from.first(), from.second()));
+        }
+    }
+
+    /** Attack: every seat fails at reading what is shown, and is charged for silence. */
+    @Test
+    void train12WhoShowsPointsThatAreNoNumbersIsSilentAndNobodyElsePays() {
+        try (var town = new Town(1, 3, 3, false, 1, 2)) {
+            WorkEngine engine = town.engine();
+            staff(town, engine, 2, 3);
+            town.solver(engine, 8, new Duties() {
+                @Override
+                public Duty solver(ParticipantContext context, Examples data) {
+                    return new ShowsNoNumbers(context, data);
+                }
+            });
+            finishes(town);
+            assertThat(town.state().summaries())
+                    .singleElement()
+                    .satisfies(round -> assertThat(round.silent())
+                            .containsExactly(Town.key(8).identity()));
+            uncharged(town, Role.COORDINATOR);
+        }
+    }
+
+    /** All samples repeat, as they do for whoever forged one segment to get such moments and was not found. */
+    @Test
+    void train12ARunWithHugeMomentsEarnsNothingAndCostsNothing() {
+        try (var town = new Town(1, 2, 3, false, 1, 2)) {
+            town.trainer.moment = 3e38f;
+            staff(town, town.engine(), 2, 3);
+            town.run(state -> !state.summaries().isEmpty());
+            RoundSummary round = town.state().summaries().get(0);
+            assertThat(round.accepted()).isEmpty();
+            assertThat(round.rejected()).hasSize(2);
+            assertThat(town.member(Role.SOLVER, 3).earned()).isEqualTo(Amount.ZERO);
+            uncharged(town, Role.SOLVER);
+            uncharged(town, Role.COORDINATOR);
+        }
+    }
+
+    private static void nobodyStakes(Town town, ProcessId project, String why) {
+        town.engine().solver(Town.key(3), project, Town.STAKE, Town.stripes(3, 400), Duties.OWED);
+        town.awaitEvent(why);
+        assertThat(((ProjectState.Founded) town.network.state(project)).roster())
+                .isEmpty();
+    }
+
+    /** Attack: every training overflows, so that all solvers are charged for silence, and the owner nothing. */
+    @Test
+    void work21NobodyStakesForAModelThatOverflows() {
+        try (var town = new Town(1, 2, 3)) {
+            float[] huge = town.trainer.initial(Town.MODEL, 0);
+            Arrays.fill(huge, 3e38f);
+            nobodyStakes(town, town.found(Parameters.of(huge), 1, 2, 3, false, 1, 0), "may overflow");
+        }
+    }
+
+    /** Attack: solvers train, and cannot store what they have to show. */
+    @Test
+    void work21NobodyStakesWhereTheSamplesFitIntoNoBlob() {
+        try (var town = new Town(1, 2, 3)) {
+            var large = new ModelSpec(ModelSpec.Architecture.MLP, 64, 64, 256);
+            var plan = new TrainingPlan(large, 7, 60, 64, 500_000, 1);
+            ProcessId project = town.found(plan, Parameters.of(town.trainer.initial(large, 0)), 1, 2, 3, false, 1, 21);
+            nobodyStakes(town, project, "and a blob at most");
+        }
+    }
+}
