@@ -16,6 +16,7 @@ import computer.autonet.gateway.Settlers;
 import computer.autonet.protocol.agreement.AgreementCommand;
 import computer.autonet.protocol.crypto.Ed25519Key;
 import computer.autonet.protocol.storage.Policy;
+import computer.autonet.testkit.Patience;
 import computer.autonet.v1.PutBlobRequest;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -39,7 +40,7 @@ class BlobCommandsTest extends AtAShell {
         return ran;
     }
 
-    private static void fund(LiveNode node, long nonce, String name) {
+    private void fund(LiveNode node, long nonce, String name) {
         node.endpoint
                 .submit(Settlers.sign(
                         ADA,
@@ -49,6 +50,9 @@ class BlobCommandsTest extends AtAShell {
                         node.clock.millis() + 60_000))
                 .toCompletableFuture()
                 .join();
+        String payee = Settlers.key(name).identity().address().toString();
+        Patience.await(
+                "the credit", 15, () -> ok(node, "account", "show", payee).out().contains("30 ATN"));
     }
 
     @Test
@@ -300,6 +304,10 @@ class BlobCommandsTest extends AtAShell {
                     .toCompletableFuture()
                     .join();
             String ada = ADA.identity().address().toString();
+            Patience.await(
+                    "the agreement has the bond",
+                    15,
+                    () -> ok(node, "provider", "show", ada).out().contains("1 of 90"));
             var shown = ok(node, "provider", "show", ada, "--json").json();
             assertThat(shown.get("keptBytes").asLong()).isEqualTo(4_096);
             assertThat(shown.get("auditsPassed").asInt()).isZero();

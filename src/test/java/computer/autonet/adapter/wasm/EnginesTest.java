@@ -15,7 +15,6 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Engines by other people, in other languages, give what the machine here gives, for the same gas. */
 @Tag("slow")
-@Tag("computing")
 class EnginesTest {
     private static final int MESSAGES = 2_000;
 

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import computer.autonet.gateway.PartialMessages;
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.http.javadsl.model.ContentTypes;
@@ -52,7 +53,17 @@ class BodiesTest {
     @Test
     void http04HalfBodiesShareARoomThatWholeOnesLeave() {
         Bodies bodies = bodies(100, Duration.ofSeconds(20));
-        bodies.whole(body(60, false), 100);
+        var taken = new CompletableFuture<Boolean>();
+        Source<ByteString, ?> never = Source.lazySource(() -> {
+            taken.complete(true);
+            return Source.<ByteString>maybe();
+        });
+        bodies.whole(
+                HttpEntities.createChunked(
+                        ContentTypes.APPLICATION_JSON,
+                        Source.single(ByteString.fromArray(new byte[60])).concatLazy(never)),
+                100);
+        await(taken);
         for (int i = 0; i < 5; i++) {
             assertThat(await(bodies.whole(body(40, true), 100)).size()).isEqualTo(40);
         }

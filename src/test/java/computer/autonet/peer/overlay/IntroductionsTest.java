@@ -6,13 +6,17 @@ import com.typesafe.config.ConfigFactory;
 import computer.autonet.base.HostPort;
 import computer.autonet.peer.overlay.PastryActor.Introduce;
 import computer.autonet.peer.overlay.PastryActor.Introduced;
+import computer.autonet.testkit.Patience;
 import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.junit.jupiter.api.Test;
 
 /** How nodes of one cluster hear where the others' gateways are. */
@@ -24,17 +28,21 @@ class IntroductionsTest {
         ActorTestKit kit = ActorTestKit.create(ConfigFactory.parseString("pekko.fail-mixed-versions = off"));
         try {
             TestProbe<PastryActor.Message> one = kit.createTestProbe(PastryActor.Message.class);
-            TestProbe<PastryActor.Message> other = kit.createTestProbe(PastryActor.Message.class);
+            // It misses the first question, and does not know its address at the second.
+            var asked = new AtomicInteger();
+            ActorRef<PastryActor.Message> other = kit.spawn(Behaviors.receiveMessage(message -> {
+                int times = asked.incrementAndGet();
+                if (times > 1) {
+                    ((Introduce) message).replyTo().tell(new Introduced(times == 2 ? "" : "127.0.0.1:9090"));
+                }
+                return Behaviors.same();
+            }));
             BlockingQueue<Set<HostPort>> heard = new LinkedBlockingQueue<>();
             kit.spawn(Introductions.create(one.ref(), contacts -> heard.add(Set.copyOf(contacts)), PATIENCE));
-            kit.spawn(Introductions.create(other.ref(), contacts -> {}, PATIENCE));
+            kit.spawn(Introductions.create(other, contacts -> {}, PATIENCE));
 
-            var unheard = other.expectMessageClass(Introduce.class);
-            other.expectMessageClass(Introduce.class).replyTo().tell(new Introduced(""));
-            other.expectMessageClass(Introduce.class).replyTo().tell(new Introduced("127.0.0.1:9090"));
-
-            assertThat(unheard.replyTo()).isNotNull();
-            assertThat(heard.poll(10, TimeUnit.SECONDS)).containsExactly(HostPort.parse("127.0.0.1:9090"));
+            assertThat(heard.poll(Patience.seconds(10), TimeUnit.SECONDS))
+                    .containsExactly(HostPort.parse("127.0.0.1:9090"));
         } finally {
             kit.shutdownTestKit();
         }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import computer.autonet.base.BlobId;
 import computer.autonet.base.ProcessId;
+import computer.autonet.testkit.Patience;
 import computer.autonet.testkit.People;
 import computer.autonet.toy.calculator.CalculatorKind;
 import java.io.ByteArrayInputStream;
@@ -35,8 +36,8 @@ class PreparationTest {
         try (var host = new HostFixture()) {
             ActorRef<Request> calculator = host.start(SELF, HostedKind.of(CalculatorKind.CALCULATOR));
             calculator.tell(Request.Query.of(Question.STATE, host.answers.getRef()));
-            host.answers.expectNoMessage(Duration.ofMillis(500));
-            assertThat(asked).hasValueGreaterThan(1);
+            Patience.await("it asks again", 10, () -> asked.get() > 1);
+            host.answers.expectNoMessage(Duration.ofMillis(100));
             host.blobs.put(new ByteArrayInputStream(code)).toCompletableFuture().join();
             assertThat(host.answers
                             .expectMessageClass(Answer.Told.class, Duration.ofSeconds(10))

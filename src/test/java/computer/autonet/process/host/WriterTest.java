@@ -21,6 +21,7 @@ import computer.autonet.protocol.process.Command;
 import computer.autonet.protocol.process.Draft;
 import computer.autonet.protocol.process.Event;
 import computer.autonet.protocol.process.Input;
+import computer.autonet.testkit.Patience;
 import computer.autonet.testkit.People;
 import computer.autonet.wire.ParsedBytes;
 import java.time.Duration;
@@ -99,6 +100,7 @@ class WriterTest {
             });
             Bytes message = transfer(ALICE, BOB, "1", 1, host.hand.millis);
             alice.tell(new Request.Submit(new ParsedBytes<>(message, null), host.answers.getRef()));
+            Patience.await("the write", 10, () -> !host.entries(account(ALICE)).isEmpty());
             host.answers.expectNoMessage(Duration.ofMillis(500));
             assertThat(host.entries(account(ALICE))).hasSize(1);
             assertThat(host.snapshots.persistedInStorage(
