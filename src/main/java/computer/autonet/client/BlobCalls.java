@@ -25,6 +25,9 @@ final class BlobCalls {
     /** What the API allows in one message. */
     private static final int CHUNK = 64 * 1024;
 
+    /** The largest parameter file and its seal; keeps a hostile node from filling the memory. */
+    static final long MAX_SIZE = (256L << 20) + 4_096;
+
     /** What anybody reads without waiting for memory; a round has many small blobs. */
     static final long LARGE = 8L << 20;
 
@@ -43,9 +46,9 @@ final class BlobCalls {
 
     /** @param keep the owner's signed wish */
     CompletionStage<BlobId> put(BlobId id, Bytes keep, byte[] content) {
-        if (content.length > NetworkClient.MAX_BLOB) {
+        if (content.length > MAX_SIZE) {
             throw new IllegalArgumentException(
-                    "a blob has at most " + NetworkClient.MAX_BLOB + " bytes, not " + content.length + ": split it");
+                    "a blob has at most " + MAX_SIZE + " bytes, not " + content.length + ": split it");
         }
         List<PutBlobRequest> chunks = new ArrayList<>();
         chunks.add(PutBlobRequest.newBuilder().setKeep(Ids.bytes(keep)).build());

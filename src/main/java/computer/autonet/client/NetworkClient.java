@@ -66,9 +66,6 @@ import org.jspecify.annotations.Nullable;
  * RemoteGateway}). Nothing here blocks; stages fail with {@link RefusedException} or {@link UnreachableException}.
  */
 public final class NetworkClient {
-    /** Bytes of the largest parameter file and its seal; keeps a hostile node from filling the memory. */
-    public static final long MAX_BLOB = (256L << 20) + 4_096;
-
     /** Lanes of acts that are remembered with their nonces; an idle one costs one question when it is forgotten. */
     private static final int MAX_QUEUES = 4_096;
 
@@ -446,7 +443,7 @@ public final class NetworkClient {
 
     /** The bytes of that name, verified (WORK-04); the caller owns the array. */
     public CompletionStage<byte[]> getBlob(BlobId id) {
-        return getBlob(id, MAX_BLOB);
+        return getBlob(id, BlobCalls.MAX_SIZE);
     }
 
     /** The same, or nothing if the network does not have it, or not whole. Fails where it is only too busy to say. */

@@ -6,7 +6,6 @@ import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
-import computer.autonet.client.NetworkClient;
 import computer.autonet.client.NetworkInfo;
 import computer.autonet.client.RefusedException;
 import computer.autonet.protocol.account.AccountCommand;
@@ -34,15 +33,14 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.stream.IntStream;
 
 /**
  * Joins a participant to a project: it declares the project, then locks its stake, each once (WORK-11). A participant that has
  * staked and is no longer a member does not rejoin by itself.
  */
 final class Enrolment {
-    /** No model multiplies so many of them that the product leaves the range of a float. */
-    private static final float LARGEST_PARAMETER = 1e4f;
+    /** What a node takes unless it is set up otherwise. */
+    private static final long LARGEST_BLOB = 256L << 20;
 
     private final ParticipantContext context;
     private final Duty duty;
@@ -249,15 +247,27 @@ final class Enrolment {
                     "the project's model " + project.base() + " has " + base.count()
                             + " parameters, and its terms ask for " + expected);
             refuseUnless(
-                    IntStream.range(0, expected).allMatch(i -> Math.abs(base.at(i)) <= LARGEST_PARAMETER),
+                    base.isTrainable(),
                     "the project's model " + project.base() + " has parameters so large that a training may overflow");
-            int samples = Math.min(project.terms().samples(), recipe.segments());
-            long shown = ShownRun.size(recipe.segments(), samples, expected) + Sealing.OVERHEAD;
-            refuseUnless(
-                    samples == 0 || shown <= NetworkClient.MAX_BLOB,
-                    "the " + samples + " samples of a training have " + shown + " bytes, and a blob at most "
-                            + NetworkClient.MAX_BLOB);
+            refuseUnlessShowable(project.terms(), expected);
         });
+    }
+
+    /** TRAIN-12. */
+    private static void refuseUnlessShowable(ProjectTerms terms, int parameters) {
+        int segments = terms.recipe().segments();
+        if (terms.samples() == 0 || terms.samples() >= segments) {
+            return;
+        }
+        long shown = ShownRun.size(segments, terms.samples(), parameters) + Sealing.OVERHEAD;
+        refuseUnless(
+                shown <= LARGEST_BLOB,
+                "the " + terms.samples() + " samples of a training have " + shown + " bytes, and a blob at most "
+                        + LARGEST_BLOB);
+        refuseUnless(
+                ShownRun.isKept(segments, parameters)
+                        || terms.phases().revealMillis() >= terms.phases().commitMillis(),
+                "a solver has to train a second time to show its samples, and has less time for that than to commit");
     }
 
     private static void refuseUnless(boolean fit, String fault) {

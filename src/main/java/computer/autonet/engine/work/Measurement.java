@@ -111,7 +111,12 @@ final class Measurement {
                         ? CompletableFuture.completedFuture(new Checked(read, Repetition.Finding.UNREADABLE))
                         : repetition
                                 .of(task, evidence, update, base, seen)
-                                .thenApply(finding -> new Checked(read, finding)));
+                                .thenApply(finding -> new Checked(read, harmless(finding, read.get()))));
+    }
+
+    /** WORK-21: a huge weight of a pixel that is dark in all truths is not measured, and no other update may be there to clip it. */
+    private static Repetition.Finding harmless(Repetition.Finding finding, Parameters update) {
+        return finding == Repetition.Finding.STANDS && !update.isTrainable() ? Repetition.Finding.WORTHLESS : finding;
     }
 
     private static Sorted sorted(List<Update> updates, List<Checked> checked) {

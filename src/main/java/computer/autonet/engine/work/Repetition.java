@@ -32,8 +32,8 @@ final class Repetition {
         /** The update or its trace is not what this training gives. */
         FORGED,
         /**
-         * The same bits, but from much the same images as those of another that joined before (TASK-20), or from moments that make
-         * training needless (TRAIN-12).
+         * The same bits, but from much the same images as those of another that joined before (TASK-20), from moments that make
+         * training needless (TRAIN-12), or too large to train from (WORK-21).
          */
         WORTHLESS
     }

@@ -23,6 +23,9 @@ import java.util.function.UnaryOperator;
  * @param shown by their place those from which segments are repeated, and the last
  */
 record ShownRun(Trace trace, SortedMap<Integer, TrainingPoint> shown) {
+    /** Bytes of points that a solver keeps in memory: a node can have dozens of solvers. */
+    private static final long MOST_KEPT = 16 << 20;
+
     /** From one point of a training to the next. */
     interface Step {
         CompletionStage<TrainingPoint> from(TrainingPoint point);
@@ -69,6 +72,11 @@ record ShownRun(Trace trace, SortedMap<Integer, TrainingPoint> shown) {
 
     static long size(int segments, int samples, int parameters) {
         return (segments + 1L) * Hash.SIZE + (samples + 1L) * TrainingPoint.size(parameters);
+    }
+
+    /** Whether a solver keeps all points until it knows which to show; otherwise it trains a second time. */
+    static boolean isKept(int segments, int parameters) {
+        return size(segments, segments, parameters) <= MOST_KEPT;
     }
 
     /** Nothing if these bytes are not as many as such a run has. */

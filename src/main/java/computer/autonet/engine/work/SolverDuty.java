@@ -32,9 +32,6 @@ public class SolverDuty implements Duty {
     /** How often the progress of a training is reported; enough for a moving display. */
     private static final int TOLD_STEPS = 100;
 
-    /** Bytes of points that a solver keeps in memory: a node can have dozens of solvers. */
-    private static final long MOST_KEPT = 16 << 20;
-
     protected final ParticipantContext context;
     private final Examples data;
     private final SharedData shared;
@@ -256,7 +253,7 @@ public class SolverDuty implements Duty {
         int every = Math.max(1, recipe.steps() / TOLD_STEPS);
         int segments = terms.recipe().segments();
         var points = new TreeMap<Integer, TrainingPoint>();
-        boolean keeps = terms.isSampled() && ShownRun.size(segments, segments, base.count()) <= MOST_KEPT;
+        boolean keeps = terms.isSampled() && ShownRun.isKept(segments, base.count());
         return context.trainer()
                 .train(recipe, base.toArray(), data, (point, steps, loss) -> {
                     if (keeps) {

@@ -11,6 +11,9 @@ public final class Parameters {
     /** 256 MiB as bytes; keeps a hostile header from reserving more. */
     public static final int MAX_COUNT = 1 << 26;
 
+    /** No model multiplies so many of them that the product leaves the range of a float. */
+    private static final float LARGEST_TRAINABLE = 1e4f;
+
     private static final byte[] MAGIC = "ATNP".getBytes(StandardCharsets.US_ASCII);
     private static final int VERSION = 1;
     private static final int HEADER_BYTES = 12;
@@ -115,6 +118,16 @@ public final class Parameters {
     /** The id of the canonical bytes: what a certificate names. */
     public BlobId id() {
         return BlobId.of(encode());
+    }
+
+    /** WORK-21: whether none is so large that a training from here may overflow. An average of such models is one, too. */
+    public boolean isTrainable() {
+        for (float value : values) {
+            if (Math.abs(value) > LARGEST_TRAINABLE) {
+                return false;
+            }
+        }
+        return true;
     }
 
     public int count() {

@@ -14,6 +14,7 @@ import computer.autonet.port.Trainer;
 import computer.autonet.port.TrainingPlan;
 import computer.autonet.port.TrainingPoint;
 import computer.autonet.protocol.learning.Parameters;
+import computer.autonet.protocol.project.PhaseTimes;
 import computer.autonet.protocol.project.ProjectState;
 import computer.autonet.protocol.project.RoundSummary;
 import computer.autonet.protocol.role.Role;
@@ -85,6 +86,41 @@ class HostileNumbersTest {
         }
     }
 
+    /** Attack: the only update is clipped by no other, and every training from the published model overflows. */
+    @Test
+    void work21AnUpdateThatNobodyCouldTrainFromIsRejected() {
+        try (var town = new Town(1, 1, 3, true)) {
+            WorkEngine engine = town.engine();
+            staff(town, engine, 0, 3);
+            town.solver(engine, 8, new Duties() {
+                @Override
+                public Duty solver(ParticipantContext context, Examples data) {
+                    return new SolverDuty(context, data) {
+                        @Override
+                        protected CompletionStage<Trainer.Trained> train(
+                                ProcessId task, TaskTerms terms, Parameters base) {
+                            return super.train(task, terms, base)
+                                    .thenApply(trained ->
+                                            new Trainer.Trained(magnified(trained.parameters()), trained.trace()));
+                        }
+                    };
+                }
+            });
+            town.run(state -> !state.summaries().isEmpty());
+            assertThat(town.state().summaries().get(0).rejected())
+                    .containsExactly(Town.key(8).identity());
+        }
+    }
+
+    /** It still predicts the same classes. */
+    private static float[] magnified(float[] trained) {
+        float[] scaled = trained.clone();
+        for (int i = 0; i < scaled.length; i++) {
+            scaled[i] *= 1e5f;
+        }
+        return scaled;
+    }
+
     private static void nobodyStakes(Town town, ProcessId project, String why) {
         town.engine().solver(Town.key(3), project, Town.STAKE, Town.stripes(3, 400), Duties.OWED);
         town.awaitEvent(why);
@@ -99,6 +135,17 @@ class HostileNumbersTest {
             float[] huge = town.trainer.initial(Town.MODEL, 0);
             Arrays.fill(huge, 3e38f);
             nobodyStakes(town, town.found(Parameters.of(huge), 1, 2, 3, false, 1, 0), "may overflow");
+        }
+    }
+
+    /** Attack: the owner has the updates when they are revealed, and nobody can show in time that it trained. */
+    @Test
+    void work21NobodyStakesWhoWouldHaveToTrainAgainInLessTime() {
+        try (var town = new Town(1, 2, 3)) {
+            town.phases = new PhaseTimes(60_000, 60_000, 5_000, 60_000, 60_000, 60_000);
+            var plan = new TrainingPlan(Town.MODEL, 7, 30_000, 64, 500_000, 1);
+            Parameters model = Parameters.of(town.trainer.initial(Town.MODEL, 0));
+            nobodyStakes(town, town.found(plan, model, 1, 2, 3, false, 1, 1), "train a second time");
         }
     }
 

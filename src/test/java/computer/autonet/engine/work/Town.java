@@ -75,6 +75,9 @@ public final class Town implements AutoCloseable {
 
     private final long privateWeight;
 
+    /** Of the projects that are founded from now on. */
+    PhaseTimes phases = new PhaseTimes(60_000, 60_000, 60_000, 60_000, 60_000, 60_000);
+
     WorkListener listener = (who, role, event) -> {};
 
     Town(int rounds, int solvers, int coordinators) {
@@ -158,7 +161,7 @@ public final class Town implements AutoCloseable {
                                 .toList()
                         : List.of(),
                 5,
-                new PhaseTimes(60_000, 60_000, 60_000, 60_000, 60_000, 60_000),
+                phases,
                 privateData,
                 samples,
                 privateData ? 0 : ProjectTerms.USUAL_SHARE,

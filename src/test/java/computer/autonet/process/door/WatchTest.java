@@ -79,7 +79,7 @@ class WatchTest {
         try (var node = new TestNode(directory, CLOCK, "autonet.process.marks-batch = 1")) {
             var log = new ReadLog(node.system);
             List<ReadLog.Found> all = withMarks(node, log);
-            long last = all.size() - 1;
+            long last = all.size() - 1L;
             assertThat(slots(node, log, last)).containsExactly(last);
             assertThat(log.sequences.least(account(ALICE), last - 1))
                     .isEqualTo(all.get(all.size() - 2).sequence());
