@@ -1,8 +1,8 @@
 package computer.autonet.audit;
 
-import computer.autonet.base.BlobId;
 import computer.autonet.base.Bytes;
 import computer.autonet.base.Hash;
+import computer.autonet.base.Newest;
 import computer.autonet.base.ProcessId;
 import computer.autonet.base.Tables;
 import computer.autonet.codec.EntryCodec;
@@ -20,6 +20,7 @@ import computer.autonet.protocol.process.Input;
 import computer.autonet.protocol.process.ProcessState;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.Iterator;
@@ -28,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
@@ -42,6 +44,9 @@ import org.jspecify.annotations.Nullable;
  * reads once, however long the next one takes. For one thread, which may have others help to read.
  */
 public final class CertifiedLogs {
+    /** Each proposal can bring as many as there are members. */
+    private static final int MOST_DOUBTED = 1_024;
+
     private record Way(ProcessId source, ProcessId receiver) {}
 
     /** A message that a log says it received, in which entry. */
@@ -133,6 +138,9 @@ public final class CertifiedLogs {
     /** Of what was read beyond the last certificate. Thousands of messages go the same way, and each has ids of its own. */
     private final Map<Way, Way> ways = new ConcurrentHashMap<>();
 
+    /** Logs that did not hold here, or that a member objected to. */
+    private final Set<ProcessId> doubted = Collections.newSetFromMap(new Newest<>(MOST_DOUBTED));
+
     private final int threads;
 
     public CertifiedLogs(Genesis genesis, LogSource source) {
@@ -149,6 +157,19 @@ public final class CertifiedLogs {
 
     public CertifiedHeads heads() {
         return heads;
+    }
+
+    /**
+     * CERT-05: from now on this log is judged, whoever is drawn for it. Otherwise most proposals would name it again.
+     *
+     * @return false if it was doubted before
+     */
+    public boolean doubt(ProcessId process) {
+        return doubted.add(process);
+    }
+
+    private Predicate<ProcessId> orDoubted(Predicate<ProcessId> drawn) {
+        return drawn.or(Set.copyOf(doubted)::contains);
     }
 
     /** Logs read on from the last certificate. */
@@ -357,7 +378,7 @@ public final class CertifiedLogs {
     public Made next(long number, long atMillis, Beacon beacon, Predicate<ProcessId> judged) {
         Map<ProcessId, Long> limits = new HashMap<>();
         while (true) {
-            var part = new Part(judged);
+            var part = new Part(orDoubted(judged));
             Optional<Break> broken = readAll(part, limits, atMillis);
             if (broken.isEmpty()) {
                 return new Made(
@@ -365,7 +386,17 @@ public final class CertifiedLogs {
                         part);
             }
             limits.put(broken.get().process(), broken.get().slot());
+            doubt(broken.get().process());
         }
+    }
+
+    /** CERT-08: a log of which a batch leaves out an entry that holds and is stamped no later than {@code untilMillis}. */
+    public Optional<ProcessId> leftOut(Batch batch, long untilMillis) {
+        CertifiedHeads covered = heads.with(batch);
+        return next(batch.number(), untilMillis, batch.beacon(), any -> true).batch().logs().entrySet().stream()
+                .filter(log -> log.getValue().entries() > covered.entries(log.getKey()))
+                .map(Map.Entry::getKey)
+                .findFirst();
     }
 
     private Optional<Break> readAll(Part part, Map<ProcessId, Long> limits, long atMillis) {
@@ -415,7 +446,12 @@ public final class CertifiedLogs {
      * @param judged whose entries are judged again, and not only followed
      */
     public Checked check(Batch batch, Predicate<ProcessId> judged) {
-        var part = new Part(judged);
+        Checked checked = check(batch, new Part(orDoubted(judged)));
+        checked.broken().ifPresent(this::doubt);
+        return checked;
+    }
+
+    private Checked check(Batch batch, Part part) {
         List<ProcessId> all = new ArrayList<>(batch.logs().keySet());
         if (all.remove(constitution)) {
             all.add(0, constitution);
@@ -492,17 +528,12 @@ public final class CertifiedLogs {
      * @throws ExportException if a log is not what the certificate says
      */
     public void follow(Batch batch) {
-        Checked checked = check(batch, any -> false);
+        Checked checked = check(batch, new Part(any -> false));
         take(
                 batch,
                 checked.part()
                         .orElseThrow(() -> new ExportException("the node does not give the log of "
                                 + checked.broken().map(ProcessId::toString).orElse("every process")
                                 + " that certificate " + batch.number() + " names; ask another node")));
-    }
-
-    /** Reads the batch of a certificate, if the network still has it. */
-    public Optional<byte[]> batch(BlobId blob) {
-        return source.blob(blob);
     }
 }

@@ -64,7 +64,7 @@ class CertificatesInExportsTest {
                 logs.heads(), made.batch(), state().certification().parent(), blob);
         network.submit(members.get(0), committee, new CommitteeCommand.Propose(next, network.nowMillis));
         for (SigningKey member : members.subList(1, 3)) {
-            network.submit(member, committee, new CommitteeCommand.Approve(next.id()));
+            network.submit(member, committee, new CommitteeCommand.Approve(next.id(), 0));
         }
         for (SigningKey member : members.subList(0, 2)) {
             var signature = DerivedKeys.chain(member, network.account(member), 0)

@@ -262,6 +262,23 @@ class CertifiedLogsTest {
     }
 
     @Test
+    void cert05ALogThatWasDoubtedIsJudgedFromThenOnAndStillFollowedIfItIsCertified() {
+        LogSource forged = forged();
+        Batch batch =
+                logs(forged).next(1, network.nowMillis, BEACON, any -> false).batch();
+        var logs = logs(forged);
+        assertThat(logs.doubt(owner)).isTrue();
+        assertThat(logs.check(batch, any -> false).broken()).contains(owner);
+        Batch own = logs.next(1, network.nowMillis, BEACON, any -> false).batch();
+        assertThat(Tables.at(own.logs(), owner).entries())
+                .isEqualTo(Tables.at(batch.logs(), owner).entries() - 1);
+        assertThat(logs(forged).leftOut(own, network.nowMillis))
+                .as("what does not hold is not missed")
+                .isEmpty();
+        logs.follow(batch);
+    }
+
+    @Test
     void cert08AForgedLogStaysBehindAndSoDoesWhoReceivedFromIt() {
         var logs = logs(forged());
         int entries = network.log(owner).size();

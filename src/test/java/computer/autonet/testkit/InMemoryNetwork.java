@@ -165,6 +165,11 @@ public final class InMemoryNetwork implements GatewayService {
         return processes.tickNext();
     }
 
+    /** Moves the clock on. */
+    public void pass(long millis) {
+        processes.pass(millis);
+    }
+
     /** How many watches are open. */
     public int watches() {
         return watches.count();

@@ -96,6 +96,10 @@ public final class MemoryProcesses {
         return nowMillis;
     }
 
+    synchronized void pass(long millis) {
+        nowMillis += millis;
+    }
+
     synchronized long entries() {
         return entries;
     }

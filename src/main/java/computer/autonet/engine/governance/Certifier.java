@@ -12,9 +12,7 @@ import computer.autonet.base.Tables;
 import computer.autonet.client.NetworkClient;
 import computer.autonet.client.RefusedException;
 import computer.autonet.codec.BatchCodec;
-import computer.autonet.codec.CodecException;
 import computer.autonet.protocol.account.KeyUse;
-import computer.autonet.protocol.committee.Batch;
 import computer.autonet.protocol.committee.Candidate;
 import computer.autonet.protocol.committee.Certificate;
 import computer.autonet.protocol.committee.CertifiedHeads;
@@ -55,6 +53,9 @@ public final class Certifier implements AutoCloseable {
     /** Between two complaints about the same thing. */
     private static final long QUIET_MILLIS = 60_000;
 
+    /** At a network that has been idle for long. */
+    private static final int LOOKS_PER_HEARTBEAT = 10;
+
     private final NetworkClient network;
     private final Supplier<? extends Collection<SigningKey>> members;
     private final BooleanSupplier fresh;
@@ -65,8 +66,7 @@ public final class Certifier implements AutoCloseable {
 
     // Of that thread alone.
     private @Nullable FollowedCommittee committee;
-    private @Nullable CertifiedLogs logs;
-    private @Nullable Examined examined;
+    private @Nullable Examiner examiner;
     /** When it began to follow the committee, by the network's clock. */
     private long sinceMillis;
 
@@ -77,9 +77,6 @@ public final class Certifier implements AutoCloseable {
 
     /** Since when it is at work on one certificate; 0 while it is not. */
     private volatile long busySinceMillis;
-
-    /** What this machine found of one certificate. */
-    private record Examined(Hash certificate, Optional<Batch> batch, CertifiedLogs.Checked checked) {}
 
     /**
      * Does nothing before {@link #start}, or {@link #turn}.
@@ -115,12 +112,15 @@ public final class Certifier implements AutoCloseable {
         try {
             Genesis genesis = NetworkLogs.await(network, network.genesis());
             FollowedCommittee followed = follow(genesis);
-            CertifiedLogs read = logs;
+            Examiner read = examiner;
             if (read == null) {
-                read = new CertifiedLogs(genesis, new NetworkLogs(network), readers);
-                logs = read;
+                read = new Examiner(network, followed, new CertifiedLogs(genesis, new NetworkLogs(network), readers));
+                examiner = read;
             }
-            catchUp(followed, read);
+            for (var next = followed.next(); next.isPresent(); next = followed.next()) {
+                read.take(next.get().certificate());
+                followed.taken();
+            }
             busySinceMillis = network.timer().millis();
             for (SigningKey member : List.copyOf(mine)) {
                 act(member, genesis, followed, read);
@@ -150,35 +150,12 @@ public final class Certifier implements AutoCloseable {
         }
         var begun = new FollowedCommittee(network, genesis);
         committee = begun;
-        logs = null;
+        examiner = null;
         sinceMillis = NetworkLogs.await(network, network.network()).nowMillis();
         return begun;
     }
 
-    /** CERT-10: takes each certificate that was made, from what was read for it where that was done here. */
-    private void catchUp(FollowedCommittee followed, CertifiedLogs read) {
-        for (var next = followed.next(); next.isPresent(); next = followed.next()) {
-            Certificate certificate = next.get().certificate();
-            Examined known = examined;
-            if (known != null
-                    && known.certificate().equals(certificate.id())
-                    && known.checked().part().isPresent()) {
-                read.take(known.batch().orElseThrow(), known.checked().part().get());
-            } else {
-                read.follow(batch(read, certificate)
-                        .orElseThrow(() -> new IllegalStateException("blob " + certificate.batch() + " of certificate "
-                                + certificate.number() + " is gone; have a node that has it join")));
-            }
-            examined = null;
-            followed.taken();
-        }
-    }
-
-    private static Optional<Batch> batch(CertifiedLogs read, Certificate certificate) {
-        return read.batch(certificate.batch()).map(BatchCodec::decode);
-    }
-
-    private void act(SigningKey member, Genesis genesis, FollowedCommittee followed, CertifiedLogs read) {
+    private void act(SigningKey member, Genesis genesis, FollowedCommittee followed, Examiner read) {
         CommitteeState state = followed.state();
         Identity who = member.identity();
         if (followed.next().isPresent() || !state.electorate().contains(who)) {
@@ -196,13 +173,19 @@ public final class Certifier implements AutoCloseable {
                 : candidate.opinions().containsKey(who)) {
             return;
         }
-        CertifiedLogs.Checked checked = examine(candidate, followed, read).checked();
-        if (checked.part().isPresent()) {
-            submit(
-                    member,
-                    genesis,
-                    candidate.agreed() ? signature(member, genesis, state, id) : new CommitteeCommand.Approve(id));
-        } else if (checked.broken().isPresent() && !candidate.agreed()) {
+        if (candidate.agreed()) {
+            // What it has approved it has examined, also if it was started again since.
+            Candidate.Opinion own = candidate.opinions().get(who);
+            if (own != null && own.broken().isEmpty()
+                    || read.examine(candidate, () -> judged(state)).part().isPresent()) {
+                submit(member, genesis, signature(member, genesis, state, id));
+            }
+            return;
+        }
+        CertifiedLogs.Checked checked = read.examine(candidate, () -> judged(state));
+        if (checked.part().isPresent() && read.approves(member)) {
+            submit(member, genesis, new CommitteeCommand.Approve(id, candidate.objections()));
+        } else if (checked.broken().isPresent()) {
             LOG.error(
                     "certificate {} names a log that does not hold: {}. Export it, verify it, and ask who hosts it",
                     candidate.certificate().number(),
@@ -214,44 +197,6 @@ public final class Certifier implements AutoCloseable {
         }
     }
 
-    /** CERT-09. */
-    private Examined examine(Candidate candidate, FollowedCommittee followed, CertifiedLogs read) {
-        Certificate certificate = candidate.certificate();
-        Examined known = examined;
-        if (known != null
-                && known.certificate().equals(certificate.id())
-                && !known.checked().equals(CertifiedLogs.Checked.NOT_YET)) {
-            return known;
-        }
-        Optional<Batch> batch;
-        try {
-            batch = batch(read, certificate).filter(found -> follows(candidate, found, followed, read));
-        } catch (CodecException e) {
-            batch = Optional.empty();
-        }
-        var found = new Examined(
-                certificate.id(),
-                batch,
-                batch.map(content -> read.check(content, judged(followed.state())))
-                        .orElse(CertifiedLogs.Checked.NOT_YET));
-        examined = found;
-        return found;
-    }
-
-    /** Whether a certificate is what follows from its batch. */
-    private static boolean follows(Candidate candidate, Batch batch, FollowedCommittee followed, CertifiedLogs read) {
-        Certificate certificate = candidate.certificate();
-        try {
-            return batch.number() == certificate.number()
-                    && batch.atMillis() == candidate.atMillis()
-                    && followed.knows(batch.beacon())
-                    && CertifiedHeads.next(read.heads(), batch, certificate.parent(), certificate.batch())
-                            .equals(certificate);
-        } catch (IllegalArgumentException e) {
-            return false;
-        }
-    }
-
     /** CERT-11: the logs that members on this machine were drawn to judge. */
     private Predicate<ProcessId> judged(CommitteeState state) {
         int judges = NetworkLogs.await(network, network.law()).count(Parameter.CERTIFICATE_JUDGES);
@@ -259,7 +204,7 @@ public final class Certifier implements AutoCloseable {
         return process -> state.judges(process, judges).stream().anyMatch(mine::contains);
     }
 
-    private void propose(SigningKey member, Genesis genesis, FollowedCommittee followed, CertifiedLogs read) {
+    private void propose(SigningKey member, Genesis genesis, FollowedCommittee followed, Examiner read) {
         CommitteeState state = followed.state();
         Law law = NetworkLogs.await(network, network.law());
         long now = NetworkLogs.await(network, network.network()).nowMillis();
@@ -278,23 +223,25 @@ public final class Certifier implements AutoCloseable {
             return;
         }
         long number = state.certification().number();
-        CertifiedLogs.Made made = read.next(number, now, state.beacon(), judged(state));
-        // While nothing is agreed to, proposals become rarer.
+        CertifiedLogs.Made made = read.logs().next(number, now, state.beacon(), judged(state));
+        ProcessId own = FollowedCommittee.id(genesis);
+        boolean nothing = made.batch().logs().keySet().stream().allMatch(own::equals);
         long beat = law.get(Parameter.HEARTBEAT);
-        boolean stopped = state.certification()
+        boolean old = state.certification()
                 .last()
                 .filter(last -> now >= last.atMillis() + beat)
                 .isPresent();
-        idleUntilMillis = now + (stopped ? beat : pause * (turn + 1));
-        ProcessId own = FollowedCommittee.id(genesis);
-        if (made.batch().logs().keySet().stream().allMatch(own::equals)) {
+        // While nothing is agreed to, proposals become rarer. So do looks at an idle network, but new work must not
+        // wait a heartbeat.
+        idleUntilMillis = now + (!old ? pause * (turn + 1) : nothing ? beat / LOOKS_PER_HEARTBEAT : beat);
+        if (nothing) {
             return;
         }
         byte[] content = BatchCodec.encode(made.batch());
         BlobId blob = NetworkLogs.await(network, network.putBlob(member, content));
         Certificate next = CertifiedHeads.next(
-                read.heads(), made.batch(), state.certification().parent(), blob);
-        examined = new Examined(next.id(), Optional.of(made.batch()), CertifiedLogs.Checked.holds(made.part()));
+                read.logs().heads(), made.batch(), state.certification().parent(), blob);
+        read.made(next, made);
         submit(member, genesis, new CommitteeCommand.Propose(next, now));
     }
 

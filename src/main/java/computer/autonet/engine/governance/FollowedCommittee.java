@@ -18,8 +18,8 @@ import java.util.Optional;
 
 /** The committee's log as it grows: its state, and each certificate and beacon once. */
 final class FollowedCommittee implements AutoCloseable {
-    /** A certificate names the newest beacon that its proposer knew. */
-    private static final int BEACONS = 16;
+    /** A certificate names the newest beacon that its proposer knew, which is one since the last. More are made only in a long halt. */
+    private static final int BEACONS = 65_536;
 
     private final Replica replica;
     private final Subscription watch;
@@ -45,6 +45,8 @@ final class FollowedCommittee implements AutoCloseable {
         for (Event event : entry.draft().events()) {
             if (event instanceof CommitteeEvent.Certified) {
                 certificates.add(state.certification().last().orElseThrow());
+                beacons.clear();
+                beacons.add(state.beacon());
             } else if (event instanceof CommitteeEvent.BeaconMade made) {
                 beacons.add(made.beacon());
                 if (beacons.size() > BEACONS) {

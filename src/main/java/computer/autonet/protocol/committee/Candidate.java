@@ -36,6 +36,13 @@ public record Candidate(
         return new Candidate(certificate, proposer, atMillis, deadlineMillis, false, Tables.empty(), Tables.empty());
     }
 
+    /** How many members object to it. */
+    public int objections() {
+        return (int) opinions.values().stream()
+                .filter(opinion -> opinion.broken().isPresent())
+                .count();
+    }
+
     Candidate with(Identity member, Opinion opinion) {
         return new Candidate(
                 certificate,

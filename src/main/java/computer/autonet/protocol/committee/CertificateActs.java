@@ -101,8 +101,15 @@ record CertificateActs(CommitteeState state, Context context) {
     Decision<CommitteeEvent> approve(CommitteeCommand.Approve command) {
         return against(command.certificate(), false).orElseGet(() -> {
             Identity who = context.signer();
-            if (state.certification().open().orElseThrow().opinions().containsKey(who)) {
+            Candidate open = state.certification().open().orElseThrow();
+            if (open.opinions().containsKey(who)) {
                 return done();
+            }
+            if (command.objections() != open.objections()) {
+                return Decision.refuse(
+                        Code.WRONG_PHASE,
+                        open.objections() + " members object, and the approval knows of " + command.objections(),
+                        "judge the logs that they name, and approve again");
             }
             var progress = new Progress(state, context);
             progress.record(new CommitteeEvent.Approved(who));

@@ -171,8 +171,12 @@ public sealed interface CommitteeCommand extends Command {
         }
     }
 
-    /** Signed by a member: it has checked the proposed certificate with this id, and every log that it was drawn for holds. */
-    record Approve(Hash certificate) implements CommitteeCommand, Act {
+    /**
+     * Signed by a member: it has checked the proposed certificate with this id, and every log that it had to judge holds.
+     *
+     * @param objections that it knew of, and whose logs it has judged
+     */
+    record Approve(Hash certificate, int objections) implements CommitteeCommand, Act {
         @Override
         public <R> R accept(Visitor<R> visitor) {
             return visitor.on(this);

@@ -105,7 +105,7 @@ final class Progress {
             // CERT-06: who does not hand in an output counts no more, and is not waited for.
             open();
         } else {
-            if (state.isQuorum(approving(late))) {
+            if (isEnough(approving(late))) {
                 agree(late);
             } else {
                 record(new CommitteeEvent.Dropped());
@@ -125,9 +125,14 @@ final class Progress {
         }
         if (open.isPresent()
                 && open.get().agreed()
-                && state.isQuorum(open.get().signatures().keySet())) {
+                && isEnough(open.get().signatures().keySet())) {
             record(new CommitteeEvent.Certified(open.get().certificate().batch()));
         }
+    }
+
+    /** CERT-06: when members go away, two thirds of those who are left may be one member, or nobody. */
+    private boolean isEnough(Set<Identity> some) {
+        return state.electorate().size() >= context.law().get(Parameter.BEACON_MEMBERS) && state.isQuorum(some);
     }
 
     private void agree(Candidate proposal) {

@@ -2,9 +2,12 @@ package computer.autonet.engine.governance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.protobuf.ByteString;
 import com.typesafe.config.ConfigFactory;
 import computer.autonet.audit.CertifiedLogs;
 import computer.autonet.base.Amount;
+import computer.autonet.base.Asset;
+import computer.autonet.base.BlobId;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
 import computer.autonet.base.Kind;
@@ -18,8 +21,10 @@ import computer.autonet.codec.EntryCodec;
 import computer.autonet.codec.Ids;
 import computer.autonet.codec.SealedEntry;
 import computer.autonet.protocol.account.AccountCommand;
+import computer.autonet.protocol.account.AccountEvent;
 import computer.autonet.protocol.account.KeyUse;
 import computer.autonet.protocol.committee.Batch;
+import computer.autonet.protocol.committee.Candidate;
 import computer.autonet.protocol.committee.Certificate;
 import computer.autonet.protocol.committee.CertifiedHeads;
 import computer.autonet.protocol.committee.CommitteeCommand;
@@ -31,21 +36,25 @@ import computer.autonet.protocol.genesis.Genesis;
 import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.law.Parameter;
 import computer.autonet.protocol.process.Draft;
+import computer.autonet.protocol.process.Event;
 import computer.autonet.testkit.InMemoryNetwork;
 import computer.autonet.testkit.Patience;
+import computer.autonet.v1.ReadEntriesRequest;
 import computer.autonet.v1.WatchRequest;
-import computer.autonet.v1.WatchResponse;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Flow;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.apache.pekko.actor.ActorSystem;
@@ -80,7 +89,10 @@ class CertifierTest {
         members.forEach(member -> allocations.put(member.identity(), Amount.ofTokens(1_000)));
         return new Genesis(
                 "certified",
-                Law.FIRST.with(Parameter.CERTIFICATE_PAUSE, 1_000).with(Parameter.CERTIFICATE_TIME, 2_000),
+                Law.FIRST
+                        .with(Parameter.CERTIFICATE_PAUSE, 1_000)
+                        .with(Parameter.CERTIFICATE_TIME, 2_000)
+                        .with(Parameter.CERTIFICATE_JUDGES, 1),
                 1_000,
                 Tables.copyOf(allocations),
                 Tables.empty(),
@@ -198,7 +210,7 @@ class CertifierTest {
      * What an outsider finds of a node, whose answers about one log go through this: nothing at each certificate that it shows,
      * or what is wrong.
      */
-    private BlockingQueue<String> findings(Optional<Hash> known, UnaryOperator<WatchResponse> lie) {
+    private BlockingQueue<String> findings(Optional<Hash> known, UnaryOperator<Draft> lie) {
         var found = new LinkedBlockingQueue<String>();
         var past = new CertifiedPast(known, new CertifiedPast.Findings() {
             @Override
@@ -213,23 +225,60 @@ class CertifierTest {
         });
         outside.add(past);
         ProcessId log = account(members.get(0));
-        var node = new NodeGateway(network, materializer);
-        GatewayApi shown = (GatewayApi) Proxy.newProxyInstance(
-                GatewayApi.class.getClassLoader(), new Class<?>[] {GatewayApi.class}, (proxy, method, arguments) -> {
-                    Object answer = method.invoke(node, arguments);
-                    return arguments != null
-                                    && arguments[0] instanceof WatchRequest request
-                                    && Ids.fromProto(request.getProcess()).equals(log)
-                            ? JavaFlowSupport.Source.<WatchResponse>fromPublisher(
-                                            (Flow.Publisher<WatchResponse>) answer)
-                                    .map(lie::apply)
-                                    .runWith(JavaFlowSupport.Sink.asPublisher(AsPublisher.WITHOUT_FANOUT), materializer)
-                            : answer;
-                });
-        var client = new NetworkClient(shown, past.witness());
+        var client = new NetworkClient(lying(log, lie), past.witness());
         client.watch(log, 0, entry -> {});
         past.follow(client);
         return found;
+    }
+
+    /** A node that shows each entry of one log with other events, or at another time. */
+    private GatewayApi lying(ProcessId log, UnaryOperator<Draft> lie) {
+        var node = new NodeGateway(network, materializer);
+        UnaryOperator<ByteString> forged = stored -> {
+            SealedEntry entry = EntryCodec.read(log, Ids.bytes(stored));
+            return Ids.bytes(EntryCodec.seal(log, lie.apply(entry.draft()), entry.previous())
+                    .stored());
+        };
+        return (GatewayApi) Proxy.newProxyInstance(
+                GatewayApi.class.getClassLoader(), new Class<?>[] {GatewayApi.class}, (proxy, method, arguments) -> {
+                    Object asked = arguments == null ? "" : arguments[0];
+                    if (asked instanceof WatchRequest request
+                            && Ids.fromProto(request.getProcess()).equals(log)) {
+                        return mapped(
+                                node.watch(request),
+                                shown -> shown.toBuilder()
+                                        .setEntry(forged.apply(shown.getEntry()))
+                                        .build());
+                    }
+                    if (asked instanceof ReadEntriesRequest request
+                            && Ids.fromProto(request.getProcess()).equals(log)) {
+                        return mapped(
+                                node.readEntries(request),
+                                shown -> shown.toBuilder()
+                                        .setEntry(forged.apply(shown.getEntry()))
+                                        .build());
+                    }
+                    return method.invoke(node, arguments);
+                });
+    }
+
+    private <T> Flow.Publisher<T> mapped(Flow.Publisher<T> answers, UnaryOperator<T> change) {
+        return JavaFlowSupport.Source.fromPublisher(answers)
+                .map(change::apply)
+                .runWith(JavaFlowSupport.Sink.asPublisher(AsPublisher.WITHOUT_FANOUT), materializer);
+    }
+
+    private static Draft changed(Draft draft, long timestampMillis, List<Event> events) {
+        return new Draft(
+                draft.slot(),
+                draft.epoch(),
+                timestampMillis,
+                draft.law(),
+                draft.input(),
+                events,
+                draft.bounced(),
+                draft.extendedMillis(),
+                draft.outbox());
     }
 
     private void pay() {
@@ -244,27 +293,9 @@ class CertifierTest {
         certify(members.get(0), members.get(1), members.get(2));
         Hash first = certificate(1).certificate().id();
 
-        ProcessId log = account(members.get(0));
-        var honest = findings(Optional.of(first), shown -> shown);
-        var stranger = findings(Optional.of(Hash.digest("another network's")), shown -> shown);
-        var liar = findings(Optional.of(first), shown -> {
-            SealedEntry entry = EntryCodec.read(log, Ids.bytes(shown.getEntry()));
-            Draft draft = entry.draft();
-            SealedEntry other = EntryCodec.seal(
-                    log,
-                    new Draft(
-                            draft.slot(),
-                            draft.epoch(),
-                            draft.timestampMillis() + 1,
-                            draft.law(),
-                            draft.input(),
-                            draft.events(),
-                            draft.bounced(),
-                            draft.extendedMillis(),
-                            draft.outbox()),
-                    entry.previous());
-            return shown.toBuilder().setEntry(Ids.bytes(other.stored())).build();
-        });
+        var honest = findings(Optional.of(first), draft -> draft);
+        var stranger = findings(Optional.of(Hash.digest("another network's")), draft -> draft);
+        var liar = findings(Optional.of(first), draft -> changed(draft, draft.timestampMillis() + 1, draft.events()));
         pay();
         certificate(2);
         assertThat(next(honest)).isEmpty();
@@ -276,6 +307,141 @@ class CertifierTest {
             why = next(liar);
         }
         assertThat(why).contains("another one than was certified");
+    }
+
+    /** What a member proposes that goes by no engine. */
+    private Hash propose(SigningKey member, CertifiedHeads before, Batch batch) {
+        return propose(
+                member,
+                CertifiedHeads.next(
+                        before,
+                        batch,
+                        state().certification().parent(),
+                        get(client.putBlob(member, BatchCodec.encode(batch)))),
+                batch.atMillis());
+    }
+
+    private Hash propose(SigningKey member, Certificate certificate, long atMillis) {
+        get(client.submit(member, committee, new CommitteeCommand.Propose(certificate, atMillis)));
+        return certificate.id();
+    }
+
+    private Batch everything(NetworkClient through) {
+        return new CertifiedLogs(genesis, new NetworkLogs(through))
+                .next(1, get(client.network()).nowMillis(), state().beacon(), any -> false)
+                .batch();
+    }
+
+    private Batch nothing(long number, long atMillis) {
+        return new Batch(genesis.networkId(), number, atMillis, state().beacon(), genesis.law(), Tables.empty());
+    }
+
+    private Optional<Candidate.Opinion> opinionOf(SigningKey member) {
+        return state().certification().open().map(open -> open.opinions().get(member.identity()));
+    }
+
+    /** A machine that acts only when the test has it take a turn. */
+    private Certifier byHand(NetworkClient through, SigningKey... mine) {
+        var certifier = new Certifier(through, () -> List.of(mine), () -> true);
+        running.add(certifier);
+        return certifier;
+    }
+
+    private static void turns(Certifier certifier, String until, BooleanSupplier reached) {
+        Patience.await(until, 15, () -> {
+            certifier.turn();
+            return reached.getAsBoolean();
+        });
+    }
+
+    /** Attack: a host credits a million, and proposes that; most members only follow this log. */
+    @Test
+    void cert05WhoOnlyFollowedALogJudgesItAfterAnObjection() {
+        pay();
+        ProcessId payee = ProcessId.owned(Kind.ACCOUNT, genesis.networkId(), Hash.digest("x"));
+        List<Event> million = List.of(new AccountEvent.Credited(Amount.ofTokens(1_000_000), Asset.ATN));
+        var forging = new NetworkClient(lying(payee, draft -> changed(draft, draft.timestampMillis(), million)));
+        Identity drawn = state().judges(payee, 1).get(0);
+        List<SigningKey> judgeLast = members.stream()
+                .sorted(Comparator.comparing(member -> member.identity().equals(drawn)))
+                .toList();
+        Hash id = propose(judgeLast.get(0), CertifiedHeads.NONE, everything(forging));
+        SigningKey follower = judgeLast.get(1);
+        Certifier machine = byHand(forging, follower);
+        turns(machine, "an opinion", () -> opinionOf(follower).isPresent());
+        assertThat(opinionOf(follower).orElseThrow().broken()).isEmpty();
+
+        get(client.submit(judgeLast.get(2), committee, new CommitteeCommand.Reject(id, payee)));
+        turns(machine, "another opinion", () -> opinionOf(follower).isPresent());
+        assertThat(opinionOf(follower).orElseThrow().broken()).contains(payee);
+    }
+
+    /** Attack: a member is always the first to propose, and names no log. */
+    @Test
+    void cert08WhatIsLeftOutOfOneCertificateIsNotLeftOutOfTheNext() {
+        network.pass(60_000);
+        client.forgetClock();
+        long now = get(client.network()).nowMillis();
+        Hash first = propose(members.get(0), CertifiedHeads.NONE, nothing(1, now));
+        Certifier machine = byHand(client, members.get(1), members.get(2));
+        turns(
+                machine,
+                "the first certificate",
+                () -> state().certification().last().isPresent());
+        assertThat(state().certification().parent()).isEqualTo(first);
+
+        Hash second = propose(members.get(0), CertifiedHeads.NONE, nothing(2, now + 1_000));
+        for (int i = 0; i < 5; i++) {
+            Patience.await("all have the proposal", 15, network::allCaughtUp);
+            machine.turn();
+        }
+        Candidate open = state().certification().open().orElseThrow();
+        assertThat(open.certificate().id()).isEqualTo(second);
+        assertThat(open.opinions()).containsOnlyKeys(members.get(0).identity());
+    }
+
+    /** Attack: the proposer takes the batch back when it is agreed to, so that no member can be started again. */
+    @Test
+    void cert09WhoApprovesStoresTheBatchAndSignsAfterARestartWithoutIt() {
+        Hash id = propose(members.get(0), CertifiedHeads.NONE, everything(client));
+        Hash batch = state().certification()
+                .open()
+                .orElseThrow()
+                .certificate()
+                .batch()
+                .hash();
+        var stored = new ConcurrentLinkedQueue<Hash>();
+        network.onUpload(stored::add);
+        turns(
+                byHand(client, members.get(1)),
+                "an opinion",
+                () -> opinionOf(members.get(1)).isPresent());
+        assertThat(stored).containsExactly(batch);
+
+        get(client.submit(members.get(2), committee, new CommitteeCommand.Approve(id, 0)));
+        network.forget(batch);
+        turns(
+                byHand(client, members.get(1), members.get(2)),
+                "signatures",
+                () -> state().certification().last().isPresent());
+    }
+
+    /** Attack: each two of these bytes are one object when they are decoded. */
+    @Test
+    void cert09ABatchThatIsLargerThanOneOfAllLogsIsNotRead() {
+        byte[] bomb = new byte[8 << 20];
+        for (int i = 0; i < bomb.length; i += 2) {
+            bomb[i] = 0x32;
+        }
+        BlobId blob = get(client.putBlob(members.get(0), bomb));
+        long now = get(client.network()).nowMillis();
+        propose(
+                members.get(0),
+                CertifiedHeads.next(CertifiedHeads.NONE, nothing(1, now), Certificate.NO_PARENT, blob),
+                now);
+        turns(byHand(client, members.get(1)), "it looks at the batch", () -> network.sent() > 0);
+        assertThat(network.sent()).isLessThan(bomb.length / 2);
+        assertThat(opinionOf(members.get(1))).isEmpty();
     }
 
     private static String next(BlockingQueue<String> found) throws InterruptedException {

@@ -30,6 +30,7 @@ import computer.autonet.protocol.crypto.VrfKey;
 import computer.autonet.protocol.process.Code;
 import computer.autonet.protocol.process.Decision;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -92,7 +93,7 @@ class CertificateRulesTest {
     }
 
     private Decision<CommitteeEvent> approve(String name) {
-        return committee.ask(identity(name), new CommitteeCommand.Approve(id()));
+        return committee.ask(identity(name), new CommitteeCommand.Approve(id(), open().objections()));
     }
 
     private Decision<CommitteeEvent> sign(String name) {
@@ -199,6 +200,42 @@ class CertificateRulesTest {
         committee.deadline();
         assertThat(open().agreed()).isTrue();
         refused(approve("c"), Code.WRONG_PHASE);
+    }
+
+    @Test
+    void cert05AnApprovalThatAnObjectionOvertookDoesNotCount() {
+        accepted(propose("a", "logs"));
+        var underWay = new CommitteeCommand.Approve(id(), 0);
+        accepted(committee.ask(identity("c"), new CommitteeCommand.Reject(id(), BROKEN)));
+        refused(committee.ask(identity("b"), underWay), Code.WRONG_PHASE);
+        accepted(approve("b"));
+    }
+
+    private void goAway(String... names) {
+        for (String name : names) {
+            accepted(committee.ask(identity(name), new CommitteeCommand.Attend(false)));
+        }
+    }
+
+    /** Attack: a member has rubbish open while the others stop. */
+    @Test
+    void cert06WhoIsLeftAloneAgreesToNothing() {
+        accepted(propose("a", "rubbish"));
+        goAway("b", "c", "d");
+        assertThat(committee.state.certification().open()).isEmpty();
+        assertThat(last()).isEmpty();
+    }
+
+    @Test
+    void cert06WhatIsAgreedToWaitsForSignaturesWhenAllHaveStopped() {
+        accepted(propose("a", "logs"));
+        List.of("b", "c", "d").forEach(name -> accepted(approve(name)));
+        goAway("a", "b", "c", "d");
+        assertThat(last()).isEmpty();
+        List.of("a", "b").forEach(name -> accepted(committee.ask(identity(name), new CommitteeCommand.Attend(true))));
+        accepted(sign("a"));
+        accepted(sign("b"));
+        assertThat(last().orElseThrow().signatures()).hasSize(2);
     }
 
     @Test

@@ -280,7 +280,9 @@ final class Party {
         } else if (!open.get().opinions().containsKey(identity) && !isSilent("check", id)) {
             act(
                     committee,
-                    lies("reject", id) ? new CommitteeCommand.Reject(id, committee) : new CommitteeCommand.Approve(id));
+                    lies("reject", id)
+                            ? new CommitteeCommand.Reject(id, committee)
+                            : new CommitteeCommand.Approve(id, open.get().objections()));
         }
     }
 
