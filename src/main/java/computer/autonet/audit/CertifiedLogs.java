@@ -159,13 +159,9 @@ public final class CertifiedLogs {
         return heads;
     }
 
-    /**
-     * CERT-05: from now on this log is judged, whoever is drawn for it. Otherwise most proposals would name it again.
-     *
-     * @return false if it was doubted before
-     */
-    public boolean doubt(ProcessId process) {
-        return doubted.add(process);
+    /** CERT-05: from now on this log is judged, whoever is drawn for it. Otherwise most proposals would name it again. */
+    public void doubt(ProcessId process) {
+        doubted.add(process);
     }
 
     private Predicate<ProcessId> orDoubted(Predicate<ProcessId> drawn) {
@@ -390,13 +386,23 @@ public final class CertifiedLogs {
         }
     }
 
-    /** CERT-08: a log of which a batch leaves out an entry that holds and is stamped no later than {@code untilMillis}. */
-    public Optional<ProcessId> leftOut(Batch batch, long untilMillis) {
+    /**
+     * CERT-08: the logs of which a batch leaves out an entry that holds and is stamped no later than {@code untilMillis}.
+     *
+     * @return how many such entries each has in all
+     */
+    public SortedMap<ProcessId, Long> leftOut(Batch batch, long untilMillis) {
         CertifiedHeads covered = heads.with(batch);
-        return next(batch.number(), untilMillis, batch.beacon(), any -> true).batch().logs().entrySet().stream()
-                .filter(log -> log.getValue().entries() > covered.entries(log.getKey()))
-                .map(Map.Entry::getKey)
-                .findFirst();
+        var missing = new TreeMap<ProcessId, Long>();
+        next(batch.number(), untilMillis, batch.beacon(), any -> true)
+                .batch()
+                .logs()
+                .forEach((process, head) -> {
+                    if (head.entries() > covered.entries(process)) {
+                        missing.put(process, head.entries());
+                    }
+                });
+        return missing;
     }
 
     private Optional<Break> readAll(Part part, Map<ProcessId, Long> limits, long atMillis) {

@@ -267,7 +267,7 @@ class CertifiedLogsTest {
         Batch batch =
                 logs(forged).next(1, network.nowMillis, BEACON, any -> false).batch();
         var logs = logs(forged);
-        assertThat(logs.doubt(owner)).isTrue();
+        logs.doubt(owner);
         assertThat(logs.check(batch, any -> false).broken()).contains(owner);
         Batch own = logs.next(1, network.nowMillis, BEACON, any -> false).batch();
         assertThat(Tables.at(own.logs(), owner).entries())

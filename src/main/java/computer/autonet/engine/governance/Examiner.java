@@ -18,8 +18,11 @@ import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.law.Parameter;
 import computer.autonet.protocol.process.Code;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -42,17 +45,29 @@ final class Examiner {
     /**
      * What this machine found of one certificate.
      *
-     * @param approved absent until a member has asked
+     * @param objections that it knew of
      */
-    private record Examined(Hash certificate, Batch batch, CertifiedLogs.Checked checked, Optional<Boolean> approved) {}
+    private record Examined(Hash certificate, int objections, Batch batch, CertifiedLogs.Checked checked) {
+        boolean isOf(Candidate candidate) {
+            return certificate.equals(candidate.certificate().id())
+                    && objections == candidate.objections()
+                    && batch.atMillis() == candidate.atMillis();
+        }
+    }
+
+    private record Verdict(Hash certificate, boolean complete) {}
 
     private final NetworkClient network;
     private final FollowedCommittee committee;
     private final CertifiedLogs logs;
     private @Nullable Examined examined;
 
-    /** The time of the last proposal that is known here to leave nothing out. */
-    private long completeMillis;
+    private @Nullable Verdict verdict;
+
+    /** How many entries those logs had that a proposal left out when this machine last looked, and when that was. */
+    private Map<ProcessId, Long> owed = Map.of();
+
+    private long lookedMillis;
 
     Examiner(NetworkClient network, FollowedCommittee committee, CertifiedLogs logs) {
         this.network = network;
@@ -66,9 +81,8 @@ final class Examiner {
 
     /** A member on this machine proposes it. */
     void made(Certificate certificate, CertifiedLogs.Made made) {
-        examined = new Examined(
-                certificate.id(), made.batch(), CertifiedLogs.Checked.holds(made.part()), Optional.of(true));
-        completeMillis = made.batch().atMillis();
+        examined = new Examined(certificate.id(), 0, made.batch(), CertifiedLogs.Checked.holds(made.part()));
+        verdict = new Verdict(certificate.id(), true);
     }
 
     /** CERT-10: goes on to a certificate, from what was read for it where that was done here. */
@@ -88,18 +102,12 @@ final class Examiner {
 
     /** @param drawn the logs that members on this machine are to judge; those that anybody objects to are judged, too */
     CertifiedLogs.Checked examine(Candidate candidate, Supplier<Predicate<ProcessId>> drawn) {
-        for (Candidate.Opinion opinion : candidate.opinions().values()) {
-            if (opinion.broken().filter(logs::doubt).isPresent()) {
-                examined = null;
-            }
-        }
-        Certificate certificate = candidate.certificate();
         Examined known = examined;
-        if (known != null
-                && known.certificate().equals(certificate.id())
-                && known.batch().atMillis() == candidate.atMillis()) {
+        if (known != null && known.isOf(candidate)) {
             return known.checked();
         }
+        candidate.opinions().values().forEach(opinion -> opinion.broken().ifPresent(logs::doubt));
+        Certificate certificate = candidate.certificate();
         Optional<Batch> batch;
         try {
             batch = batch(certificate.batch()).filter(found -> follows(candidate, found));
@@ -109,43 +117,58 @@ final class Examiner {
         var checked = batch.map(found -> logs.check(found, drawn.get())).orElse(CertifiedLogs.Checked.NOT_YET);
         examined = checked.equals(CertifiedLogs.Checked.NOT_YET)
                 ? null
-                : new Examined(certificate.id(), batch.orElseThrow(), checked, Optional.empty());
+                : new Examined(certificate.id(), candidate.objections(), batch.orElseThrow(), checked);
         return checked;
     }
 
-    /**
-     * Whether a member approves the proposal that was just examined, and holds. It stores the batch first: the proposer may have
-     * stored it in a way that it can take back, and every member that starts later needs it.
-     */
+    /** Whether a member approves the proposal that was just examined, and holds. */
     boolean approves(SigningKey member) {
         Examined known = examined;
         if (known == null) {
             throw new IllegalStateException("no proposal was examined");
         }
-        if (known.approved().isPresent()) {
-            return known.approved().get();
+        Verdict found = verdict;
+        if (found == null || !found.certificate().equals(known.certificate())) {
+            found = new Verdict(known.certificate(), isComplete(known.batch()));
+            verdict = found;
+            if (found.complete()) {
+                keep(member, known.batch());
+            }
         }
-        boolean complete = isComplete(known.batch());
-        if (complete) {
-            NetworkLogs.await(network, network.putBlob(member, BatchCodec.encode(known.batch())));
-        }
-        examined = new Examined(known.certificate(), known.batch(), known.checked(), Optional.of(complete));
-        return complete;
+        return found.complete();
     }
 
-    /** CERT-08. Only what is older than the last certificate, by any clock, counts: anything later may have been recorded after the proposer read. */
+    /** Its proposer may have stored it in a way that it can take back, and every member that starts later needs it. */
+    private void keep(SigningKey member, Batch batch) {
+        var unused = network.putBlob(member, BatchCodec.encode(batch)).whenComplete((id, failure) -> {
+            if (failure != null) {
+                LOG.warn(
+                        "the batch of certificate {} was not stored again: {}",
+                        batch.number(),
+                        Causes.of(failure).getMessage());
+            }
+        });
+    }
+
+    /** CERT-08. An entry may be recorded after its proposer has read, whatever its stamp, so only a later proposal must have it. */
     private boolean isComplete(Batch batch) {
         Optional<SignedCertificate> last = committee.state().certification().last();
         Law law = NetworkLogs.await(network, network.law());
-        if (last.isEmpty() || batch.atMillis() - completeMillis < law.get(Parameter.HEARTBEAT) / LOOKS_PER_HEARTBEAT) {
+        long pause =
+                owed.isEmpty() ? law.get(Parameter.HEARTBEAT) / LOOKS_PER_HEARTBEAT : law.get(Parameter.CLOCK_SKEW);
+        if (last.isEmpty() || batch.atMillis() <= lookedMillis + pause) {
             return true;
         }
-        Optional<ProcessId> missing = logs.leftOut(batch, last.get().atMillis() - law.get(Parameter.CLOCK_SKEW));
-        if (missing.isPresent()) {
-            LOG.warn("certificate {} leaves out old entries of {}, and is not approved", batch.number(), missing.get());
-            return false;
+        Map<ProcessId, Long> missing = logs.leftOut(batch, last.get().atMillis());
+        CertifiedHeads covered = logs.heads().with(batch);
+        for (ProcessId log : missing.keySet()) {
+            if (covered.entries(log) < owed.getOrDefault(log, 0L)) {
+                LOG.warn("certificate {} leaves out old entries of {} again, and is not approved", batch.number(), log);
+                return false;
+            }
         }
-        completeMillis = batch.atMillis();
+        owed = missing;
+        lookedMillis = NetworkLogs.await(network, network.network()).nowMillis();
         return true;
     }
 
@@ -166,19 +189,14 @@ final class Examiner {
 
     /** Nothing if the network does not have it, or if it is larger than a batch of all logs. */
     private Optional<Batch> batch(BlobId id) {
-        return blob(id, USUAL_BYTES)
-                .or(() -> blob(
-                        id,
-                        USUAL_BYTES
-                                + BYTES_PER_LOG
-                                        * NetworkLogs.await(network, network.processes())
-                                                .size()))
-                .map(BatchCodec::decode);
-    }
-
-    private Optional<byte[]> blob(BlobId id, long most) {
+        CompletionStage<byte[]> bytes = network.getBlob(id, USUAL_BYTES)
+                .exceptionallyCompose(failure -> Causes.of(failure) instanceof RefusedException refused
+                                && refused.is(Code.TOO_LARGE)
+                        ? network.processes()
+                                .thenCompose(all -> network.getBlob(id, USUAL_BYTES + BYTES_PER_LOG * all.size()))
+                        : CompletableFuture.failedFuture(failure));
         try {
-            return Optional.of(NetworkLogs.await(network, network.getBlob(id, most)));
+            return Optional.of(BatchCodec.decode(NetworkLogs.await(network, bytes)));
         } catch (CompletionException e) {
             if (Causes.of(e) instanceof RefusedException refused && !refused.is(Code.FULL)) {
                 return Optional.empty();

@@ -328,7 +328,7 @@ class CertifierTest {
 
     private Batch everything(NetworkClient through) {
         return new CertifiedLogs(genesis, new NetworkLogs(through))
-                .next(1, get(client.network()).nowMillis(), state().beacon(), any -> false)
+                .next(1, now(), state().beacon(), any -> false)
                 .batch();
     }
 
@@ -347,8 +347,10 @@ class CertifierTest {
         return certifier;
     }
 
-    private static void turns(Certifier certifier, String until, BooleanSupplier reached) {
+    private void turns(Certifier certifier, String until, BooleanSupplier reached) {
         Patience.await(until, 15, () -> {
+            // So it acts on what stands now, and proposes nothing of its own where a test is about to.
+            Patience.await("it has the committee's log", 15, network::allCaughtUp);
             certifier.turn();
             return reached.getAsBoolean();
         });
@@ -376,28 +378,39 @@ class CertifierTest {
         assertThat(opinionOf(follower).orElseThrow().broken()).contains(payee);
     }
 
+    /** The network's clock stands still unless it is moved, and a client's does not. */
+    private long now() {
+        client.forgetClock();
+        return get(client.network()).nowMillis();
+    }
+
     /** Attack: a member is always the first to propose, and names no log. */
     @Test
-    void cert08WhatIsLeftOutOfOneCertificateIsNotLeftOutOfTheNext() {
-        network.pass(60_000);
-        client.forgetClock();
-        long now = get(client.network()).nowMillis();
-        Hash first = propose(members.get(0), CertifiedHeads.NONE, nothing(1, now));
+    void cert08WhatWasSeenToBeLeftOutIsNotLeftOutAgain() {
         Certifier machine = byHand(client, members.get(1), members.get(2));
-        turns(
-                machine,
-                "the first certificate",
-                () -> state().certification().last().isPresent());
-        assertThat(state().certification().parent()).isEqualTo(first);
-
-        Hash second = propose(members.get(0), CertifiedHeads.NONE, nothing(2, now + 1_000));
+        for (int number = 1; number <= 2; number++) {
+            Hash empty = propose(members.get(0), CertifiedHeads.NONE, nothing(number, now()));
+            turns(
+                    machine,
+                    "certificate " + number,
+                    () -> state().certification().parent().equals(empty));
+            network.pass(3_600_000);
+        }
+        propose(members.get(0), CertifiedHeads.NONE, nothing(3, now()));
         for (int i = 0; i < 5; i++) {
             Patience.await("all have the proposal", 15, network::allCaughtUp);
             machine.turn();
         }
-        Candidate open = state().certification().open().orElseThrow();
-        assertThat(open.certificate().id()).isEqualTo(second);
-        assertThat(open.opinions()).containsOnlyKeys(members.get(0).identity());
+        assertThat(state().certification().open().orElseThrow().opinions())
+                .containsOnlyKeys(members.get(0).identity());
+
+        network.tickNext();
+        Batch all = new CertifiedLogs(genesis, new NetworkLogs(client))
+                .next(3, now(), state().beacon(), any -> false)
+                .batch();
+        Hash complete = propose(members.get(1), CertifiedHeads.NONE, all);
+        get(client.submit(members.get(0), committee, new CommitteeCommand.Approve(complete, 0)));
+        turns(machine, "certificate 3", () -> state().certification().parent().equals(complete));
     }
 
     /** Attack: the proposer takes the batch back when it is agreed to, so that no member can be started again. */
@@ -416,7 +429,7 @@ class CertifierTest {
                 byHand(client, members.get(1)),
                 "an opinion",
                 () -> opinionOf(members.get(1)).isPresent());
-        assertThat(stored).containsExactly(batch);
+        Patience.await("it stores the batch", 15, () -> stored.contains(batch));
 
         get(client.submit(members.get(2), committee, new CommitteeCommand.Approve(id, 0)));
         network.forget(batch);
@@ -434,7 +447,7 @@ class CertifierTest {
             bomb[i] = 0x32;
         }
         BlobId blob = get(client.putBlob(members.get(0), bomb));
-        long now = get(client.network()).nowMillis();
+        long now = now();
         propose(
                 members.get(0),
                 CertifiedHeads.next(CertifiedHeads.NONE, nothing(1, now), Certificate.NO_PARENT, blob),
