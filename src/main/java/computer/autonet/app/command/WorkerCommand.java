@@ -142,6 +142,9 @@ public final class WorkerCommand implements Callable<Integer> {
                 if (!why.isEmpty()) {
                     throw new UserError("WORK_IMPOSSIBLE", why, "fix that and start again");
                 }
+                // A coordinator also sits on the network's committee, whose next beacon would wait for it and charge
+                // it.
+                RunningNode.leave(work, console);
                 if (!ending.joined().get()) {
                     throw new UserError(
                             "PROJECT_COMPLETE",

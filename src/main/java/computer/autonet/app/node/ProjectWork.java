@@ -42,6 +42,9 @@ import java.util.stream.Collectors;
  * (NODE-05).
  */
 public final class ProjectWork implements AutoCloseable {
+    /** For one act of each member. */
+    private static final long COMMITTEE_SECONDS = 5;
+
     private static final long LOOK_AGAIN_MILLIS = 500;
 
     /** A project exists a moment after its account's receipt; after this many tries its absence is reported. */
@@ -323,6 +326,13 @@ public final class ProjectWork implements AutoCloseable {
                 Thread.currentThread().interrupt();
                 break;
             }
+        }
+        if (!left.isDone()) {
+            // What a round still needs it cannot give. The next beacon need not wait for it, too.
+            engine.leaveCommittee()
+                    .toCompletableFuture()
+                    .completeOnTimeout(null, COMMITTEE_SECONDS, TimeUnit.SECONDS)
+                    .join();
         }
         return engine.owed();
     }

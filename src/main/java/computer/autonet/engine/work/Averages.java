@@ -62,7 +62,10 @@ class Averages {
     }
 
     Optional<String> owed(Situation situation) {
-        return situation.job().filter(job -> job.needs(context.me())).map(job -> "its average");
+        // Until the job is there, nobody can tell whom it needs.
+        boolean needed = situation.project().stage() instanceof Stage.Averaging
+                && situation.job().map(job -> job.needs(context.me())).orElse(true);
+        return needed ? Optional.of("its average") : Optional.empty();
     }
 
     private Optional<AggregatorState.Job> due(Situation situation) {

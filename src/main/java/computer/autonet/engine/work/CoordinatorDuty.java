@@ -56,37 +56,18 @@ public class CoordinatorDuty implements Duty {
 
     @Override
     public Optional<String> owed(Situation situation) {
-        if (isBeingSeated(situation)) {
-            return Optional.of("its vote");
-        }
-        Optional<String> vote = situation
-                .task()
-                .map(Situation.Running::state)
-                .filter(this::owesVote)
-                .map(state -> "its vote");
-        return vote.isPresent() ? vote : averages.owed(situation);
+        return situation.project().stage() instanceof Stage.Running running && mayHaveASeat(running)
+                ? Optional.of("its vote, and its average")
+                : averages.owed(situation);
     }
 
-    /** The project may expect it before the task knows who is seated. */
-    private boolean isBeingSeated(Situation situation) {
-        return situation.project().stage() instanceof Stage.Running running
-                && situation
-                        .task()
-                        .filter(task -> task.state() instanceof TaskState.Seating)
-                        .isPresent()
-                && running.invitation()
+    /** A seat certifies the average when it has voted. So may one of a first committee, whom the project forgets at the second. */
+    private boolean mayHaveASeat(Stage.Running running) {
+        return running.committees() > 1
+                || running.invitation()
                         .or(running::seats)
                         .filter(committee -> committee.hasAsked(context.me()))
                         .isPresent();
-    }
-
-    private boolean owesVote(TaskState state) {
-        if (state instanceof TaskState.Sealing s) {
-            return s.seats().stream().anyMatch(seat -> seat.coordinator().equals(context.me()));
-        }
-        return state instanceof TaskState.Opening s
-                && s.seals().containsKey(context.me())
-                && !s.votes().containsKey(context.me());
     }
 
     private Salt salt(TaskTerms terms, int committee) {

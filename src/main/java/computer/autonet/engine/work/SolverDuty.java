@@ -110,11 +110,28 @@ public class SolverDuty implements Duty {
                     && (s.evidence().terms().isPublic()
                             || !s.evidence().solutions().containsKey(context.me()));
         }
-        if (state instanceof TaskState.Seating s) {
-            return s.evidence().terms().isPublic() && s.evidence().solutions().containsKey(context.me());
+        // Until the task is decided, another committee may ask for its data, or it may have to appeal.
+        return seating(state)
+                .map(TaskState.Seating::evidence)
+                .filter(evidence ->
+                        evidence.terms().isPublic() && evidence.solutions().containsKey(context.me()))
+                .isPresent();
+    }
+
+    private static Optional<TaskState.Seating> seating(TaskState state) {
+        if (state instanceof TaskState.Sharing s) {
+            return Optional.of(s.seating());
         }
-        return state instanceof TaskState.Sharing s && s.awaits(context.me())
-                || state instanceof TaskState.Pleading p && p.awaits(context.me());
+        if (state instanceof TaskState.Sealing s) {
+            return Optional.of(s.seating());
+        }
+        if (state instanceof TaskState.Opening s) {
+            return Optional.of(s.seating());
+        }
+        if (state instanceof TaskState.Pleading s) {
+            return Optional.of(s.seating());
+        }
+        return state instanceof TaskState.Seating s ? Optional.of(s) : Optional.empty();
     }
 
     /** WORK-20: whoever did its work has nothing to fear from another committee. */

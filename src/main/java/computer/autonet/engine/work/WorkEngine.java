@@ -160,8 +160,13 @@ public final class WorkEngine implements AutoCloseable {
         // Rounds that are still under way may need a beacon.
         return CompletableFuture.allOf(
                         participants.stream().map(Participant::leave).toArray(CompletableFuture[]::new))
-                .thenCompose(left -> CompletableFuture.allOf(
-                        seats.values().stream().map(CommitteeSeat::leave).toArray(CompletableFuture[]::new)));
+                .thenCompose(left -> leaveCommittee());
+    }
+
+    /** Has its members of the network's committee say that they are away; completes when no epoch waits for them. */
+    public CompletionStage<Void> leaveCommittee() {
+        return CompletableFuture.allOf(
+                seats.values().stream().map(CommitteeSeat::leave).toArray(CompletableFuture[]::new));
     }
 
     /** The remaining duties of participants that are leaving, a sentence each. */

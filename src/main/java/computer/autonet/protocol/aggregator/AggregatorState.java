@@ -72,9 +72,11 @@ public record AggregatorState(
             return members;
         }
 
-        /** Whether this one has to seal or to open now, or may have to when the model is disputed. */
+        /** Whether this one has to seal or to open, now or when all have sealed, or may have to when the model is disputed. */
         public boolean needs(Identity who) {
-            return awaits(who) || terms.reserves().contains(who) && !(disputed && opening);
+            return awaits(who)
+                    || seals.containsKey(who) && !models.containsKey(who)
+                    || terms.reserves().contains(who) && !(disputed && opening);
         }
 
         /** Whether this one has to seal or to open now. */

@@ -321,6 +321,17 @@ class AggregatorRulesTest {
     }
 
     @Test
+    void work15WhoHasSealedIsNeededUntilItHasOpened() {
+        start();
+        accepted(seal(identity("c1"), "m"));
+        assertThat(aggregator.state.job().orElseThrow().needs(identity("c1"))).isTrue();
+        accepted(seal(identity("c2"), "m"));
+        aggregator.deadline();
+        accepted(open(identity("c1"), "m"));
+        assertThat(aggregator.state.job().orElseThrow().needs(identity("c1"))).isFalse();
+    }
+
+    @Test
     void agg07AReserveThatIsAnAggregatorTooHasSpokenAlready() {
         accepted(aggregator.ask(PROJECT, job(COMMITTEE, AGGREGATORS, AGGREGATORS)));
         sealAndOpen(Map.of("c1", "rubbish", "c2", "rubbish", "c3", "m", "a1", "m", "a2", "m"));

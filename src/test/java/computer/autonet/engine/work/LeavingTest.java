@@ -1,0 +1,95 @@
+package computer.autonet.engine.work;
+
+import static computer.autonet.engine.work.WorkEngineTest.finishes;
+import static computer.autonet.engine.work.WorkEngineTest.uncharged;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import computer.autonet.engine.adversary.Behaviour;
+import computer.autonet.port.Examples;
+import computer.autonet.protocol.project.Stage;
+import computer.autonet.protocol.role.Role;
+import computer.autonet.protocol.task.TaskState;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** WORK-15: who is told to stop stays for as long as the round can still need it, in whatever phase it is told. */
+@Timeout(180)
+class LeavingTest {
+    /** Does what it owes, but in one phase only when it is let. */
+    private record Holding(Class<?> phase, CompletableFuture<Void> let) implements Duties {
+        @Override
+        public Duty solver(ParticipantContext context, Examples data) {
+            return held(Duties.OWED.solver(context, data));
+        }
+
+        @Override
+        public Duty coordinator(ParticipantContext context) {
+            return held(Duties.OWED.coordinator(context));
+        }
+
+        private Duty held(Duty duty) {
+            return new Duty() {
+                @Override
+                public CompletionStage<Void> perform(Situation situation) {
+                    return situation
+                                    .task()
+                                    .filter(task -> phase.isInstance(task.state()))
+                                    .isPresent()
+                            ? let.thenCompose(now -> duty.perform(situation))
+                            : duty.perform(situation);
+                }
+
+                @Override
+                public Optional<String> owed(Situation situation) {
+                    return duty.owed(situation);
+                }
+            };
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            classes = {
+                TaskState.AwaitingSolutions.class,
+                TaskState.Sharing.class,
+                TaskState.Sealing.class,
+                TaskState.Opening.class
+            })
+    void work15ASolverAndASeatThatHaveDoneTheirPartOfAPhaseStay(Class<?> phase) {
+        try (var town = new Town(1, 2, 3)) {
+            var holding = new Holding(phase, new CompletableFuture<>());
+            WorkEngine staying = town.engine();
+            town.proposer(staying, 1, Behaviour.HONEST);
+            town.aggregator(staying, 2);
+            town.solver(staying, 3, holding);
+            town.participants.add(staying.coordinator(Town.key(13), town.project, Town.STAKE, holding));
+            town.coordinator(staying, 14, Behaviour.HONEST);
+            WorkEngine ofSolver = town.engine();
+            Participant solver = town.solver(ofSolver, 4, Behaviour.HONEST);
+            WorkEngine ofSeat = town.engine();
+            Participant seat = town.coordinator(ofSeat, 15, Behaviour.HONEST);
+            town.await(state -> state.stage() instanceof Stage.Running running
+                    && phase.isInstance(town.network.state(running.task())));
+            town.await(state -> town.network.allCaughtUp() && solver.idle() && seat.idle());
+
+            ofSolver.leave().thenRun(ofSolver::close);
+            ofSeat.leave().thenRun(ofSeat::close);
+            town.await(state -> town.member(Role.SOLVER, 4).away()
+                    && town.member(Role.COORDINATOR, 15).away()
+                    && town.network.allCaughtUp()
+                    && solver.idle()
+                    && seat.idle());
+            assertThat(solver.hasLeft()).isFalse();
+            assertThat(seat.hasLeft()).as("only before its draw").isEqualTo(phase == TaskState.AwaitingSolutions.class);
+
+            holding.let().complete(null);
+            finishes(town);
+            uncharged(town, Role.SOLVER);
+            uncharged(town, Role.COORDINATOR);
+        }
+    }
+}
