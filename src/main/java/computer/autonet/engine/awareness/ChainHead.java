@@ -1,7 +1,6 @@
 package computer.autonet.engine.awareness;
 
 import computer.autonet.port.Chain;
-import computer.autonet.port.ChainException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.Executors;
@@ -53,7 +52,8 @@ public final class ChainHead implements AutoCloseable {
             Chain open = chain == null ? connect.get() : chain;
             chain = open;
             now = new Sight(open.chainId(), open.height(), Optional.empty());
-        } catch (ChainException e) {
+        } catch (RuntimeException e) {
+            // Also an answer that is malformed: the executor would not look again.
             now = new Sight(before.chainId(), before.block(), Optional.of(String.valueOf(e.getMessage())));
         }
         sight = now;

@@ -17,6 +17,8 @@ import org.junit.jupiter.api.Timeout;
 class ChainHeadTest {
     /** Does not answer while its height is 0. */
     private static final class Moody implements Chain {
+        static final long MALFORMED = -2;
+
         final AtomicLong height = new AtomicLong();
 
         @Override
@@ -26,6 +28,9 @@ class ChainHeadTest {
 
         @Override
         public long height() {
+            if (height.get() == MALFORMED) {
+                throw new NumberFormatException("no number");
+            }
             if (height.get() == 0) {
                 throw new ChainException(ChainException.Reason.UNREACHABLE, "nobody is there", "start it");
             }
@@ -35,6 +40,18 @@ class ChainHeadTest {
         @Override
         public void close() {
             height.set(-1);
+        }
+    }
+
+    @Test
+    void node12AMalformedAnswerIsToldAndTheChainIsAskedAgain() throws InterruptedException {
+        var chain = new Moody();
+        chain.height.set(Moody.MALFORMED);
+        BlockingQueue<ChainHead.Sight> told = new LinkedBlockingQueue<>();
+        try (var head = new ChainHead(() -> chain, Duration.ofMillis(5), told::add)) {
+            assertThat(next(told).trouble()).contains("no number");
+            chain.height.set(7);
+            assertThat(next(told).block()).isEqualTo(head.sight().block()).isEqualTo(7);
         }
     }
 
