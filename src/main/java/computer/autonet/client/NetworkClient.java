@@ -349,7 +349,9 @@ public final class NetworkClient {
                                 .build()),
                         () -> true,
                         (all, next) -> {
-                            consumer.accept(EntryCodec.read(process, Ids.bytes(next.getEntry())));
+                            SealedEntry entry = EntryCodec.read(process, Ids.bytes(next.getEntry()));
+                            witness.shown(entry);
+                            consumer.accept(entry);
                             return all;
                         })
                 .thenAccept(all -> {});

@@ -5,7 +5,6 @@ import computer.autonet.client.NetworkClient;
 import computer.autonet.client.Replica;
 import computer.autonet.client.Subscription;
 import computer.autonet.client.Witness;
-import computer.autonet.codec.BatchCodec;
 import computer.autonet.codec.CodecException;
 import computer.autonet.codec.SealedEntry;
 import computer.autonet.protocol.committee.Batch;
@@ -79,7 +78,7 @@ public final class CertifiedPast implements AutoCloseable {
         }
         CommitteeState state = (CommitteeState) committee.state();
         SignedCertificate made = state.certification().last().orElseThrow();
-        boolean signed = state.isSigned(made);
+        boolean signed = !made.signatures().isEmpty() && state.isSigned(made);
         try {
             thread.execute(() -> compare(made, signed, beganMillis, network));
         } catch (RejectedExecutionException closed) {
@@ -105,10 +104,11 @@ public final class CertifiedPast implements AutoCloseable {
             return;
         }
         try {
-            Batch batch = BatchCodec.decode(NetworkLogs.await(
-                    network, network.getBlob(made.certificate().batch())));
-            logs.certified(batch);
-            logs.problem().ifPresentOrElse(this::tell, () -> findings.certified(id));
+            Optional<Batch> batch = Batches.read(network, made.certificate().batch());
+            if (batch.isPresent()) {
+                logs.certified(batch.get(), network.timer().millis());
+                logs.problem().ifPresentOrElse(this::tell, () -> findings.certified(id));
+            }
         } catch (CompletionException | CodecException e) {
             // The next certificate that names a log covers this one's part of it.
             LOG.debug("the batch of certificate {} cannot be read: {}", number, String.valueOf(e.getMessage()));

@@ -6,7 +6,6 @@ import computer.autonet.base.Causes;
 import computer.autonet.base.Hash;
 import computer.autonet.base.ProcessId;
 import computer.autonet.client.NetworkClient;
-import computer.autonet.client.RefusedException;
 import computer.autonet.codec.BatchCodec;
 import computer.autonet.codec.CodecException;
 import computer.autonet.protocol.committee.Batch;
@@ -17,12 +16,8 @@ import computer.autonet.protocol.committee.SignedCertificate;
 import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.law.Parameter;
-import computer.autonet.protocol.process.Code;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
-import java.util.concurrent.CompletionStage;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -32,12 +27,6 @@ import org.slf4j.LoggerFactory;
 /** What one machine finds of proposed certificates (CERT-09), once for all of its members. For one thread. */
 final class Examiner {
     private static final Logger LOG = LoggerFactory.getLogger(Examiner.class);
-
-    /** Of a batch with some thousands of logs. Decoding can take twenty times as much memory. */
-    private static final long USUAL_BYTES = 1 << 20;
-
-    /** More than the row of a log has. */
-    private static final long BYTES_PER_LOG = 256;
 
     /** So often in one heartbeat it looks for what proposals leave out, which means reading every log. */
     private static final int LOOKS_PER_HEARTBEAT = 4;
@@ -93,7 +82,7 @@ final class Examiner {
                 && known.checked().part().isPresent()) {
             logs.take(known.batch(), known.checked().part().get());
         } else {
-            logs.follow(batch(certificate.batch())
+            logs.follow(Batches.read(network, certificate.batch())
                     .orElseThrow(() -> new IllegalStateException("blob " + certificate.batch() + " of certificate "
                             + certificate.number() + " is gone; have a node that has it join")));
         }
@@ -110,7 +99,7 @@ final class Examiner {
         Certificate certificate = candidate.certificate();
         Optional<Batch> batch;
         try {
-            batch = batch(certificate.batch()).filter(found -> follows(candidate, found));
+            batch = Batches.read(network, certificate.batch()).filter(found -> follows(candidate, found));
         } catch (CodecException e) {
             batch = Optional.empty();
         }
@@ -184,24 +173,6 @@ final class Examiner {
                             .equals(certificate);
         } catch (IllegalArgumentException e) {
             return false;
-        }
-    }
-
-    /** Nothing if the network does not have it, or if it is larger than a batch of all logs. */
-    private Optional<Batch> batch(BlobId id) {
-        CompletionStage<byte[]> bytes = network.getBlob(id, USUAL_BYTES)
-                .exceptionallyCompose(failure -> Causes.of(failure) instanceof RefusedException refused
-                                && refused.is(Code.TOO_LARGE)
-                        ? network.processes()
-                                .thenCompose(all -> network.getBlob(id, USUAL_BYTES + BYTES_PER_LOG * all.size()))
-                        : CompletableFuture.failedFuture(failure));
-        try {
-            return Optional.of(BatchCodec.decode(NetworkLogs.await(network, bytes)));
-        } catch (CompletionException e) {
-            if (Causes.of(e) instanceof RefusedException refused && !refused.is(Code.FULL)) {
-                return Optional.empty();
-            }
-            throw e;
         }
     }
 }

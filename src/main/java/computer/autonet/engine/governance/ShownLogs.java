@@ -25,6 +25,9 @@ final class ShownLogs implements Witness {
     /** A log that at so many further certificates still lacks what is certified is kept back. */
     static final int PATIENCE = 3;
 
+    /** After an outage certificates come all at once, and the watch of a log may be back some seconds later. */
+    static final long PATIENCE_MILLIS = 20_000;
+
     private static final class Log {
         /** Where each of those begins who follow it now. */
         final List<Long> begins = new ArrayList<>();
@@ -36,6 +39,7 @@ final class ShownLogs implements Witness {
         LogHead owed;
 
         int certificatesSince;
+        long owedSinceMillis;
     }
 
     private final Map<ProcessId, Log> logs = new HashMap<>();
@@ -78,14 +82,23 @@ final class ShownLogs implements Witness {
         }
     }
 
-    /** Compares what was shown with the next certificate. */
-    synchronized void certified(Batch batch) {
+    /**
+     * Compares what was shown with the next certificate.
+     *
+     * @param nowMillis by this machine's clock
+     */
+    synchronized void certified(Batch batch, long nowMillis) {
         logs.forEach((process, log) -> {
-            if (log.owed != null && ++log.certificatesSince >= PATIENCE) {
+            if (log.owed != null
+                    && ++log.certificatesSince >= PATIENCE
+                    && nowMillis - log.owedSinceMillis >= PATIENCE_MILLIS) {
                 differs(process, log.owed.entries() - 1, "keeps it back, though it is certified");
             }
             LogHead head = batch.logs().get(process);
             if (head != null) {
+                if (log.owed == null) {
+                    log.owedSinceMillis = nowMillis;
+                }
                 compare(process, log, head);
             }
         });

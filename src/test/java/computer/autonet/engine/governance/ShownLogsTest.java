@@ -26,6 +26,8 @@ class ShownLogsTest {
 
     private final ShownLogs logs = new ShownLogs();
     private long certificates;
+    private long nowMillis = 1_000_000;
+    private long apartMillis = 10_000;
 
     /** A chain of entries; another time makes another log. */
     private static List<SealedEntry> log(int length, long millis) {
@@ -54,7 +56,8 @@ class ShownLogsTest {
         if (entries > 0) {
             heads.put(LOG, new LogHead(entries, log.get(entries - 1).hash(), Hash.digest("state")));
         }
-        logs.certified(new Batch(NETWORK, ++certificates, 1, new Beacon(0, NETWORK), Law.FIRST, heads));
+        logs.certified(new Batch(NETWORK, ++certificates, 1, new Beacon(0, NETWORK), Law.FIRST, heads), nowMillis);
+        nowMillis += apartMillis;
     }
 
     @Test
@@ -86,9 +89,22 @@ class ShownLogsTest {
         later.opened(LOG, 0);
         var heads = new TreeMap<ProcessId, LogHead>();
         heads.put(LOG, new LogHead(7, log.get(6).hash(), Hash.digest("state")));
-        later.certified(new Batch(NETWORK, 1, 1, new Beacon(0, NETWORK), Law.FIRST, heads));
+        later.certified(new Batch(NETWORK, 1, 1, new Beacon(0, NETWORK), Law.FIRST, heads), 0);
         invented.forEach(later::shown);
         assertThat(later.problem()).isPresent();
+    }
+
+    @Test
+    void cert12CertificatesThatComeAllAtOnceAfterAnOutageLeaveALogTimeToFollow() {
+        List<SealedEntry> log = log(10, 1_000);
+        logs.opened(LOG, 0);
+        apartMillis = 10;
+        certify(log, 8);
+        for (int i = 0; i < 2 * ShownLogs.PATIENCE; i++) {
+            certify(log, 0);
+        }
+        log.forEach(logs::shown);
+        assertThat(logs.problem()).isEmpty();
     }
 
     @Test
@@ -111,7 +127,7 @@ class ShownLogsTest {
         var heads = new TreeMap<ProcessId, LogHead>();
         heads.put(LOG, new LogHead(8, log.get(7).hash(), Hash.digest("state")));
         for (int i = 1; i <= ShownLogs.PATIENCE * 2; i++) {
-            idle.certified(new Batch(NETWORK, i, 1, new Beacon(0, NETWORK), Law.FIRST, heads));
+            idle.certified(new Batch(NETWORK, i, 1, new Beacon(0, NETWORK), Law.FIRST, heads), i * apartMillis);
         }
         assertThat(idle.problem()).isEmpty();
     }
