@@ -218,7 +218,7 @@ record AccountAnswer(AccountState state, Context context) implements AccountComm
         long mandate = command.mandate();
         Optional<Refusal> against = mandates().againstUse(mandate, Right.CREATE);
         if (against.isEmpty() && !command.amount().isZero()) {
-            against = mandates().againstSpending(mandate, command.amount(), command.asset());
+            against = mandates().againstLock(mandate, command.amount(), command.asset());
         }
         if (against.isPresent()) {
             return new Decision.Refused<>(against.get());
@@ -263,7 +263,7 @@ record AccountAnswer(AccountState state, Context context) implements AccountComm
                     "lock more than zero until a later time, for a purpose of 1 to 32 letters a to z, digits and hyphens");
         }
         if (command.act()
-                .filter(act -> !(act instanceof Backed) || act instanceof Enclosed)
+                .filter(act -> !(act instanceof Backed) || act instanceof Enclosed || act instanceof Founding)
                 .isPresent()) {
             return Decision.refuse(
                     Code.INVALID_ARGUMENT,

@@ -197,6 +197,11 @@ record MandateRules(AccountState state, Context context) {
                             + mandate.untilMillis(),
                     "lock until then at most, or ask for a longer mandate");
         }
+        return againstLock(number, command.amount(), command.asset());
+    }
+
+    /** ACC-19: also of what is locked for a process that is founded with it. */
+    Optional<Refusal> againstLock(long number, Amount amount, Asset asset) {
         // The other half is the owner's, whom a holder could shut out with the smallest amounts.
         if (state.locks().size() >= AccountRules.MAX_LOCKS / 2) {
             return refuse(
@@ -204,7 +209,7 @@ record MandateRules(AccountState state, Context context) {
                     "the account has " + state.locks().size() + " locks",
                     "ask its owner to withdraw some that are free");
         }
-        return againstSpending(number, command.amount(), command.asset());
+        return againstSpending(number, amount, asset);
     }
 
     /** ACC-13, ACC-18: why so much may not leave under a mandate that the signer holds; absent if it may. */

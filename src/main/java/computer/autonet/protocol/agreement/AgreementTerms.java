@@ -114,6 +114,12 @@ public record AgreementTerms(
                         ? refuse(
                                 "price " + price + " ATN, bond " + bond + " ATN",
                                 "offer more than zero, and ask for a bond")
+                        : Optional.empty())
+                .or(() -> price.units()
+                                        .multiply(BigInteger.valueOf((long) places * periods))
+                                        .bitLength()
+                                > Amount.MAX_BITS
+                        ? refuse("price " + price + " ATN makes more than any amount", "offer less")
                         : Optional.empty());
     }
 

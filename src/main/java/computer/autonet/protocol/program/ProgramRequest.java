@@ -64,6 +64,11 @@ public sealed interface ProgramRequest extends ProgramCommand {
 
         @Override
         public Optional<Refusal> unfit(Backing value, Context context) {
+            // ACC-22: any other account would keep a row about the sender, and give all of the money back.
+            if (!ProgramRules.KIND.marks(post.target())) {
+                return Optional.of(new Refusal(
+                        Code.INVALID_ARGUMENT, post.target().brief() + " is no program", "pay it without a message"));
+            }
             return post.payment().isEmpty() && post.mandate().isEmpty()
                     ? Optional.empty()
                     : Optional.of(new Refusal(

@@ -40,6 +40,7 @@ import computer.autonet.protocol.process.Outgoing;
 import computer.autonet.protocol.process.Refusal;
 import computer.autonet.protocol.program.Post;
 import computer.autonet.protocol.program.ProgramRequest;
+import computer.autonet.protocol.program.ProgramRules;
 import computer.autonet.protocol.project.ProjectCommand;
 import computer.autonet.protocol.project.ProjectTerms;
 import computer.autonet.protocol.role.Role;
@@ -301,7 +302,7 @@ class AccountRulesTest {
     /** A message that claims money which stays with its sender, or goes to another, would cheat whoever gets it. */
     @Test
     void acc20OnlyWhatIsMadeForItGoesWithMoneyAndOnlyToWhomTheMoneyGoes() {
-        Hash program = Hash.digest("program");
+        Hash program = ProcessId.created(ProgramRules.KIND, alice.id, 0, 0).hash();
         var message = new ProgramRequest.Receive(new Post(program, Bytes.EMPTY, List.of(), Bytes.EMPTY));
         refused(
                 alice.ask(
@@ -328,6 +329,29 @@ class AccountRulesTest {
         alice.bounce(Bench.owned(Kind.ACCOUNT, program), credit);
         assertThat(alice.state.balance(GOLD)).isEqualTo(tokens(300));
         assertThat(alice.sent()).as("people look at their account").isEmpty();
+    }
+
+    /** Attack: the money comes back whole, and the victim's account keeps a row about each sender. */
+    @Test
+    void acc22NoMessageGoesWithMoneyToWhoIsNoProgram() {
+        var message = new ProgramRequest.Receive(new Post(BOB.address(), Bytes.EMPTY, List.of(), Bytes.EMPTY));
+        refused(
+                alice.ask(
+                        ALICE, new AccountCommand.Transfer(BOB.address(), tokens(5), Asset.ATN, Optional.of(message))),
+                Code.INVALID_ARGUMENT);
+    }
+
+    /** Attack: a lock for the id that a creation would give founds a project that the constitution has not judged. */
+    @Test
+    void acc04NothingIsFoundedWithALock() {
+        var founding = new ProjectCommand.Found(ALICE, Bench.terms());
+        ProcessId project = ProcessId.created(Kind.PROJECT, alice.id, 0, 0);
+        refused(
+                alice.ask(
+                        ALICE,
+                        new AccountCommand.Lock(
+                                project, "x", Asset.ATN, tokens(1), Long.MAX_VALUE, Optional.of(founding))),
+                Code.INVALID_ARGUMENT);
     }
 
     @Test

@@ -171,6 +171,8 @@ class AgreementRulesTest {
 
         var ever = new AgreementTerms(year.blobs(), 3, PRICE, BOND, 2, Long.MAX_VALUE / 2, 4, 10_000);
         refused(found(ever, Amount.ofTokens(1_000)), Code.INVALID_ARGUMENT);
+        var dear = new AgreementTerms(year.blobs(), 3, new Amount(BigInteger.TWO.pow(127)), BOND, 1, day, 4, 10_000);
+        refused(found(dear, Amount.ofTokens(1_000)), Code.INVALID_ARGUMENT);
     }
 
     @Test

@@ -293,12 +293,14 @@ class MandateTest {
 
     @Test
     void acc19DustUnderAMandateLeavesTheOwnerHalfOfItsLocks() {
-        grant(mandate(BOB, 1, 0, Right.LOCK));
+        grant(mandate(BOB, 1, 0, Right.CREATE, Right.LOCK));
         Amount dust = new Amount(BigInteger.ONE);
         for (int i = 0; i < 512; i++) {
             accepted(alice.ask(BOB, lock(1, Asset.ATN, dust, HOUR)));
         }
         refused(alice.ask(BOB, lock(1, Asset.ATN, dust, HOUR)), Code.FULL);
+        var founding = new ProjectCommand.Found(ALICE, Bench.terms());
+        refused(alice.ask(BOB, new AccountCommand.CreateUnder(1, founding, dust, Asset.ATN)), Code.FULL);
         accepted(alice.ask(ALICE, new AccountCommand.Lock(HOLDER, "solver", Asset.ATN, dust, HOUR, Optional.empty())));
     }
 
