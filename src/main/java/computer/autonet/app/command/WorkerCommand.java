@@ -220,7 +220,8 @@ public final class WorkerCommand implements Callable<Integer> {
     private static void stop(ProjectWork work, AtomicBoolean stopped, CompletableFuture<String> over, Console console) {
         SecondSignal.ends();
         TerminalLog.silenceLibraries();
-        if (!over.isDone()) {
+        // Also if its project has just ended: the program ends with this hook, whatever else is under way.
+        if (!over.isCompletedExceptionally()) {
             RunningNode.leave(work, console);
         }
         stopped.set(true);

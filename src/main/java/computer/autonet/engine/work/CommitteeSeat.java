@@ -87,7 +87,11 @@ final class CommitteeSeat implements AutoCloseable {
      *
      * @return completes when nothing waits for it
      */
-    CompletableFuture<Void> leave() {
+    synchronized CompletableFuture<Void> leave() {
+        CompletableFuture<Void> before = leaving;
+        if (before != null) {
+            return before;
+        }
         var owing = new CompletableFuture<Void>();
         leaving = owing;
         routine.wake();

@@ -64,6 +64,7 @@ public class CoordinatorDuty implements Duty {
     /** A seat certifies the average when it has voted. So may one of a first committee, whom the project forgets at the second. */
     private boolean mayHaveASeat(Stage.Running running) {
         return running.committees() > 1
+                || running.committees() == 1 && running.vacancy().isPresent()
                 || running.invitation()
                         .or(running::seats)
                         .filter(committee -> committee.hasAsked(context.me()))

@@ -103,7 +103,11 @@ public final class Participant implements AutoCloseable {
      *
      * @return completes when it owes nothing more
      */
-    CompletableFuture<Void> leave() {
+    synchronized CompletableFuture<Void> leave() {
+        CompletableFuture<Void> before = leaving;
+        if (before != null) {
+            return before;
+        }
         var owing = new CompletableFuture<Void>();
         leaving = owing;
         var unused = finish.thenRun(() -> owing.complete(null));
@@ -134,10 +138,6 @@ public final class Participant implements AutoCloseable {
             // A log without entries does not tell whether anybody will found the project; a node refuses the question.
             return Duty.done(context.network().project(context.project()));
         }
-        CompletableFuture<Void> owing = leaving;
-        if (owing != null) {
-            return leave(founded, owing);
-        }
         if (founded.stage() instanceof Stage.Complete) {
             if (!finished) {
                 finished = true;
@@ -145,6 +145,10 @@ public final class Participant implements AutoCloseable {
                 finish.complete(null);
             }
             return Duty.NOTHING;
+        }
+        CompletableFuture<Void> owing = leaving;
+        if (owing != null) {
+            return leave(founded, owing);
         }
         return pulse.map(network -> network.beats(seen))
                 .orElse(CompletableFuture.completedFuture(true))

@@ -50,7 +50,6 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Flow;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
@@ -423,13 +422,12 @@ class CertifierTest {
                 .certificate()
                 .batch()
                 .hash();
-        var stored = new ConcurrentLinkedQueue<Hash>();
-        network.onUpload(stored::add);
+        byte[] proposed = network.blob(batch);
         turns(
                 byHand(client, members.get(1)),
                 "an opinion",
                 () -> opinionOf(members.get(1)).isPresent());
-        Patience.await("it stores the batch", 15, () -> stored.contains(batch));
+        Patience.await("it stores the batch", 15, () -> network.blob(batch) != proposed);
 
         get(client.submit(members.get(2), committee, new CommitteeCommand.Approve(id, 0)));
         network.forget(batch);

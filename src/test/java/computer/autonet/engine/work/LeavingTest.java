@@ -77,7 +77,8 @@ class LeavingTest {
             town.await(state -> town.network.allCaughtUp() && solver.idle() && seat.idle());
 
             ofSolver.leave().thenRun(ofSolver::close);
-            ofSeat.leave().thenRun(ofSeat::close);
+            CompletionStage<Void> left = ofSeat.leave().thenRun(ofSeat::close);
+            CompletionStage<Void> toldAgain = ofSeat.leave();
             town.await(state -> town.member(Role.SOLVER, 4).away()
                     && town.member(Role.COORDINATOR, 15).away()
                     && town.network.allCaughtUp()
@@ -88,6 +89,8 @@ class LeavingTest {
 
             holding.let().complete(null);
             finishes(town);
+            Town.get(left);
+            Town.get(toldAgain);
             uncharged(town, Role.SOLVER);
             uncharged(town, Role.COORDINATOR);
         }
