@@ -9,6 +9,7 @@ import computer.autonet.base.ProcessId;
 import computer.autonet.protocol.account.AccountCommand;
 import computer.autonet.protocol.account.AccountEvent;
 import computer.autonet.protocol.account.AccountState;
+import computer.autonet.protocol.agreement.AgreementEvent;
 import computer.autonet.protocol.dao.DaoState;
 import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.law.Parameter;
@@ -113,8 +114,13 @@ final class Invariants {
             assertThat(after.getAsLong())
                     .as("after an outage a participant has time to act")
                     .isGreaterThanOrEqualTo(draft.timestampMillis() + Law.FIRST.get(Parameter.TICK_GRACE));
+        } else if (draft.events().stream().anyMatch(AgreementEvent.PeriodBegun.class::isInstance)) {
+            // AGREE-08: a period begins when the last one was over. One that is shorter than a tick is late has ended by then.
+            assertThat(after).isPresent();
         } else if (after.isPresent() && !after.equals(before)) {
-            assertThat(after.getAsLong()).isGreaterThan(draft.timestampMillis());
+            assertThat(after.getAsLong())
+                    .as(() -> "the deadline after " + draft)
+                    .isGreaterThan(draft.timestampMillis());
         }
     }
 
