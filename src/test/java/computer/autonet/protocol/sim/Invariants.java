@@ -115,7 +115,7 @@ final class Invariants {
                     .as("after an outage a participant has time to act")
                     .isGreaterThanOrEqualTo(draft.timestampMillis() + Law.FIRST.get(Parameter.TICK_GRACE));
         } else if (draft.events().stream().anyMatch(AgreementEvent.PeriodBegun.class::isInstance)) {
-            // AGREE-08: a period begins when the last one was over. One that is shorter than a tick is late has ended by then.
+            // AGREE-08: a period begins when the last one was over, so a late tick may find it over, too.
             assertThat(after).isPresent();
         } else if (after.isPresent() && !after.equals(before)) {
             assertThat(after.getAsLong())
