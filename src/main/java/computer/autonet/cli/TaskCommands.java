@@ -121,32 +121,10 @@ final class TaskCommands implements Runnable {
         if (state instanceof TaskState.AwaitingTruth awaiting) {
             return row.with("committed", awaiting.commitments().containsKey(solver));
         }
-        return evidence(state)
+        return TaskState.evidenceOf(state)
                 .map(e -> row.with("committed", e.commitments().containsKey(solver))
                         .with("revealed", e.solutions().containsKey(solver)))
                 .orElse(row);
-    }
-
-    private static Optional<TaskState.Evidence> evidence(TaskState state) {
-        if (state instanceof TaskState.AwaitingSolutions awaiting) {
-            return Optional.of(awaiting.evidence());
-        }
-        if (state instanceof TaskState.Seating seating) {
-            return Optional.of(seating.evidence());
-        }
-        if (state instanceof TaskState.Sealing sealing) {
-            return Optional.of(sealing.seating().evidence());
-        }
-        if (state instanceof TaskState.Opening opening) {
-            return Optional.of(opening.seating().evidence());
-        }
-        if (state instanceof TaskState.Sharing sharing) {
-            return Optional.of(sharing.seating().evidence());
-        }
-        if (state instanceof TaskState.Pleading pleading) {
-            return Optional.of(pleading.seating().evidence());
-        }
-        return state instanceof TaskState.Decided decided ? Optional.of(decided.evidence()) : Optional.empty();
     }
 
     private static TaskTerms terms(TaskState state) {
@@ -159,7 +137,7 @@ final class TaskCommands implements Runnable {
         if (state instanceof TaskState.Void ended) {
             return ended.terms();
         }
-        return evidence(state)
+        return TaskState.evidenceOf(state)
                 .orElseThrow(() -> new IllegalStateException("no terms in " + state))
                 .terms();
     }

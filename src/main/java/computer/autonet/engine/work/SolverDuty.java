@@ -111,27 +111,11 @@ public class SolverDuty implements Duty {
                             || !s.evidence().solutions().containsKey(context.me()));
         }
         // Until the task is decided, another committee may ask for its data, or it may have to appeal.
-        return seating(state)
-                .map(TaskState.Seating::evidence)
-                .filter(evidence ->
-                        evidence.terms().isPublic() && evidence.solutions().containsKey(context.me()))
-                .isPresent();
-    }
-
-    private static Optional<TaskState.Seating> seating(TaskState state) {
-        if (state instanceof TaskState.Sharing s) {
-            return Optional.of(s.seating());
-        }
-        if (state instanceof TaskState.Sealing s) {
-            return Optional.of(s.seating());
-        }
-        if (state instanceof TaskState.Opening s) {
-            return Optional.of(s.seating());
-        }
-        if (state instanceof TaskState.Pleading s) {
-            return Optional.of(s.seating());
-        }
-        return state instanceof TaskState.Seating s ? Optional.of(s) : Optional.empty();
+        return !(state instanceof TaskState.Decided)
+                && TaskState.evidenceOf(state)
+                        .filter(evidence -> evidence.terms().isPublic()
+                                && evidence.solutions().containsKey(context.me()))
+                        .isPresent();
     }
 
     /** WORK-20: whoever did its work has nothing to fear from another committee. */

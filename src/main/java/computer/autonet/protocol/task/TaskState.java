@@ -20,6 +20,29 @@ public sealed interface TaskState {
     /** Stands in refusals that logs keep, and so in their hashes: it never changes, whatever the class is called. */
     String name();
 
+    /** What has been revealed, from the first moment at which a solution can be; nothing in a void task. */
+    static Optional<Evidence> evidenceOf(TaskState state) {
+        if (state instanceof AwaitingSolutions s) {
+            return Optional.of(s.evidence());
+        }
+        if (state instanceof Seating s) {
+            return Optional.of(s.evidence());
+        }
+        if (state instanceof Sharing s) {
+            return evidenceOf(s.seating());
+        }
+        if (state instanceof Sealing s) {
+            return evidenceOf(s.seating());
+        }
+        if (state instanceof Opening s) {
+            return evidenceOf(s.seating());
+        }
+        if (state instanceof Pleading s) {
+            return evidenceOf(s.seating());
+        }
+        return state instanceof Decided s ? Optional.of(s.evidence()) : Optional.empty();
+    }
+
     /** When the phase ends if not all have moved. */
     default OptionalLong deadline() {
         return OptionalLong.empty();
