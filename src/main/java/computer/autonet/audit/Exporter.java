@@ -4,11 +4,14 @@ import computer.autonet.base.BlobId;
 import computer.autonet.base.Bytes;
 import computer.autonet.base.ProcessId;
 import computer.autonet.codec.BatchCodec;
+import computer.autonet.codec.CodecException;
 import computer.autonet.codec.EntryCodec;
 import computer.autonet.codec.GenesisCodec;
 import computer.autonet.codec.SealedEntry;
 import computer.autonet.codec.StateCodec;
+import computer.autonet.protocol.committee.Batch;
 import computer.autonet.protocol.committee.CommitteeEvent;
+import computer.autonet.protocol.committee.CommitteeState;
 import computer.autonet.protocol.genesis.Genesis;
 import computer.autonet.protocol.law.LawSchedule;
 import computer.autonet.protocol.process.Event;
@@ -19,6 +22,7 @@ import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -43,6 +47,8 @@ public final class Exporter {
     private boolean certified;
     private long messages;
     private final Set<BlobId> blobs = new TreeSet<>();
+    /** The batches of open proposals that were followed. */
+    private final Set<BlobId> proposed = new HashSet<>();
 
     public Exporter(LogSource source, Consumer<String> progress) {
         this.source = source;
@@ -106,6 +112,7 @@ public final class Exporter {
         for (Map.Entry<ProcessId, Replay<?, ?, ?>> log : logs.entrySet()) {
             ProcessState<?> state = log.getValue().state();
             entries += state.nextSlot();
+            blobs.addAll(NamedBlobs.inUse(log.getKey(), state));
             manifest.addProcesses(ExportManifest.ExportedProcess.newBuilder()
                     .setProcess(log.getKey().toString())
                     .setEntries(state.nextSlot())
@@ -137,10 +144,42 @@ public final class Exporter {
 
     /** Reads what was received before what was read, and nothing after it: that ends however fast the logs grow. */
     private void readUntilClosed(ExportFolder out, Genesis genesis) {
-        while (!needed.isEmpty()) {
+        do {
             Map<ProcessId, Long> now = needed;
             needed = new TreeMap<>();
             now.forEach((process, slot) -> readOn(out, genesis, process, slot));
+            if (certified && needed.isEmpty()) {
+                readProposed(out, genesis);
+            }
+        } while (!needed.isEmpty());
+    }
+
+    /**
+     * AUDIT-11: a network that goes on from here finishes the certificate that is being made, so it needs what that covers. Nobody
+     * may have checked it yet: what it names in vain is no error.
+     */
+    private void readProposed(ExportFolder out, Genesis genesis) {
+        Replay<?, ?, ?> committee = logs.get(ExportedCertificates.committee(genesis));
+        if (committee == null) {
+            return;
+        }
+        ((CommitteeState) committee.state().domain())
+                .certification()
+                .open()
+                .map(proposal -> proposal.certificate().batch())
+                .filter(proposed::add)
+                .flatMap(this::unchecked)
+                .ifPresent(batch ->
+                        batch.logs().forEach((process, head) -> readUpTo(out, genesis, process, head.entries())));
+    }
+
+    private Optional<Batch> unchecked(BlobId batch) {
+        try {
+            return source.blob(batch)
+                    .filter(bytes -> bytes.length <= BatchCodec.mostBytes(logs.size()))
+                    .map(BatchCodec::decode);
+        } catch (CodecException noBatch) {
+            return Optional.empty();
         }
     }
 
@@ -151,14 +190,19 @@ public final class Exporter {
 
     /** Reads a log on to its end, which is where a part is not full. */
     private void readAll(ExportFolder out, Genesis genesis, ProcessId process) {
-        List<Bytes> part;
-        do {
-            part = source.entries(process, read(process));
-            keep(out, genesis, process, part);
-        } while (LogSource.isFull(part));
+        readUpTo(out, genesis, process, Long.MAX_VALUE);
     }
 
-    /** Reads a log on up to a slot. */
+    /** Reads a log on until it has so many entries, or to its end. */
+    private void readUpTo(ExportFolder out, Genesis genesis, ProcessId process, long entries) {
+        for (boolean more = true; more && read(process) < entries; ) {
+            List<Bytes> part = source.entries(process, read(process));
+            more = LogSource.isFull(part);
+            keep(out, genesis, process, part.subList(0, (int) Math.min(part.size(), entries - read(process))));
+        }
+    }
+
+    /** Reads a log on up to a slot that it must have. */
     private void readOn(ExportFolder out, Genesis genesis, ProcessId process, long lastSlot) {
         for (long have = read(process); have <= lastSlot; have = read(process)) {
             List<Bytes> part = source.entries(process, have);

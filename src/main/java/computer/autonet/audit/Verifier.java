@@ -254,6 +254,7 @@ public final class Verifier {
                 }
             }
             long end = replay.state().nextSlot();
+            NamedBlobs.inUse(process, replay.state()).forEach(id -> blobs.putIfAbsent(id.toString(), end - 1));
             problem = reader.damage()
                     .or(() -> end == 0 ? Optional.of("the log is empty") : Optional.empty())
                     .map(what -> new Finding(process.toString(), end, what));

@@ -8,7 +8,18 @@ import computer.autonet.v1.CertifiedBatch;
 public final class BatchCodec {
     private static final RecordMapper<Batch> MAPPER = RecordMapper.of(Batch.class, CertifiedBatch.getDescriptor());
 
+    /** More than the row of a log has. */
+    private static final long BYTES_PER_LOG = 256;
+
+    /** Of a batch with some thousands of logs. Decoding can take twenty times as much memory. */
+    public static final long USUAL_BYTES = 1 << 20;
+
     private BatchCodec() {}
+
+    /** No honest batch is larger in a network with so many logs. */
+    public static long mostBytes(int logs) {
+        return USUAL_BYTES + BYTES_PER_LOG * logs;
+    }
 
     public static byte[] encode(Batch batch) {
         return MAPPER.write(batch, CertifiedBatch.newBuilder()).build().toByteArray();

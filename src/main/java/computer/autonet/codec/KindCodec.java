@@ -64,6 +64,7 @@ public final class KindCodec<S, C extends Command, E extends Event> {
     private final Vocabulary<C> commands;
     private final Vocabulary<E> events;
     private final Function<E, List<BlobId>> blobs;
+    private final Function<S, List<BlobId>> blobsInUse;
 
     private KindCodec(KindDefinition<S, C, E> definition) {
         this.kind = definition.kind();
@@ -74,6 +75,7 @@ public final class KindCodec<S, C extends Command, E extends Event> {
         this.commands = definition.commands();
         this.events = definition.events();
         this.blobs = definition::blobs;
+        this.blobsInUse = definition::blobsInUse;
         if (admission instanceof Admission.ByItem items && !commands.names().contains(items.action())) {
             throw new IllegalStateException("a " + kind + " takes data items as '" + items.action()
                     + "', which is none of its commands: name one of " + commands.names());
@@ -183,6 +185,12 @@ public final class KindCodec<S, C extends Command, E extends Event> {
     /** The blobs that an event of this kind names (AUDIT-06). */
     public List<BlobId> blobs(Event event) {
         return blobs.apply(events.type().cast(event));
+    }
+
+    /** See {@link KindDefinition#blobsInUse}. */
+    @SuppressWarnings("unchecked") // a process holds a state of its own kind
+    public List<BlobId> blobsInUse(Object state) {
+        return blobsInUse.apply((S) state);
     }
 
     /** @throws UnknownVersionException if the network is under versions that this program does not have */

@@ -38,4 +38,9 @@ public interface KindDefinition<S, C extends Command, E extends Event> extends D
     default List<BlobId> blobs(E event) {
         return List.of();
     }
+
+    /** Further blobs that those who act next have to read, and that nobody needs afterwards (AUDIT-06). */
+    default List<BlobId> blobsInUse(S state) {
+        return List.of();
+    }
 }

@@ -56,6 +56,11 @@ class CertificatesInExportsTest {
     }
 
     private Certificate certify() {
+        return certify(() -> {});
+    }
+
+    /** @param agreed runs before anybody has signed */
+    private Certificate certify(Runnable agreed) {
         var made = logs.next(state().certification().number(), network.nowMillis, state().beacon(), any -> true);
         byte[] content = BatchCodec.encode(made.batch());
         BlobId blob = BlobId.of(content);
@@ -66,6 +71,7 @@ class CertificatesInExportsTest {
         for (SigningKey member : members.subList(1, 3)) {
             network.submit(member, committee, new CommitteeCommand.Approve(next.id(), 0));
         }
+        agreed.run();
         for (SigningKey member : members.subList(0, 2)) {
             var signature = DerivedKeys.chain(member, network.account(member), 0)
                     .signDigest(next.id().toArray());
@@ -116,6 +122,62 @@ class CertificatesInExportsTest {
                         .orElseThrow()
                         .what())
                 .contains("it has no certificate");
+    }
+
+    @Test
+    void audit11ABackupHasTheBatchOfACertificateThatIsBeingSignedAndAllThatItCovers() {
+        ProcessId late = network.owned(Kind.ACCOUNT, Hash.digest("late"));
+        network.nowMillis += 10_000;
+        network.submit(
+                scene.keys.get(1),
+                network.account(scene.keys.get(1)),
+                new AccountCommand.Transfer(Hash.digest("late"), Amount.ofTokens(1)));
+        network.settle();
+        Certificate next = certify(() -> export(listedBefore(late)));
+        Backup backup = Backup.open(folder);
+        assertThat(backup.processes()).contains(late);
+        assertThat(new ExportFolder(folder).hasBlob(next.batch())).isTrue();
+    }
+
+    @Test
+    void audit11AProposalOfRubbishKeepsNobodyFromTakingABackup() {
+        network.nowMillis += 10_000;
+        var made = logs.next(state().certification().number(), network.nowMillis, state().beacon(), any -> true);
+        byte[] rubbish = {-1, -1, -1};
+        network.blobs.put(BlobId.of(rubbish), rubbish);
+        Certificate next = CertifiedHeads.next(
+                logs.heads(), made.batch(), state().certification().parent(), BlobId.of(rubbish));
+        network.submit(members.get(0), committee, new CommitteeCommand.Propose(next, network.nowMillis));
+        assertThat(state().certification().open()).isPresent();
+        export(network);
+        assertThat(verify(Optional.empty()).problem()).isEmpty();
+    }
+
+    /** The network, to an exporter that has asked for its processes before there was this one. */
+    private LogSource listedBefore(ProcessId late) {
+        return new LogSource() {
+            @Override
+            public String genesisJson() {
+                return network.genesisJson();
+            }
+
+            @Override
+            public List<ProcessId> processes() {
+                return network.processes().stream()
+                        .filter(process -> !process.equals(late))
+                        .toList();
+            }
+
+            @Override
+            public List<Bytes> entries(ProcessId process, long fromSlot) {
+                return network.entries(process, fromSlot);
+            }
+
+            @Override
+            public Optional<byte[]> blob(BlobId id) {
+                return network.blob(id);
+            }
+        };
     }
 
     @Test

@@ -51,4 +51,9 @@ public final class AggregatorKind implements KindDefinition<AggregatorState, Agg
     public List<BlobId> blobs(AggregatorEvent event) {
         return event instanceof AggregatorEvent.Published published ? List.of(published.model()) : List.of();
     }
+
+    @Override
+    public List<BlobId> blobsInUse(AggregatorState state) {
+        return state.job().map(job -> List.copyOf(job.models().values())).orElse(List.of());
+    }
 }

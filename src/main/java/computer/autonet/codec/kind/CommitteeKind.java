@@ -50,4 +50,11 @@ public final class CommitteeKind implements KindDefinition<CommitteeState, Commi
     public List<BlobId> blobs(CommitteeEvent event) {
         return event instanceof CommitteeEvent.Certified certified ? List.of(certified.batch()) : List.of();
     }
+
+    @Override
+    public List<BlobId> blobsInUse(CommitteeState state) {
+        return state.certification().open().stream()
+                .map(proposal -> proposal.certificate().batch())
+                .toList();
+    }
 }

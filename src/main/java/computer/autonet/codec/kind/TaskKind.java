@@ -52,4 +52,12 @@ public final class TaskKind implements KindDefinition<TaskState, TaskCommand, Ta
                 ? List.of(revealed.update().ciphertext())
                 : List.of();
     }
+
+    @Override
+    public List<BlobId> blobsInUse(TaskState state) {
+        return TaskState.evidenceOf(state).filter(evidence -> !(state instanceof TaskState.Decided)).stream()
+                .flatMap(evidence -> evidence.data().values().stream())
+                .flatMap(share -> share.blobs().stream())
+                .toList();
+    }
 }

@@ -14,21 +14,14 @@ import java.util.concurrent.CompletionStage;
 
 /** Reads the batches of certificates, whose bytes any member may have chosen (CERT-09). */
 final class Batches {
-    /** Of a batch with some thousands of logs. Decoding can take twenty times as much memory. */
-    private static final long USUAL_BYTES = 1 << 20;
-
-    /** More than the row of a log has. */
-    private static final long BYTES_PER_LOG = 256;
-
     private Batches() {}
 
     /** Nothing if the network does not have it, or if it is larger than a batch of all logs. */
     static Optional<Batch> read(NetworkClient network, BlobId id) {
-        CompletionStage<byte[]> bytes = network.getBlob(id, USUAL_BYTES)
+        CompletionStage<byte[]> bytes = network.getBlob(id, BatchCodec.USUAL_BYTES)
                 .exceptionallyCompose(failure -> Causes.of(failure) instanceof RefusedException refused
                                 && refused.is(Code.TOO_LARGE)
-                        ? network.processes()
-                                .thenCompose(all -> network.getBlob(id, USUAL_BYTES + BYTES_PER_LOG * all.size()))
+                        ? network.processes().thenCompose(all -> network.getBlob(id, BatchCodec.mostBytes(all.size())))
                         : CompletableFuture.failedFuture(failure));
         try {
             return Optional.of(BatchCodec.decode(NetworkLogs.await(network, bytes)));

@@ -81,7 +81,7 @@ public class CoordinatorDuty implements Duty {
     }
 
     protected CompletionStage<Void> seal(ProcessId task, TaskState.Sealing state) {
-        return Duty.done(measuredVote(task, state.seating())
+        return Duty.done(measuredVote(task, state.seating(), Optional.empty())
                 .thenCompose(vote ->
                         context.submit(task, new TaskCommand.SealVote(commitment(task, state.seating(), vote)))));
     }
@@ -89,21 +89,30 @@ public class CoordinatorDuty implements Duty {
     protected CompletionStage<Void> open(ProcessId task, TaskState.Opening state) {
         TaskState.Seating seating = state.seating();
         TaskTerms terms = seating.evidence().terms();
-        return measuredVote(task, seating)
+        Optional<Hash> seal = Optional.of(Tables.at(state.seals(), context.me()));
+        return measuredVote(task, seating, seal)
                 .thenCompose(vote -> {
-                    if (!commitment(task, seating, vote).equals(Tables.at(state.seals(), context.me()))) {
-                        return CompletableFuture.failedFuture(new IllegalStateException("the vote of round "
-                                + terms.round() + " measures otherwise than what was sealed: is this machine's"
-                                + " instruction set pinned?"));
-                    }
+                    requireSealed(task, seating, vote, seal);
                     Salt salt = salt(terms, seating.committee());
                     return context.submit(task, new TaskCommand.OpenVote(vote, Hash.of(salt.toArray())));
                 })
                 .thenAccept(receipt -> context.tell(new WorkEvent.Opened(terms.round())));
     }
 
-    /** WORK-07: what was once measured for this committee, else a new vote, which is saved before its seal is sent. */
-    private CompletionStage<Vote> measuredVote(ProcessId task, TaskState.Seating seating) {
+    private void requireSealed(ProcessId task, TaskState.Seating seating, Vote vote, Optional<Hash> seal) {
+        if (seal.isPresent() && !seal.get().equals(commitment(task, seating, vote))) {
+            throw new IllegalStateException(
+                    "the vote of round " + seating.evidence().terms().round()
+                            + " measures otherwise than what was sealed: is this machine's instruction set pinned?");
+        }
+    }
+
+    /**
+     * WORK-07: what was once measured for this committee, else a new vote, which is saved before its seal is sent.
+     *
+     * @param seal if it was sent already: a new vote that does not open it is not kept, as a blob may have been missing for a moment
+     */
+    private CompletionStage<Vote> measuredVote(ProcessId task, TaskState.Seating seating, Optional<Hash> seal) {
         Measured known = measured;
         if (known != null && known.task().equals(task) && known.committee() == seating.committee()) {
             return CompletableFuture.completedFuture(known.vote());
@@ -112,17 +121,18 @@ public class CoordinatorDuty implements Duty {
         return context.store()
                 .load(key)
                 .<CompletionStage<Vote>>map(saved -> CompletableFuture.completedFuture(SavedVotes.decode(saved)))
-                .orElseGet(() ->
-                        vote(task, seating.evidence()).thenApplyAsync(vote -> saved(key, vote), context.executor()))
+                .orElseGet(() -> vote(task, seating.evidence())
+                        .thenApplyAsync(
+                                vote -> {
+                                    requireSealed(task, seating, vote, seal);
+                                    context.store().save(key, SavedVotes.encode(vote));
+                                    return vote;
+                                },
+                                context.executor()))
                 .thenApply(vote -> {
                     measured = new Measured(task, seating.committee(), vote);
                     return vote;
                 });
-    }
-
-    private Vote saved(String key, Vote vote) {
-        context.store().save(key, SavedVotes.encode(vote));
-        return vote;
     }
 
     /** What this coordinator says about the evidence; the same whenever it is asked. */

@@ -36,6 +36,7 @@ public class SolverDuty implements Duty {
     private final Examples data;
     private final SharedData shared;
     private volatile @Nullable SealedUpdate prepared;
+    private volatile @Nullable ProcessId uploaded;
     private volatile @Nullable WholeRun kept;
 
     /** TRAIN-12: a training with all its points. */
@@ -130,12 +131,9 @@ public class SolverDuty implements Duty {
             return CompletableFuture.failedFuture(SharedData.changed(joined, data.root()));
         }
         return sealed(task, terms)
-                .thenCompose(update -> context.network()
-                        .putBlob(context.key(), update.ciphertext())
-                        .thenCompose(id -> {
-                            Hash commitment = commitment(task, terms, update);
-                            return context.submit(task, new TaskCommand.Commit(commitment));
-                        }))
+                .thenCompose(update -> upload(update)
+                        .thenCompose(
+                                done -> context.submit(task, new TaskCommand.Commit(commitment(task, terms, update)))))
                 .thenAccept(receipt -> context.tell(new WorkEvent.Committed(terms.round())));
     }
 
@@ -149,15 +147,23 @@ public class SolverDuty implements Duty {
                                 "the update of round " + terms.round() + " is not the one that was committed to:"
                                         + " restore the work folder of this participant"));
                     }
-                    return context.submit(
-                            task,
-                            new TaskCommand.RevealSolution(
-                                    update.ciphertextId(),
-                                    update.plaintext(),
-                                    update.trace(),
-                                    Hash.of(salt(terms).toArray())));
+                    var solution = new TaskCommand.RevealSolution(
+                            update.ciphertextId(),
+                            update.plaintext(),
+                            update.trace(),
+                            Hash.of(salt(terms).toArray()));
+                    return upload(update).thenCompose(done -> context.submit(task, solution));
                 })
                 .thenAccept(receipt -> context.tell(new WorkEvent.Revealed(terms.round())));
+    }
+
+    /** WORK-07: once after each start, because a network that was restored meanwhile lacks an update that no log had named. */
+    private CompletionStage<Void> upload(SealedUpdate update) {
+        return update.task().equals(uploaded)
+                ? NOTHING
+                : context.network()
+                        .putBlob(context.key(), update.ciphertext())
+                        .thenAccept(id -> uploaded = update.task());
     }
 
     protected CompletionStage<Void> share(ProcessId task, TaskState.Evidence evidence) {

@@ -1,7 +1,9 @@
 package computer.autonet.protocol.task;
 
 import computer.autonet.base.BlobId;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Where a committee finds a solver's data.
@@ -14,5 +16,9 @@ public record DataShare(BlobId ciphertext, BlobId keys, Optional<BlobId> run) {
     /** Where the committee repeats the whole training. */
     public DataShare(BlobId ciphertext, BlobId keys) {
         this(ciphertext, keys, Optional.empty());
+    }
+
+    public List<BlobId> blobs() {
+        return Stream.concat(Stream.of(ciphertext, keys), run.stream()).toList();
     }
 }

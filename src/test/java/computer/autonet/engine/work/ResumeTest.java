@@ -2,25 +2,61 @@ package computer.autonet.engine.work;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import computer.autonet.audit.Backup;
+import computer.autonet.audit.Exporter;
+import computer.autonet.audit.LogSource;
 import computer.autonet.base.Amount;
+import computer.autonet.base.Hash;
 import computer.autonet.base.ProcessId;
+import computer.autonet.base.Tables;
+import computer.autonet.cli.GatewayLogSource;
+import computer.autonet.client.NetworkClient;
+import computer.autonet.client.NodeGateway;
 import computer.autonet.engine.adversary.Behaviour;
 import computer.autonet.protocol.project.ProjectState;
 import computer.autonet.protocol.project.Stage;
 import computer.autonet.protocol.role.Role;
 import computer.autonet.protocol.task.TaskState;
 import computer.autonet.protocol.task.VoidReason;
+import computer.autonet.protocol.task.Vote;
+import computer.autonet.testkit.InMemoryNetwork;
+import computer.autonet.v1.GatewayService;
+import computer.autonet.v1.SubmitRequest;
+import computer.autonet.v1.SubmitResponse;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
+import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Participants that are killed between any two steps, and go on when they are started again. */
 @Timeout(180)
 class ResumeTest {
+    private static final Duties NEVER_OPENS = new Duties() {
+        @Override
+        public Duty coordinator(ParticipantContext context) {
+            return new CoordinatorDuty(context) {
+                @Override
+                protected CompletionStage<Void> open(ProcessId task, TaskState.Opening state) {
+                    return NOTHING;
+                }
+            };
+        }
+    };
+
     private static void all(Town town, WorkEngine engine) {
         town.participants.clear();
         town.proposer(engine, 1, Behaviour.HONEST);
@@ -57,6 +93,72 @@ class ResumeTest {
                         .isGreaterThan(Amount.ZERO);
                 assertThat(town.member(Role.SOLVER, person).charged()).isEqualTo(Amount.ZERO);
             }
+        }
+    }
+
+    /** After every act all machines and disks are lost, and what a backup has is left. */
+    @ParameterizedTest
+    @ValueSource(ints = {0, 2})
+    void audit11ARoundGoesOnFromABackupOfAnyMomentAndNobodyIsCharged(int samples, @TempDir Path backups) {
+        try (var town = new Town(1, 2, 3, false, 1, samples)) {
+            Set<Hash> uploaded = ConcurrentHashMap.newKeySet();
+            town.network.onUpload(uploaded::add);
+            LogSource logs = GatewayLogSource.of(new NodeGateway(town.network, town.materializer));
+            for (int life = 0; !(town.state().stage() instanceof Stage.Complete); life++) {
+                assertThat(life).as(String.join("\n", town.events)).isLessThan(200);
+                // Before all seven have joined, nobody stores anything.
+                var wire = new OneAct(town.network, () -> town.state().roster().size() == 7);
+                try (WorkEngine engine =
+                        town.engine(new NetworkClient(new NodeGateway(wire.gateway(), town.materializer)))) {
+                    all(town, engine);
+                    town.run(state -> wire.isCut() || state.stage() instanceof Stage.Complete);
+                }
+                Path backup = backups.resolve("backup-" + life);
+                new Exporter(logs, line -> {}).write(backup);
+                Set<Hash> lost = new HashSet<>(uploaded);
+                Backup.open(backup).forEachBlob(kept -> lost.remove(Hash.digest(kept)));
+                lost.forEach(town.network::forget);
+            }
+            assertThat(town.state().summaries()).hasSize(1);
+            assertThat(town.state().roster().values())
+                    .allSatisfy(member -> assertThat(member.charged()).isEqualTo(Amount.ZERO));
+            assertThat(logs.blob(town.state().base())).isPresent();
+        }
+    }
+
+    /** A way to the network that takes no act any more after the first one that counts. */
+    private static final class OneAct implements InvocationHandler {
+        private final InMemoryNetwork network;
+        private final BooleanSupplier counts;
+        private boolean cut;
+
+        OneAct(InMemoryNetwork network, BooleanSupplier counts) {
+            this.network = network;
+            this.counts = counts;
+        }
+
+        GatewayService gateway() {
+            return (GatewayService)
+                    Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[] {GatewayService.class}, this);
+        }
+
+        synchronized boolean isCut() {
+            return cut;
+        }
+
+        @Override
+        public Object invoke(Object proxy, Method method, Object[] arguments) throws ReflectiveOperationException {
+            return arguments[0] instanceof SubmitRequest act ? submit(act) : method.invoke(network, arguments);
+        }
+
+        private synchronized CompletionStage<SubmitResponse> submit(SubmitRequest act) {
+            if (cut) {
+                return new CompletableFuture<>();
+            }
+            long before = network.entries();
+            CompletionStage<SubmitResponse> answer = network.submit(act);
+            cut = network.entries() > before && counts.getAsBoolean();
+            return answer;
         }
     }
 
@@ -114,19 +216,8 @@ class ResumeTest {
             town.coordinator(others, 13, Behaviour.HONEST);
             town.coordinator(others, 14, Behaviour.HONEST);
             var folder = new Town.Folder();
-            Duties neverOpens = new Duties() {
-                @Override
-                public Duty coordinator(ParticipantContext context) {
-                    return new CoordinatorDuty(context) {
-                        @Override
-                        protected CompletionStage<Void> open(ProcessId task, TaskState.Opening state) {
-                            return NOTHING;
-                        }
-                    };
-                }
-            };
             var first = town.engine(folder);
-            town.participants.add(first.coordinator(Town.key(15), town.project, Town.STAKE, neverOpens));
+            town.participants.add(first.coordinator(Town.key(15), town.project, Town.STAKE, NEVER_OPENS));
             town.run(taskIs(town, TaskState.Opening.class));
             first.close();
 
@@ -136,6 +227,48 @@ class ResumeTest {
             assertThat(town.member(Role.COORDINATOR, 15).earned()).isGreaterThan(Amount.ZERO);
             assertThat(machine.trainings).hasValue(0);
             assertThat(machine.measurements).hasValue(0);
+        }
+    }
+
+    @Test
+    void work07WithoutItsFolderASeatMeasuresAgainUntilItHasWhatItSealed() {
+        try (var town = new Town(1, 2, 3)) {
+            var others = town.engine();
+            town.proposer(others, 1, Behaviour.HONEST);
+            town.aggregator(others, 2);
+            town.solver(others, 3, Behaviour.HONEST);
+            town.solver(others, 4, Behaviour.HONEST);
+            town.coordinator(others, 13, Behaviour.HONEST);
+            town.coordinator(others, 14, Behaviour.HONEST);
+            var first = town.engine();
+            town.participants.add(first.coordinator(Town.key(15), town.project, Town.STAKE, NEVER_OPENS));
+            town.run(taskIs(town, TaskState.Opening.class));
+            first.close();
+
+            var measured = new AtomicInteger();
+            Duties missesOnce = new Duties() {
+                @Override
+                public Duty coordinator(ParticipantContext context) {
+                    return new CoordinatorDuty(context) {
+                        @Override
+                        protected CompletionStage<Vote> vote(ProcessId task, TaskState.Evidence all) {
+                            var noUpdates = new TaskState.Evidence(
+                                    all.terms(),
+                                    all.commitments(),
+                                    all.truths(),
+                                    Tables.empty(),
+                                    all.keys(),
+                                    Tables.empty(),
+                                    all.beacon());
+                            return super.vote(task, measured.incrementAndGet() == 1 ? noUpdates : all);
+                        }
+                    };
+                }
+            };
+            town.engine().coordinator(Town.key(15), town.project, Town.STAKE, missesOnce);
+            town.await(state -> state.stage() instanceof Stage.Complete);
+            assertThat(town.event("measures otherwise than what was sealed")).isPresent();
+            assertThat(town.member(Role.COORDINATOR, 15).earned()).isGreaterThan(Amount.ZERO);
         }
     }
 
