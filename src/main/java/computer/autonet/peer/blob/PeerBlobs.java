@@ -150,6 +150,21 @@ public final class PeerBlobs implements Blobs {
         return true;
     }
 
+    /** A node hears of a member before it hears where that keeps its blobs. */
+    private boolean lacksAKeeper() {
+        Cluster cluster = Cluster.get(system);
+        Set<Address> known = new HashSet<>();
+        keepers.forEach(keeper -> known.add(keeper.path().address()));
+        for (Member member : cluster.state().getMembers()) {
+            if (member.status().equals(MemberStatus.up())
+                    && !member.equals(cluster.selfMember())
+                    && !known.contains(member.address())) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     private boolean isReachable(ActorRef<KeeperRequest> peer) {
         return !unreachable().contains(peer.path().address());
     }
@@ -215,7 +230,7 @@ public final class PeerBlobs implements Blobs {
                     || (missing.reason() != Reason.ABSENT && missing.reason() != Reason.DAMAGED)) {
                 return CompletableFuture.failedFuture(cause);
             }
-            var silent = new AtomicBoolean(!unreachable().isEmpty());
+            var silent = new AtomicBoolean(!unreachable().isEmpty() || lacksAKeeper());
             return firstOf(
                             peers(id).iterator(),
                             peer -> transfer.pull(peer, id).whenComplete((fetched, gone) -> {

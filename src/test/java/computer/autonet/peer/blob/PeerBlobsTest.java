@@ -8,6 +8,7 @@ import com.typesafe.config.ConfigFactory;
 import computer.autonet.adapter.blob.DiskBlobs;
 import computer.autonet.base.BlobId;
 import computer.autonet.port.BlobException;
+import computer.autonet.testkit.Patience;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -24,6 +25,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
 import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -253,6 +255,33 @@ class PeerBlobsTest {
                     .isInstanceOfSatisfying(
                             BlobException.class,
                             refused -> assertThat(refused.reason()).isEqualTo(BlobException.Reason.UNANSWERED));
+        }
+    }
+
+    @Test
+    void gate16WhatAMemberMayHaveWhoseKeeperIsNotKnownYetIsNotAbsent() throws Exception {
+        try (var one = new Node(directory.resolve("one"))) {
+            ActorSystem<Void> starting = ActorSystem.create(Behaviors.empty(), "autonet", Node.config());
+            try {
+                Cluster seed = Cluster.get(one.system);
+                Cluster.get(starting)
+                        .manager()
+                        .tell(Join.create(seed.selfMember().address()));
+                Patience.await(
+                        "two members",
+                        10,
+                        () -> StreamSupport.stream(seed.state().getMembers().spliterator(), false)
+                                        .filter(member -> member.status().equals(MemberStatus.up()))
+                                        .count()
+                                == 2);
+                assertThatThrownBy(() -> await(one.blobs.get(BlobId.of(content(1, 1_000)))))
+                        .cause()
+                        .isInstanceOfSatisfying(
+                                BlobException.class,
+                                refused -> assertThat(refused.reason()).isEqualTo(BlobException.Reason.UNANSWERED));
+            } finally {
+                starting.terminate();
+            }
         }
     }
 
