@@ -122,7 +122,7 @@ final class CommitteeSeat implements AutoCloseable {
         CommitteeState.Member member = state.members().get(me);
         CompletableFuture<Void> owing = leaving;
         if (member == null) {
-            if (owing != null) {
+            if (owing != null && !entered) {
                 owing.complete(null);
                 return Duty.NOTHING;
             }
@@ -189,6 +189,10 @@ final class CommitteeSeat implements AutoCloseable {
         }
         if (entered) {
             settled.complete(null);
+            CompletableFuture<Void> owing = leaving;
+            if (owing != null) {
+                owing.complete(null);
+            }
             return Duty.NOTHING;
         }
         ProcessId own = info.owned(Kind.ACCOUNT, context.me().address());

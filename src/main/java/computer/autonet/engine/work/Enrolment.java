@@ -24,7 +24,6 @@ import computer.autonet.protocol.project.ProjectState;
 import computer.autonet.protocol.project.ProjectTerms;
 import computer.autonet.protocol.project.Recipe;
 import computer.autonet.protocol.project.Stage;
-import computer.autonet.protocol.role.Role;
 import computer.autonet.protocol.solver.SolverCommand;
 import computer.autonet.protocol.solver.SolverRules;
 import java.util.ArrayList;
@@ -131,6 +130,13 @@ final class Enrolment {
         });
     }
 
+    /** WORK-15: whether its stake is on its way to the project, which will count it as present. */
+    CompletionStage<Boolean> isJoining(ProjectState.Founded project) {
+        return !entered || project.roster().containsKey(new MemberKey(context.role(), context.me()))
+                ? CompletableFuture.completedFuture(false)
+                : context.network().account(context.me().address()).thenApply(account -> hasStake(account.state()));
+    }
+
     /** Whether no further round of the project can draw it. */
     boolean away(ProjectState.Founded project) {
         Member member = project.roster().get(new MemberKey(context.role(), context.me()));
@@ -225,16 +231,18 @@ final class Enrolment {
 
     /** An existing lock is a stake that the project knows or will know soon. */
     private CompletionStage<Void> stake(NetworkInfo info, AccountState account, Situation situation) {
-        Role role = context.role();
-        boolean locked = account.locks().values().stream()
-                .anyMatch(lock -> lock.holder().equals(context.project())
-                        && lock.purpose().equals(role.label())
-                        && !lock.released());
-        if (locked) {
+        if (hasStake(account)) {
             entered = true;
             return Duty.NOTHING;
         }
         return able(situation.project()).thenCompose(able -> prepared(info, account, situation));
+    }
+
+    private boolean hasStake(AccountState account) {
+        return account.locks().values().stream()
+                .anyMatch(lock -> lock.holder().equals(context.project())
+                        && lock.purpose().equals(context.role().label())
+                        && !lock.released());
     }
 
     /** WORK-21: whoever stakes is charged for what it cannot do, so it has the model first that the next round starts from. */

@@ -148,7 +148,9 @@ public final class Participant implements AutoCloseable {
         }
         CompletableFuture<Void> owing = leaving;
         if (owing != null) {
-            return leave(founded, owing);
+            return enrolment
+                    .isJoining(founded)
+                    .thenCompose(joining -> joining ? awaitJoining() : leave(founded, owing));
         }
         return pulse.map(network -> network.beats(seen))
                 .orElse(CompletableFuture.completedFuture(true))
@@ -158,6 +160,13 @@ public final class Participant implements AutoCloseable {
                                         .perform(situation, certified)
                                         .thenComposeAsync(enrolled -> duty.perform(situation), context.executor()),
                                 context.executor()));
+    }
+
+    /** The project's log tells when it has joined, but not when a stake that was refused is back. */
+    private CompletionStage<Void> awaitJoining() {
+        owed = "its leave, as soon as it has joined";
+        routine.wakeLater();
+        return Duty.NOTHING;
     }
 
     private CompletionStage<Void> leave(ProjectState.Founded founded, CompletableFuture<Void> owing) {

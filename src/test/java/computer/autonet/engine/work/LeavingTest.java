@@ -4,14 +4,21 @@ import static computer.autonet.engine.work.WorkEngineTest.finishes;
 import static computer.autonet.engine.work.WorkEngineTest.uncharged;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import computer.autonet.client.NetworkClient;
+import computer.autonet.client.NodeGateway;
 import computer.autonet.engine.adversary.Behaviour;
 import computer.autonet.port.Examples;
 import computer.autonet.protocol.project.Stage;
 import computer.autonet.protocol.role.Role;
 import computer.autonet.protocol.task.TaskState;
+import computer.autonet.v1.GatewayService;
+import computer.autonet.v1.WatchRequest;
+import java.lang.reflect.Proxy;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import org.apache.pekko.stream.javadsl.Source;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -48,6 +55,28 @@ class LeavingTest {
                     return duty.owed(situation);
                 }
             };
+        }
+    }
+
+    /** Its stake is recorded, and it has not heard yet that the project has it. */
+    @Test
+    void work15WhoIsStoppedWhileItJoinsSaysThatItIsAway() {
+        try (var town = new Town(1, 2, 3)) {
+            var heard = new CompletableFuture<Void>();
+            var slow = (GatewayService) Proxy.newProxyInstance(
+                    getClass().getClassLoader(),
+                    new Class<?>[] {GatewayService.class},
+                    (proxy, method, arguments) -> arguments[0] instanceof WatchRequest watch
+                            ? Source.completionStageSource(heard.thenApply(now -> town.network.watch(watch)))
+                            : method.invoke(town.network, arguments));
+            WorkEngine engine = town.engine(new NetworkClient(new NodeGateway(slow, town.materializer)));
+            Participant solver = town.solver(engine, 3, Behaviour.HONEST);
+            town.awaitEvent("Staked");
+            CompletionStage<Void> left = engine.leave().thenRun(engine::close);
+            town.await(state -> solver.hasLeft() || solver.owed().contains("as soon as it has joined"));
+            heard.complete(null);
+            Town.get(left);
+            assertThat(town.member(Role.SOLVER, 3).away()).isTrue();
         }
     }
 
