@@ -17,6 +17,7 @@ import org.apache.pekko.actor.ExtendedActorSystem;
 import org.apache.pekko.event.Logging;
 import org.apache.pekko.persistence.cassandra.CassandraStatements;
 import org.apache.pekko.persistence.cassandra.PluginSettings;
+import org.jspecify.annotations.Nullable;
 import scala.jdk.javaapi.FutureConverters;
 
 /**
@@ -40,6 +41,7 @@ final class JournalTables {
     private final KeyspaceTable marks;
     private final ExtendedActorSystem system;
     private final String maker = UUID.randomUUID().toString();
+    private @Nullable CompletableFuture<CqlSession> making;
 
     /** @param marks where it is noted who makes them: rows of {@code key} and {@code id} */
     JournalTables(KeyspaceTable marks, ExtendedActorSystem system) {
@@ -64,15 +66,28 @@ final class JournalTables {
                         return make(cql);
                     }
                     var known = answer.one();
-                    if (known != null && MADE.equals(known.getString("id"))) {
+                    String mark = known == null ? null : known.getString("id");
+                    if (MADE.equals(mark)) {
                         return CompletableFuture.completedFuture(cql);
+                    }
+                    // Its own, of a try that failed or whose answer was lost: nobody else would go on until it expires.
+                    if (maker.equals(mark)) {
+                        return make(cql);
                     }
                     Executor later = CompletableFuture.delayedExecutor(LOOK_MILLIS, TimeUnit.MILLISECONDS);
                     return CompletableFuture.completedFuture(cql).thenComposeAsync(this::ready, later);
                 });
     }
 
-    private CompletionStage<CqlSession> make(CqlSession cql) {
+    /** Whoever has stopped waiting and asks again joins the try that still runs. */
+    private synchronized CompletionStage<CqlSession> make(CqlSession cql) {
+        if (making == null || making.isDone()) {
+            making = create(cql).toCompletableFuture();
+        }
+        return making.copy();
+    }
+
+    private CompletionStage<CqlSession> create(CqlSession cql) {
         Config settings = MAKING.withFallback(system.settings().config().getConfig("pekko.persistence.cassandra"));
         var statements = new CassandraStatements(new PluginSettings(system, settings));
         var log = Logging.getLogger(system, JournalTables.class);
