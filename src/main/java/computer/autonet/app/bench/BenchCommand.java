@@ -82,8 +82,7 @@ public final class BenchCommand implements Callable<Integer> {
             names = "--seconds",
             paramLabel = "N",
             defaultValue = "10",
-            description =
-                    "How long each is measured, 1 to 120; half as long again is warm-up (default: ${DEFAULT-VALUE}).")
+            description = "How long each is measured, 1 to 120, after a warm-up (default: ${DEFAULT-VALUE}).")
     private int seconds = 10;
 
     @Option(

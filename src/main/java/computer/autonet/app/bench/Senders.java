@@ -31,8 +31,8 @@ final class Senders {
     /** More than two cores take. Where a machine takes more, the measurement ends when the first sender has sent all. */
     private static final int MOST_PER_SECOND = 14_000;
 
-    /** For so long at least a JVM compiles what it runs, with half of two cores. */
-    private static final int LEAST_WARM_UP_SECONDS = 30;
+    /** For so long a JVM compiles what it runs, with half of two cores. */
+    private static final int WARM_UP_SECONDS = 30;
 
     private static final long NANOS_PER_SECOND = 1_000_000_000L;
 
@@ -76,8 +76,9 @@ final class Senders {
         return new Senders(gateway, messages, seconds, cpuNanos).run();
     }
 
+    /** Less for whoever wants a short look only. */
     static int warmUp(int seconds) {
-        return Math.max(LEAST_WARM_UP_SECONDS, seconds / 2);
+        return Math.min(WARM_UP_SECONDS, 3 * seconds);
     }
 
     /** Processor time that a process has used so far. */

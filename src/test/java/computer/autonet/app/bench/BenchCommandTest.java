@@ -91,7 +91,7 @@ class BenchCommandTest {
     @Test
     @Tag("slow")
     void clientsInAProcessOfTheirOwnGiveTheirFiguresToTheCommand() throws IOException {
-        JsonNode submitted = figures("submit-grpc", 15);
+        JsonNode submitted = figures("submit-grpc", 6);
         assertThat(names(submitted))
                 .containsExactlyInAnyOrder(
                         "messagesPerSecond", "cpuMicrosPerMessage", "p50Millis", "p99Millis", "senders");
