@@ -29,7 +29,9 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("cluster")
 class DatabaseRestartTest {
     private static final PhaseTimes PHASES = new PhaseTimes(40_000, 40_000, 40_000, 40_000, 40_000, 40_000);
-    private static final int ROUNDS = 10;
+
+    /** The nodes' data have fresh truth for two attempts more. */
+    private static final int ROUNDS = 8;
 
     @TempDir
     private Path folder;
@@ -39,7 +41,7 @@ class DatabaseRestartTest {
         List<CassandraServer> ring = TestCassandra.ring(folder.resolve("database"));
         String places =
                 ring.stream().map(server -> "127.0.0.1:" + server.port()).collect(Collectors.joining(","));
-        var here = new ThreeNodes.Place("127.0.0.1", List.of());
+        var here = ThreeNodes.Place.LENIENT;
         try (ThreeNodes cluster = ThreeNodes.start(folder, places, "ring", List.of(here, here, here), true);
                 var stranger = new Local()) {
             var gateway = stranger.gateway("127.0.0.1", cluster.gateways.get(0));

@@ -7,6 +7,7 @@ import computer.autonet.base.ProcessId;
 import computer.autonet.cli.GatewayLogSource;
 import computer.autonet.client.NetworkClient;
 import computer.autonet.client.NodeGateway;
+import computer.autonet.codec.SealedEntry;
 import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.process.Input;
 import computer.autonet.protocol.project.PhaseTimes;
@@ -27,6 +28,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -54,7 +56,7 @@ class DatabaseStallTest {
     @Test
     void nobodyIsChargedWhoWasToActWhileTheDatabaseStoodStill() throws Exception {
         CassandraServer cassandra = TestCassandra.shared();
-        try (ThreeNodes cluster = ThreeNodes.onLoopback(folder, cassandra, "owed", true);
+        try (ThreeNodes cluster = ThreeNodes.lenient(folder, cassandra, "owed", true);
                 var stranger = new Local()) {
             NetworkClient client = stranger.client(stranger.gateway("127.0.0.1", cluster.gateways.get(0)));
             SigningKey owner = TinyProject.owner(cluster.network(""));
@@ -63,15 +65,10 @@ class DatabaseStallTest {
                 ProcessId task = Local.await(course.training, 60);
                 var opened = new CompletableFuture<Void>();
                 var lost = new CompletableFuture<Long>();
-                // A write that came early in the stall tells of its first part.
-                var sum = new AtomicLong();
-                try (var watch = client.watch(task, 0, entry -> {
-                    opened.complete(null);
-                    if (entry.draft().input() instanceof Input.Tick tick
-                            && sum.addAndGet(tick.lostMillis()) >= (STALL_SECONDS - 3) * 1_000) {
-                        lost.complete(sum.get());
-                    }
-                })) {
+                Consumer<SealedEntry> ofTask = losses(lost);
+                // A quick task may be between two of its deadlines by then, and its project has one all the time.
+                try (var watch = client.watch(task, 0, ofTask.andThen(entry -> opened.complete(null)));
+                        var unused = client.watch(project, 0, losses(lost))) {
                     Local.await(opened, 60);
                     stop(cassandra, STALL_SECONDS);
                     assertThat(Local.await(lost, 60))
@@ -83,6 +80,17 @@ class DatabaseStallTest {
             }
             TinyProject.requireChargedNoneBut(client, project, Set.of());
         }
+    }
+
+    /** Adds up what the ticks of one log say was lost: a write that came early in the stall tells of its first part. */
+    private static Consumer<SealedEntry> losses(CompletableFuture<Long> lost) {
+        var sum = new AtomicLong();
+        return entry -> {
+            if (entry.draft().input() instanceof Input.Tick tick
+                    && sum.addAndGet(tick.lostMillis()) >= (STALL_SECONDS - 3) * 1_000) {
+                lost.complete(sum.get());
+            }
+        };
     }
 
     private static void stop(CassandraServer cassandra, long seconds) throws Exception {

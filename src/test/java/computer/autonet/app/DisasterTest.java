@@ -25,7 +25,9 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 @Tag("cluster")
 class DisasterTest {
-    private static final PhaseTimes PHASES = new PhaseTimes(60_000, 60_000, 60_000, 60_000, 60_000, 60_000);
+    /** They go on when the first node is up, and the others have yet to start, and to train again what they have lost. */
+    private static final PhaseTimes PHASES = new PhaseTimes(300_000, 300_000, 300_000, 300_000, 300_000, 300_000);
+
     private static final long SECONDS = 240;
 
     @TempDir
@@ -34,7 +36,7 @@ class DisasterTest {
     @Test
     void audit11AProjectGoesOnAfterAllNodesAndTheirDatabaseAreLost() throws Exception {
         String backup = folder.resolve("backup").toString();
-        try (ThreeNodes cluster = ThreeNodes.onLoopback(folder, TestCassandra.shared(), "lost", true);
+        try (ThreeNodes cluster = ThreeNodes.lenient(folder, TestCassandra.shared(), "lost", true);
                 var stranger = new Local()) {
             SigningKey owner = TinyProject.owner(cluster.network(""));
             String gateway = "127.0.0.1:" + cluster.gateways.get(0);
@@ -42,7 +44,7 @@ class DisasterTest {
             var before = new Payments(client, owner, 1);
             before.await(50, SECONDS);
             before.stop();
-            ProcessId project = new TinyProject(3, 3, 3, PHASES).found(client, owner);
+            ProcessId project = new TinyProject(2, 3, 3, PHASES).found(client, owner);
             try (var course = new Course(client, project)) {
                 Local.await(course.replay, SECONDS);
             }

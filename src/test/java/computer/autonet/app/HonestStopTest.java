@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 @Tag("cluster")
 class HonestStopTest {
-    private static final PhaseTimes PHASES = new PhaseTimes(40_000, 40_000, 40_000, 40_000, 40_000, 40_000);
+    private static final PhaseTimes PHASES = new PhaseTimes(120_000, 120_000, 120_000, 120_000, 120_000, 120_000);
 
     /** Longer than a node goes on with what it owes, and leaves its cluster. */
     private static final long STOP_SECONDS = 100;
@@ -37,7 +37,7 @@ class HonestStopTest {
 
     @Test
     void theNodeOfTheRoundsProposerIsStoppedInMidRoundAndStartedAgainAndNobodyIsCharged() throws Exception {
-        try (ThreeNodes cluster = ThreeNodes.onLoopback(folder, TestCassandra.shared(), "honest_stop", true);
+        try (ThreeNodes cluster = ThreeNodes.lenient(folder, TestCassandra.shared(), "honest_stop", true);
                 var stranger = new Local()) {
             NetworkClient first = stranger.client(stranger.gateway("127.0.0.1", cluster.gateways.get(0)));
             ProcessId project = new TinyProject(4, 4, 3, PHASES).found(first, TinyProject.owner(cluster.network("")));

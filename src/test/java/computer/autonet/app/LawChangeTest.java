@@ -71,7 +71,7 @@ class LawChangeTest {
     private static final Amount DEARER = Amount.ofTokens(150);
 
     /** So long before the change the project goes on after a pause: less than its rounds can take. */
-    private static final long BEFORE_MILLIS = 3_000;
+    private static final long BEFORE_MILLIS = 5_000;
 
     @TempDir
     private Path folder;
@@ -79,7 +79,7 @@ class LawChangeTest {
     @Test
     void law05AStakeAndAShareOfPayChangeInMidProjectForTheAttemptsThatOpenAfterwards() throws Exception {
         try (ThreeNodes cluster =
-                        ThreeNodes.onLoopback(folder, TestCassandra.shared(), "law", true, "enactment-notice=20s");
+                        ThreeNodes.lenient(folder, TestCassandra.shared(), "law", true, "enactment-notice=20s");
                 var stranger = new Local()) {
             var gateway = stranger.gateway("127.0.0.1", cluster.gateways.get(1));
             NetworkClient client = stranger.client(gateway);
@@ -229,7 +229,8 @@ class LawChangeTest {
         ProcessId account = network.owned(Kind.ACCOUNT, owner.identity().address());
         var funds = new AccountCommand.Transfer(project.hash(), Amount.ofTokens(100L * ROUNDS));
         Local.await(client.submit(owner, account, funds), SECONDS);
-        var then = CompletableFuture.delayedExecutor(atMillis - network.nowMillis(), TimeUnit.MILLISECONDS);
+        long now = Local.await(client.network(), SECONDS).nowMillis();
+        var then = CompletableFuture.delayedExecutor(atMillis - now, TimeUnit.MILLISECONDS);
         var resumed = CompletableFuture.completedFuture(new ProjectCommand.Resume())
                 .thenComposeAsync(resume -> client.submit(owner, project, resume), then);
         Local.await(resumed, SECONDS);

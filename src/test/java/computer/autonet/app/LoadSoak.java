@@ -154,7 +154,7 @@ class LoadSoak {
         long length = Campaign.lengthNanos();
         boolean warm = length / THIRDS >= WARM_NANOS;
         long part = warm ? length / THIRDS : length;
-        var here = new ThreeNodes.Place("127.0.0.1", OWN_SHARE, List.of(), warm ? FLAGS : List.of());
+        var here = new ThreeNodes.Place("127.0.0.1", OWN_SHARE, List.of(), warm ? FLAGS : List.of(), !warm);
         try (ThreeNodes cluster = ThreeNodes.start(
                         Files.createDirectories(folder),
                         "127.0.0.1:" + cassandra.port(),

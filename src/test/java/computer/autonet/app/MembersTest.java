@@ -65,8 +65,12 @@ class MembersTest {
             // Same genesis, same database, same seeds; but a certificate of somebody else, or none.
             TlsAuthority.create(folder.resolve("other"), "other")
                     .issue(folder.resolve("other-node"), "d", List.of("d"), Duration.ofDays(1));
-            staysOut(cluster, folder.resolve("other-node").toString());
-            staysOut(cluster, "");
+            try (Forked foreign =
+                            stranger(cluster, "d", folder.resolve("other-node").toString());
+                    Forked plain = stranger(cluster, "e", "")) {
+                staysOut(foreign);
+                staysOut(plain);
+            }
             assertThat(members(cluster, 1)).containsExactlyInAnyOrder("a", "b", "c");
 
             BigInteger before = shown(cluster, 0);
@@ -74,7 +78,7 @@ class MembersTest {
                     .isZero();
             long deadline = Patience.until(120);
             while (shown(cluster, 0).equals(before)) {
-                assertThat(System.nanoTime()).isLessThan(deadline);
+                pauseBefore(deadline);
             }
             // Those who meet anew meet with it.
             cluster.nodes.get(1).kill();
@@ -90,10 +94,20 @@ class MembersTest {
                     .isZero();
             assertThat(cluster.nodes.get(2).status(1)).isZero();
             assertThat(cluster.nodes.get(2).text()).contains("stopped");
-            while (members(cluster, 0).contains("c")) {
-                assertThat(System.nanoTime()).isLessThan(deadline);
-            }
+            awaitGone(cluster, "c");
         }
+    }
+
+    private static void awaitGone(ThreeNodes cluster, String name) throws IOException, InterruptedException {
+        long deadline = Patience.until(60);
+        while (members(cluster, 0).contains(name)) {
+            pauseBefore(deadline);
+        }
+    }
+
+    private static void pauseBefore(long deadline) throws InterruptedException {
+        assertThat(System.nanoTime()).as("what is waited for has come").isLessThan(deadline);
+        new CountDownLatch(1).await(200, TimeUnit.MILLISECONDS);
     }
 
     private static List<String> members(ThreeNodes cluster, int asked) throws IOException {
@@ -141,8 +155,7 @@ class MembersTest {
         // It tells what the last look found, and the first may have come too early.
         long deadline = Patience.until(60);
         while (!get(at + "/ready").body().equals("ready\n")) {
-            assertThat(System.nanoTime()).as("it is ready").isLessThan(deadline);
-            new CountDownLatch(1).await(100, TimeUnit.MILLISECONDS);
+            pauseBefore(deadline);
         }
         assertThat(get(at + "/elsewhere").statusCode()).isEqualTo(404);
         String offered = cluster.metrics(0);
@@ -190,9 +203,7 @@ class MembersTest {
             gateway.terminate();
             assertThat(gateway.status(60)).isZero();
         }
-        while (members(cluster, 0).contains("g")) {
-            Thread.onSpinWait();
-        }
+        awaitGone(cluster, "g");
     }
 
     /** GATE-27, at a node that hosts nothing. */
@@ -200,7 +211,7 @@ class MembersTest {
         long deadline = Patience.until(60);
         JsonNode members;
         do {
-            assertThat(System.nanoTime()).isLessThan(deadline);
+            pauseBefore(deadline);
             members = new ObjectMapper().readTree(get(uri).body()).get("members");
         } while (members.findValues("shards").stream().mapToInt(JsonNode::asInt).sum() == 0);
         assertThat(members.findValuesAsText("name")).containsExactlyInAnyOrder("a", "b", "c", "g");
@@ -236,17 +247,19 @@ class MembersTest {
                 settings.toString());
     }
 
-    /** NODE-14. */
-    private void staysOut(ThreeNodes cluster, String tls) throws Exception {
-        Path settings = settings(cluster, "d", "cluster.tls = \"" + tls + "\"");
+    private Forked stranger(ThreeNodes cluster, String name, String tls) throws IOException {
+        Path settings = settings(cluster, name, "cluster.tls = \"" + tls + "\"");
         Files.writeString(
                 settings,
                 "pekko.cluster.shutdown-after-unsuccessful-join-seed-nodes = 10s\n",
                 StandardOpenOption.APPEND);
-        try (Forked stranger = start(settings)) {
-            assertThat(stranger.status(STAY_OUT_SECONDS)).as(stranger.text()).isEqualTo(2);
-            assertThat(stranger.text()).contains("SEEDS_UNREACHABLE").doesNotContain("joined");
-        }
+        return start(settings);
+    }
+
+    /** NODE-14. */
+    private static void staysOut(Forked stranger) throws Exception {
+        assertThat(stranger.status(STAY_OUT_SECONDS)).as(stranger.text()).isEqualTo(2);
+        assertThat(stranger.text()).contains("SEEDS_UNREACHABLE").doesNotContain("joined");
     }
 
     /** The number of the certificate that a member shows to another. */

@@ -7,6 +7,7 @@ import computer.autonet.adapter.cassandra.CassandraServer;
 import computer.autonet.app.node.Node;
 import computer.autonet.cli.GatewayLogSource;
 import computer.autonet.testkit.Local;
+import computer.autonet.testkit.Patience;
 import computer.autonet.testkit.Payments;
 import computer.autonet.testkit.TestCassandra;
 import java.nio.file.Files;
@@ -50,7 +51,7 @@ class MovedDatabaseTest {
                 .redirectErrorStream(true)
                 .redirectOutput(log.toFile())
                 .start();
-        assertThat(loader.waitFor(2, TimeUnit.MINUTES) && loader.exitValue() == 0)
+        assertThat(loader.waitFor(Patience.seconds(60), TimeUnit.SECONDS) && loader.exitValue() == 0)
                 .as(name + ": " + Files.readString(log))
                 .isTrue();
     }

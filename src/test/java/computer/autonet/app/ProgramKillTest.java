@@ -19,6 +19,7 @@ import computer.autonet.testkit.Local;
 import computer.autonet.testkit.Patience;
 import computer.autonet.testkit.TestCassandra;
 import computer.autonet.testkit.ThreeNodes;
+import computer.autonet.v1.GatewayService;
 import computer.autonet.v1.TryMessageRequest;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -35,6 +36,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -47,6 +49,9 @@ class ProgramKillTest {
 
     /** One item in so many is sent once more at the end. */
     private static final int REPEATED = 50;
+
+    /** Between two messages of a sender, so that a node that starts has some of the processor. */
+    private static final Duration PACE = Duration.ofMillis(100);
 
     private static final Duration ARRIVAL = Duration.ofSeconds(90);
 
@@ -140,6 +145,7 @@ class ProgramKillTest {
                         if (number % REPEATED == 1) {
                             taken.add(new Taken(item, receipt));
                         }
+                        LockSupport.parkNanos(PACE.toNanos());
                     }
                 }));
             }
@@ -162,10 +168,11 @@ class ProgramKillTest {
             }
             String expected = sent.get() + " 0";
             String told = "";
+            GatewayService first = stranger.gateway("127.0.0.1", cluster.gateways.get(0));
             long end = Patience.until(ARRIVAL.toSeconds());
             while (!told.equals(expected) && System.nanoTime() < end) {
                 pause.await(500, TimeUnit.MILLISECONDS);
-                told = tell(stranger, cluster, sink);
+                told = tell(first, sink);
             }
             assertThat(told)
                     .as(
@@ -187,15 +194,14 @@ class ProgramKillTest {
         return state.answered() + " of " + state.next() + " with " + state.tank();
     }
 
-    private static String tell(Local stranger, ThreeNodes cluster, ProcessId sink) throws Exception {
+    /** Nothing while the sink's shard moves. */
+    private static String tell(GatewayService gateway, ProcessId sink) throws Exception {
+        var question = TryMessageRequest.newBuilder()
+                .setProgram(Ids.toProto(sink))
+                .setMessage("{\"Tags\":[{\"name\":\"Action\",\"value\":\"Tell\"}]}")
+                .build();
         String reply = Local.await(
-                        stranger.gateway("127.0.0.1", cluster.gateways.get(0))
-                                .tryMessage(TryMessageRequest.newBuilder()
-                                        .setProgram(Ids.toProto(sink))
-                                        .setMessage("{\"Tags\":[{\"name\":\"Action\",\"value\":\"Tell\"}]}")
-                                        .build()),
-                        60)
-                .getReply();
+                gateway.tryMessage(question).handle((told, failure) -> failure == null ? told.getReply() : "{}"), 60);
         return new ObjectMapper().readTree(reply).at("/Messages/0/Data").asText();
     }
 }

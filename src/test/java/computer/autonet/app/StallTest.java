@@ -40,8 +40,8 @@ class StallTest {
 
     static final int DATABASE = -1;
 
-    /** For which the nodes' data have fresh truth; rounds are short beside stalls. */
-    private static final int ROUNDS = 10;
+    /** The nodes' data have fresh truth for two attempts more; rounds are short beside stalls. */
+    private static final int ROUNDS = 8;
 
     /** The round in which a node falls silent, and the one in which it is not yet back. */
     private static final int ROUNDS_MISSED = 2;
@@ -88,7 +88,7 @@ class StallTest {
                     var keys = cluster.keys(stall.who());
                     keys.names().forEach(name -> stopped.merge(keys.signer(name).identity(), 1, Integer::sum));
                 }
-                cluster.whole();
+                cluster.wholeAgain();
             }
             assertThat(Local.await(course.over, 600)).isEmpty();
             assertThat(course.published).hasSize(ROUNDS);

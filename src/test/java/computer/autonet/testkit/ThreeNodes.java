@@ -16,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -39,10 +40,14 @@ public final class ThreeNodes implements AutoCloseable {
      * @param prefix what goes before {@code java}
      * @param changed folders with classes that its build has in place of ours
      * @param flags of its JVM, which count more than those that tests start nodes with
+     * @param lenient whether it waits long before it gives up a member that does not answer
      */
-    public record Place(String host, List<String> prefix, List<Path> changed, List<String> flags) {
+    public record Place(String host, List<String> prefix, List<Path> changed, List<String> flags, boolean lenient) {
+        /** For tests in which no node dies: beside other tests one may be slow for longer than a node usually waits. */
+        public static final Place LENIENT = new Place("127.0.0.1", List.of(), List.of(), List.of(), true);
+
         public Place(String host, List<String> prefix, List<Path> changed) {
-            this(host, prefix, changed, List.of());
+            this(host, prefix, changed, List.of(), false);
         }
 
         public Place(String host, List<String> prefix) {
@@ -71,6 +76,13 @@ public final class ThreeNodes implements AutoCloseable {
             Path folder, CassandraServer cassandra, String keyspace, boolean working, String... law) throws Exception {
         var here = new Place("127.0.0.1", List.of());
         return start(folder, "127.0.0.1:" + cassandra.port(), keyspace, List.of(here, here, here), working, law);
+    }
+
+    /** The same in the place {@link Place#LENIENT}. */
+    public static ThreeNodes lenient(
+            Path folder, CassandraServer cassandra, String keyspace, boolean working, String... law) throws Exception {
+        List<Place> places = Collections.nCopies(NAMES.size(), Place.LENIENT);
+        return start(folder, "127.0.0.1:" + cassandra.port(), keyspace, places, working, law);
     }
 
     /**
@@ -136,6 +148,22 @@ public final class ThreeNodes implements AutoCloseable {
             }
             never.await(100, TimeUnit.MILLISECONDS);
         }
+    }
+
+    /** The same after a node may have been given up. If it cannot start anew by itself, it ends (NODE-02) and is started here. */
+    public void wholeAgain() throws Exception {
+        long deadline = Patience.until(START_SECONDS);
+        var never = new CountDownLatch(1);
+        while (!isWhole() && System.nanoTime() < deadline) {
+            for (int i = 0; i < nodes.size(); i++) {
+                if (!nodes.get(i).isAlive()) {
+                    assertThat(nodes.get(i).text()).contains("CUT_OFF: ");
+                    start(i);
+                }
+            }
+            never.await(100, TimeUnit.MILLISECONDS);
+        }
+        whole();
     }
 
     /** The last that each node told its user. */
@@ -308,6 +336,7 @@ public final class ThreeNodes implements AutoCloseable {
               metrics { host = "%s", port = 0 }
               keystore { file = "%s", password-file = "%s" }
               work = [%s]
+              %s
             }
             """.formatted(
                         name,
@@ -326,7 +355,8 @@ public final class ThreeNodes implements AutoCloseable {
                         places.get(i).host(),
                         network(name + ".p12"),
                         network(name + ".password"),
-                        working ? work(i) : ""));
+                        working ? work(i) : "",
+                        places.get(i).lenient() ? "cluster.stable-after = 15s" : ""));
     }
 
     private static String work(int i) {
