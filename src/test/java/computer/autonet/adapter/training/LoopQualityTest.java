@@ -10,8 +10,9 @@ import computer.autonet.adapter.training.LoopSimulation.Data;
 import computer.autonet.adapter.training.LoopSimulation.Outcome;
 import computer.autonet.port.TrainingPlan;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
-import java.util.OptionalDouble;
+import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -34,8 +35,8 @@ class LoopQualityTest {
     private final DataSet digits = DataSets.digits();
     private final TrainingPlan recipe = TrainingPlan.standard(LoopSimulation.model("mlp", digits), 0);
 
-    /** Without any adversary, seed 1: the same for all who join. */
-    private static OptionalDouble honest = OptionalDouble.empty();
+    /** With private data and without any adversary, by seed: the same for all who join. */
+    private static final Map<Long, Outcome> HONEST = new HashMap<>();
 
     private List<Outcome> digits(Split split, boolean withCentral) {
         List<Outcome> outcomes = new ArrayList<>();
@@ -49,13 +50,9 @@ class LoopQualityTest {
         return LoopSimulation.median(outcomes.stream().map(Outcome::accuracy).toList());
     }
 
-    private double honestAccuracy() {
-        if (honest.isEmpty()) {
-            honest = OptionalDouble.of(privately
-                    .run(digits, recipe, FIRST_ROUNDS, IID, Adversary.NONE, 1, false)
-                    .accuracy());
-        }
-        return honest.getAsDouble();
+    private Outcome honest(long seed) {
+        return HONEST.computeIfAbsent(
+                seed, first -> privately.run(digits, recipe, ROUNDS, IID, Adversary.NONE, seed, false));
     }
 
     /** With private data, who has not trained earns next to nothing and does no harm; {@link PrivateSoak} has all seeds and rounds. */
@@ -68,7 +65,8 @@ class LoopQualityTest {
 
         assertThat(joined.lowestHonestPay()).isGreaterThan(0.45);
         assertThat(joined.adversaryPay()).isLessThanOrEqualTo(0.1 * joined.lowestHonestPay());
-        assertThat(joined.accuracy()).isGreaterThanOrEqualTo(honestAccuracy() - 0.01);
+        assertThat(joined.accuracy())
+                .isGreaterThanOrEqualTo(honest(1).perRound().get(FIRST_ROUNDS - 1) - 0.01);
     }
 
     /** One of three truths is not enough to be paid by, and neither to keep others from it, even where only usefulness is paid. */
@@ -81,11 +79,8 @@ class LoopQualityTest {
         List<Double> harm = new ArrayList<>();
         for (long seed = 1; seed <= SEEDS; seed++) {
             Outcome joined = privately.run(digits, recipe, ROUNDS, IID, adversary, seed, false);
-            double without = privately
-                    .run(digits, recipe, ROUNDS, IID, Adversary.NONE, seed, false)
-                    .accuracy();
             ratios.add(joined.ratio());
-            harm.add(without - joined.accuracy());
+            harm.add(honest(seed).accuracy() - joined.accuracy());
         }
         System.out.println(adversary + ": of the lowest honest pay " + ratios + ", accuracy lost " + harm);
         assertThat(LoopSimulation.median(ratios)).isLessThanOrEqualTo(1.5);

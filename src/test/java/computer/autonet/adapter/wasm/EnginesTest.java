@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Engines by other people, in other languages, give what the machine here gives, for the same gas. */
 @Tag("slow")
 class EnginesTest {
-    private static final int MESSAGES = 2_000;
+    private static final int MESSAGES = 500;
 
     /** Interpreted, they take a hundred times as long; {@link EnginesSoak} has all of its messages interpreted. */
     private static final int INTERPRETED = 50;

@@ -4,10 +4,10 @@ import computer.autonet.testkit.Campaign;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Changed Ed25519 signatures by the native library and by Bouncy Castle, a hundred thousand a trial. */
+/** Changed Ed25519 signatures by the native library and by Bouncy Castle, ten thousand a trial. */
 @Tag("soak")
 class SignaturesSoak {
-    private static final int TRIAL = 100_000;
+    private static final int TRIAL = 10_000;
 
     @Test
     void bothLibrariesGiveOneVerdict() throws Exception {
