@@ -48,20 +48,24 @@ public final class Gains {
                 sets.stream().mapToDouble(set -> mean(differences(model, set))).toArray());
     }
 
-    /** The standard error of the mean difference on one set, by the spread of all examples: the median is one set's mean. */
+    /**
+     * The standard error of the mean difference on one set of the usual size, by the spread of all examples: the median is one set's
+     * mean. Each set weighs the same, or a proposer could hide the spread of the others under many copies of one image.
+     */
     double error(List<double[]> model) {
-        double[] all = sets.stream()
-                .flatMapToDouble(set -> Arrays.stream(differences(model, set)))
-                .toArray();
-        if (all.length < 2) {
+        List<double[]> all = sets.stream().map(set -> differences(model, set)).toList();
+        double size = lowerMedian(all.stream().mapToDouble(set -> set.length).toArray());
+        double examples = size * all.size();
+        if (examples < 2) {
             return Double.POSITIVE_INFINITY;
         }
-        double mean = mean(all);
-        double squares = 0;
-        for (double difference : all) {
-            squares += (difference - mean) * (difference - mean);
-        }
-        return Math.sqrt(squares / (all.length - 1) / all.length * sets.size());
+        double mean = mean(all.stream().mapToDouble(Gains::mean).toArray());
+        double spread = mean(all.stream()
+                .mapToDouble(set -> mean(Arrays.stream(set)
+                        .map(each -> (each - mean) * (each - mean))
+                        .toArray()))
+                .toArray());
+        return Math.sqrt(spread * examples / (examples - 1) / size);
     }
 
     /** SCORE-02: whether the model loses less than the law's tolerance more than the base. */

@@ -2,6 +2,7 @@ package computer.autonet.protocol.scoring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.within;
 
 import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
@@ -123,6 +124,20 @@ class UsefulnessTest {
         assertThat(new Gains(Law.FIRST, List.of(new double[] {1})).error(List.of(new double[] {0})))
                 .as("one example tells nothing")
                 .isInfinite();
+    }
+
+    @Test
+    void score09TheSizeOfOneOfThreeSetsChangesNothingOfTheError() {
+        double[] noisy = new double[50];
+        Arrays.setAll(noisy, i -> 1 + (i % 2 == 0 ? 1 : -1));
+        for (int copies : List.of(1, 50, 50_000)) {
+            double[] alike = new double[copies];
+            Arrays.fill(alike, 1);
+            var gains = new Gains(Law.FIRST, List.of(all(1), all(1), alike));
+            assertThat(gains.error(List.of(noisy, noisy, alike)))
+                    .as("100 of 150 differences are 1 or -1, beside %s copies", copies)
+                    .isCloseTo(Math.sqrt(100.0 / 149 / 50), within(1e-12));
+        }
     }
 
     @Test
