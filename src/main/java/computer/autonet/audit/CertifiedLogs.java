@@ -260,9 +260,9 @@ public final class CertifiedLogs {
                 if (read.judged) {
                     CertifiedLogs.this.judged.merge(process, read, Stretch::longer);
                 }
-                if (process.equals(constitution)) {
-                    laws = laws(read.state);
-                }
+            }
+            if (process.equals(constitution)) {
+                laws = laws(state(process));
             }
             if (reading.broken() != null) {
                 forget(process);
@@ -447,7 +447,7 @@ public final class CertifiedLogs {
     }
 
     /**
-     * CERT-09: whether a batch names all its logs as they are.
+     * CERT-09: whether a batch names all its logs as they are, and the network and the law that these have.
      *
      * @param judged whose entries are judged again, and not only followed
      */
@@ -472,7 +472,12 @@ public final class CertifiedLogs {
         return wrong(part, all.subList(0, first), batch)
                 .or(() -> wrong(part, all.subList(first, all.size()), batch))
                 .or(() -> part.unjustified().values().stream().findFirst().map(open -> Checked.broken(open.process())))
-                .orElseGet(() -> Checked.holds(part));
+                .orElseGet(() -> isOfThisNetwork(batch, part) ? Checked.holds(part) : Checked.NOT_YET);
+    }
+
+    /** An outsider takes network and law from a certified batch. Where they are false there is no log to object to. */
+    private boolean isOfThisNetwork(Batch batch, Part part) {
+        return batch.network().equals(genesis.networkId()) && batch.law().equals(part.laws.at(batch.atMillis()));
     }
 
     /** Reads logs up to what a batch says of them, and returns what is not so. */

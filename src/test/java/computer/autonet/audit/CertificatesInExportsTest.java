@@ -9,18 +9,24 @@ import computer.autonet.base.Hash;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
 import computer.autonet.codec.BatchCodec;
+import computer.autonet.codec.CodecException;
 import computer.autonet.protocol.account.AccountCommand;
+import computer.autonet.protocol.committee.Batch;
 import computer.autonet.protocol.committee.Certificate;
 import computer.autonet.protocol.committee.CertifiedHeads;
 import computer.autonet.protocol.committee.CommitteeCommand;
 import computer.autonet.protocol.committee.CommitteeState;
 import computer.autonet.protocol.crypto.DerivedKeys;
 import computer.autonet.protocol.crypto.SigningKey;
+import computer.autonet.protocol.law.Law;
+import computer.autonet.protocol.law.Parameter;
+import computer.autonet.testkit.Mutations;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -151,6 +157,45 @@ class CertificatesInExportsTest {
         assertThat(state().certification().open()).isPresent();
         export(network);
         assertThat(verify(Optional.empty()).problem()).isEmpty();
+    }
+
+    /** A member chooses the bytes of its batch, and neither the others nor a backup may fail by them. */
+    @Test
+    void cert09AChangedBatchIsRefusedOrSaysOfLogsWhatIsTrue() {
+        network.nowMillis += 10_000;
+        network.submit(
+                scene.keys.get(1),
+                network.account(scene.keys.get(1)),
+                new AccountCommand.Transfer(Hash.digest("paid"), Amount.ofTokens(1)));
+        network.settle();
+        Batch honest = logs.next(state().certification().number(), network.nowMillis, state().beacon(), any -> true)
+                .batch();
+        List<Batch> read = Mutations.of(BatchCodec.encode(honest), 2_000)
+                .flatMap(this::following)
+                .toList();
+        assertThat(read).hasSizeGreaterThan(200);
+        assertThat(read)
+                .filteredOn(batch -> logs.check(batch, any -> true).part().isPresent())
+                .isNotEmpty()
+                .allSatisfy(batch -> {
+                    assertThat(honest.logs()).containsAllEntriesOf(batch.logs());
+                    assertThat(batch.network()).isEqualTo(honest.network());
+                });
+        Law invented = honest.law().with(Parameter.SILENCE_CHARGE, 0);
+        var lying = new Batch(
+                honest.network(), honest.number(), honest.atMillis(), honest.beacon(), invented, honest.logs());
+        assertThat(logs.check(lying, any -> true).part()).isEmpty();
+        assertThat(logs.check(honest, any -> true).part()).isPresent();
+    }
+
+    private Stream<Batch> following(byte[] bytes) {
+        try {
+            Batch batch = BatchCodec.decode(bytes);
+            CertifiedHeads.next(logs.heads(), batch, state().certification().parent(), BlobId.of(bytes));
+            return Stream.of(batch);
+        } catch (CodecException | IllegalArgumentException refused) {
+            return Stream.empty();
+        }
     }
 
     /** The network, to an exporter that has asked for its processes before there was this one. */

@@ -88,8 +88,7 @@ class CertifiedLogsTest {
                 .isInstanceOf(IllegalArgumentException.class);
     }
 
-    @Test
-    void cert09ABatchWithoutTheConstitutionIsJudgedByTheLawThatItHasAdoptedBefore() {
+    private void adoptDearerSolvers() {
         ProcessId constitution = ExportedLaws.constitution(network.genesis);
         var guardian = scene.keys.get(0);
         network.submit(
@@ -98,6 +97,27 @@ class CertifiedLogsTest {
                 new ConstitutionCommand.ProposeAmendment(
                         "Dearer", "work", "", Tables.copyOf(Map.of("solver-stake", 60_000_000L))));
         network.submit(guardian, constitution, new ConstitutionCommand.GiveOpinion(1, true, ""));
+    }
+
+    @Test
+    void cert09ALawThatNoCertificateHasYetAlsoCountsWhenTheConstitutionIsNotReadAgain() {
+        adoptDearerSolvers();
+        var mine = logs(network);
+        var theirs = logs(network);
+        assertThat(theirs.check(next(mine, 1).batch(), any -> true).part()).isPresent();
+
+        network.nowMillis += network.genesis.law().get(Parameter.ENACTMENT_NOTICE);
+        pay(3);
+        network.settle();
+        Batch again = next(mine, 1).batch();
+        assertThat(again).isEqualTo(next(logs(network), 1).batch());
+        assertThat(again.law()).isNotEqualTo(network.genesis.law());
+        assertThat(theirs.check(again, any -> true).part()).isPresent();
+    }
+
+    @Test
+    void cert09ABatchWithoutTheConstitutionIsJudgedByTheLawThatItHasAdoptedBefore() {
+        adoptDearerSolvers();
         var mine = logs(network);
         var theirs = logs(network);
         var first = next(mine, 1);
