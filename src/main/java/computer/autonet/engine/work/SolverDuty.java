@@ -152,7 +152,11 @@ public class SolverDuty implements Duty {
                             update.plaintext(),
                             update.trace(),
                             Hash.of(salt(terms).toArray()));
-                    return upload(update).thenCompose(done -> context.submit(task, solution));
+                    // Without quota or a second disk it still reveals what the network has.
+                    return upload(update)
+                            .exceptionallyCompose(refused ->
+                                    Duty.done(context.network().ensureBlob(context.key(), update.ciphertext())))
+                            .thenCompose(done -> context.submit(task, solution));
                 })
                 .thenAccept(receipt -> context.tell(new WorkEvent.Revealed(terms.round())));
     }
