@@ -8,6 +8,7 @@ import computer.autonet.cli.OutputOptions;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.concurrent.Callable;
 import java.util.function.Supplier;
 import picocli.CommandLine.Command;
@@ -111,6 +112,7 @@ public final class DemoCommand implements Callable<Integer> {
                 folder("governance"),
                 new PyTorchTrainer(PyTorchTrainer.defaultCache()),
                 options.models(),
+                Duration.ofSeconds(10),
                 screen);
         GovernanceDemo.Result result = demo.run();
         if (output.json()) {

@@ -36,6 +36,7 @@ import computer.autonet.protocol.law.Parameter;
 import computer.autonet.protocol.proposal.ProposalCommand;
 import computer.autonet.protocol.proposal.ProposalState;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -67,12 +68,16 @@ final class GovernanceDemo {
     private final Path folder;
     private final Trainer trainer;
     private final List<LanguageModel> models;
+    private final Duration voting;
     private final Screen screen;
 
-    GovernanceDemo(long seed, Path folder, Trainer trainer, List<LanguageModel> models, Screen screen) {
+    /** @param voting how long the assembly's vote is open, which does not end early */
+    GovernanceDemo(
+            long seed, Path folder, Trainer trainer, List<LanguageModel> models, Duration voting, Screen screen) {
         List<String> all = new ArrayList<>(PEOPLE);
         all.add("agent");
         this.seed = seed;
+        this.voting = voting;
         this.cast = OneRound.cast(seed);
         SortedMap<Identity, Amount> allocations = cast.allocations();
         for (String name : all) {
@@ -151,7 +156,7 @@ final class GovernanceDemo {
                 "assembly",
                 Citizens.charter(
                         new Electorate.Stakers(deposit),
-                        new Procedure.Vote(2_000, 10_000, 1_000, 200_000, 500_001, true)),
+                        new Procedure.Vote(2_000, voting.toMillis(), 1_000, 200_000, 500_001, true)),
                 List.of(),
                 FUND);
         long now = Citizens.await(people.node().client().network()).nowMillis();

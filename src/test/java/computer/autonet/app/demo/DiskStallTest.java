@@ -20,7 +20,7 @@ public class DiskStallTest {
     private static final long LIMIT_SECONDS = 180;
 
     /** Longer than the shortest phases of a demo. */
-    private static final long STALL_SECONDS = 15;
+    private static final long STALL_SECONDS = 30;
 
     /** Between two stalls: the round that a stall has caught may have been nearly over. */
     private static final int ROUNDS_APART = 2;

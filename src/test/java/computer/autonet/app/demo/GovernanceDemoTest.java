@@ -10,6 +10,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -42,6 +43,7 @@ class GovernanceDemoTest {
                 folder,
                 new PyTorchTrainer(PyTorchTrainer.defaultCache()),
                 List.of(models),
+                Duration.ofSeconds(25),
                 new Screen(new PrintStream(said, true, StandardCharsets.UTF_8), false, () -> {}));
         GovernanceDemo.Result result = demo.run();
         demo.print(result);
