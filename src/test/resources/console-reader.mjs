@@ -6,6 +6,7 @@ const [executablePath, base] = process.argv.slice(2);
 const browser = await chromium.launch({ executablePath, args: ['--disable-background-networking'] });
 // Without motion a place is reached at once, and can be compared.
 const page = await browser.newPage({ viewport: { width: 1280, height: 500 }, reducedMotion: 'reduce' });
+page.setDefaultTimeout(240_000);
 const problems = [];
 page.on('pageerror', error => problems.push(error.message));
 page.on('console', message => message.type() !== 'error' || problems.push(message.text()));

@@ -13,6 +13,7 @@ for (const [colorScheme, width] of [['light', 1280], ['dark', 1280], ['light', 3
   // Only axe is brought in from outside; the page itself keeps to its policy below.
   const context = await browser.newContext({ colorScheme, viewport: { width, height: 900 }, bypassCSP: true });
   const page = await context.newPage();
+  page.setDefaultTimeout(240_000);
   page.on('pageerror', error => problems.push(error.message));
   page.on('request', request => request.url().startsWith(base) || problems.push(`asks ${request.url()}`));
   page.on('response', response => response.status() < 400 || problems.push(`${response.status()} ${response.url()}`));

@@ -322,7 +322,10 @@ class ControlPlaneTest {
                         server,
                         "--account",
                         rights.toString())) {
-            JsonNode status = until(api, "two nodes", now -> ready(now, 2));
+            JsonNode status = until(
+                    api,
+                    "two nodes and their figures",
+                    now -> ready(now, 2) && now.at("/nodes/0/shards").isInt() && now.has("certified"));
             assertThat(status.at("/nodes/0/shards").asInt()).isEqualTo(PlayedNodes.SHARDS);
             assertThat(status.path("certified").asText()).isEqualTo(PlayedNodes.CERTIFIED.toString());
             var backup = new ObjectMapper().createObjectNode();
@@ -359,7 +362,8 @@ class ControlPlaneTest {
                     .contains("replaces autonet-3, which runs what was there before")
                     .contains("from 4 nodes to 3 of 3")
                     .contains("VERSION_UNKNOWN");
-            assertThat(operator.text()).contains("Ready: all 3 nodes are ready").doesNotContain("FORBIDDEN");
+            operator.awaitWords("Ready: all 3 nodes are ready", 60);
+            assertThat(operator.text()).doesNotContain("FORBIDDEN");
         }
     }
 }

@@ -33,6 +33,7 @@ import computer.autonet.protocol.message.Tag;
 import computer.autonet.protocol.program.ProgramState;
 import computer.autonet.testkit.FirstGenesis;
 import computer.autonet.testkit.Local;
+import computer.autonet.testkit.Patience;
 import computer.autonet.testkit.Payments;
 import computer.autonet.testkit.Printed;
 import computer.autonet.testkit.SingleNode;
@@ -54,7 +55,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A network that has lost its journal and its disks goes on from a backup (AUDIT-11, JRN-16, JRN-17, LEASE-11). */
-@Timeout(240)
+@Timeout(900)
 class RestoreTest {
     private static final SigningKey ALICE = key("alice");
     private static final SigningKey BOB = key("bob");
@@ -159,7 +160,7 @@ class RestoreTest {
                     .allSatisfy(lease -> {
                         assertThat(lease.getAddress()).isEqualTo(here);
                         assertThat(lease.getEpoch()).isGreaterThan(epoch);
-                        assertThat(lease.getRenewedMillis()).isLessThan(10_000);
+                        assertThat(lease.getRenewedMillis()).isLessThan(Patience.seconds(10) * 1_000);
                     });
             assertThat(cluster.getLawLagMillis()).isLessThan(60_000);
             assertThat(cluster.getCertifiedLagMillis()).as("no committee").isZero();

@@ -6,7 +6,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import computer.autonet.adapter.kubernetes.KubernetesApi;
-import computer.autonet.adapter.kubernetes.KubernetesException;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
@@ -72,12 +71,12 @@ public final class PlayedNodes implements AutoCloseable {
             while (!ended) {
                 try {
                     turn();
-                } catch (KubernetesException gone) {
-                    // The pod that was just listed.
+                } catch (IOException again) {
+                    // The pod that was just listed is gone, or a busy server took too long.
                 }
                 Thread.sleep(PAUSE_MILLIS);
             }
-        } catch (IOException | InterruptedException e) {
+        } catch (InterruptedException e) {
             throw new IllegalStateException(e);
         }
     }

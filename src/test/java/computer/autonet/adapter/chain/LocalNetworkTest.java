@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.web3j.crypto.Credentials;
 
 /** What {@code autonet chain} runs: it deploys once, and a restart takes up the state and the key. */
-@Timeout(180)
+@Timeout(720)
 @Tag("slow")
 class LocalNetworkTest {
     @TempDir

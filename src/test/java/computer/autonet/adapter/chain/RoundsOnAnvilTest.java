@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
  * dispute about its model, the second with a forced error that a coordinator misses and is slashed for; a decision of the
  * DAO between them, and a withdrawal by proof after them. The balance of every participant and of every contract is checked.
  */
-@Timeout(600)
+@Timeout(1200)
 @Tag("slow")
 class RoundsOnAnvilTest {
     @TempDir

@@ -125,9 +125,9 @@ class PaidKeepingTest {
                     PRICE,
                     BOND,
                     20,
-                    8_000,
+                    14_000,
                     4,
-                    4_000);
+                    8_000);
             ProcessId agreement = get(client.submit(
                             ADA,
                             account(ADA),

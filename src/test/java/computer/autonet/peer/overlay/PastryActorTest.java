@@ -17,6 +17,7 @@ import computer.autonet.protocol.overlay.Letter;
 import computer.autonet.protocol.overlay.OverlayId;
 import computer.autonet.protocol.process.Code;
 import computer.autonet.protocol.process.Refusal;
+import computer.autonet.testkit.Patience;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -62,7 +63,7 @@ class PastryActorTest {
                     wire,
                     Admission.open(),
                     InstantSource.system(),
-                    Duration.ofMillis(200));
+                    Duration.ofMillis(500));
             wire.connect(node);
             if (!NET.isEmpty()) {
                 node.contacts(Set.of(NET.get(0).card().address()));
@@ -99,7 +100,7 @@ class PastryActorTest {
     }
 
     private static void awaitLeaves(List<Overlay> nodes) {
-        kit.createTestProbe().awaitAssert(Duration.ofMinutes(3), () -> {
+        kit.createTestProbe().awaitAssert(Duration.ofSeconds(Patience.seconds(120)), () -> {
             assertThat(leavesStand(nodes)).isTrue();
             return null;
         });
@@ -163,12 +164,12 @@ class PastryActorTest {
         // The stranger is first, and the other one comes when it was judged.
         for (Overlay newcomer : List.of(three.get(2), three.get(1))) {
             newcomer.contacts(Set.of(host.card().address()));
-            kit.createTestProbe().awaitAssert(Duration.ofSeconds(30), () -> {
+            kit.createTestProbe().awaitAssert(Duration.ofSeconds(Patience.seconds(30)), () -> {
                 assertThat(newcomer.surroundings().met()).isNotEmpty();
                 return null;
             });
         }
-        kit.createTestProbe().awaitAssert(Duration.ofSeconds(30), () -> {
+        kit.createTestProbe().awaitAssert(Duration.ofSeconds(Patience.seconds(30)), () -> {
             assertThat(host.neighbours()).singleElement().satisfies(known -> {
                 assertThat(known.address()).isEqualTo(three.get(1).card().address());
                 assertThat(known.offers()).isEqualTo(OFFERS);

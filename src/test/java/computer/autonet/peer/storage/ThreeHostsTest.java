@@ -31,6 +31,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.SubmissionPublisher;
@@ -106,6 +107,23 @@ class ThreeHostsTest {
         return new ObjectMapper().readTree(Printed.by(all.toArray(String[]::new)));
     }
 
+    /** Whether each storer has one shard. */
+    private static boolean isEven(Stored stored) {
+        return stored.keepers().size() == STORERS && stored.survives() == 4;
+    }
+
+    /** Looks until a field begins so: a storer that is slow to answer counts as having nothing. */
+    private static JsonNode await(Callable<JsonNode> look, String field, String beginning) throws Exception {
+        long deadline = Patience.until(60);
+        JsonNode seen = look.call();
+        while (!seen.get(field).asText().startsWith(beginning)) {
+            assertThat(System.nanoTime()).as("'%s' in %s", beginning, seen).isLessThan(deadline);
+            new CountDownLatch(1).await(1, TimeUnit.SECONDS);
+            seen = look.call();
+        }
+        return seen;
+    }
+
     private static JsonNode stat(GrpcBinding gateway, BlobId id) throws IOException {
         return said(gateway, "blob", "stat", id.toString());
     }
@@ -139,20 +157,16 @@ class ThreeHostsTest {
             byte[] content = content(3_000_000);
             int attempts = 0;
             for (int size = content.length + 1;
-                    !isNearestHere(net, BlobId.of(content))
-                            || put(net, claim(ADA, content, "10+4"), content)
-                                            .keepers()
-                                            .size()
-                                    > STORERS;
+                    !isNearestHere(net, BlobId.of(content)) || !isEven(put(net, claim(ADA, content, "10+4"), content));
                     size++) {
                 assertThat(attempts++).as("attempts").isLessThan(50);
                 content = content(size);
             }
             byte[] stored = content;
             BlobId id = BlobId.of(stored);
-            assertThat(stat(gateway, id).get("shards").asText()).isEqualTo("14 of 14");
-            JsonNode shown = said(gateway, "overlay", "show");
-            assertThat(shown.get("health").asText()).startsWith("13 of 13 nodes answered when last asked");
+            await(() -> stat(gateway, id), "shards", "14 of 14");
+            JsonNode shown =
+                    await(() -> said(gateway, "overlay", "show"), "health", "13 of 13 nodes answered when last asked");
             assertThat(shown.get("nodes")).hasSize(13).allSatisfy(node -> {
                 assertThat(node.get("leaf").asBoolean()).isTrue();
                 assertThat(node.get("micros").asLong()).isPositive();
@@ -172,7 +186,7 @@ class ThreeHostsTest {
 
             lost.kill();
             assertThat(get(net, id)).isEqualTo(stored);
-            assertThat(stat(gateway, id).get("shards").asText()).isEqualTo("10 of 14");
+            await(() -> stat(gateway, id), "shards", "10 of 14");
             awaitKnown(net, known -> known == STORERS - 4);
             everyLookupArrives(net, live);
 
@@ -184,12 +198,17 @@ class ThreeHostsTest {
 
             try (Forked back = host(1, four, ports)) {
                 awaitKnown(net, known -> known >= STORERS - 1);
-                for (DistantStorers.Storer storer : net.here) {
-                    storer.peer().sweepNow().toCompletableFuture().join();
-                }
-                assertThat(stat(gateway, id).get("shards").asText())
-                        .as("the four are back, and the shard of the fifth was made anew")
-                        .isEqualTo("14 of 14");
+                // The four are back, and the shard of the fifth is made anew.
+                await(
+                        () -> {
+                            net.here.forEach(storer -> storer.peer()
+                                    .sweepNow()
+                                    .toCompletableFuture()
+                                    .join());
+                            return stat(gateway, id);
+                        },
+                        "shards",
+                        "14 of 14");
                 assertThat(get(net, id)).isEqualTo(stored);
                 assertThat(back.isAlive() && other.isAlive()).isTrue();
             }
