@@ -63,13 +63,15 @@
     <!-- Off: Javadoc may be nothing but what a method throws, && binds before ||, arrays hold numbers, and nested records are named with their outer type. -->
     <compiler.findings>-Xplugin:ErrorProne -Xep:MissingSummary:OFF -Xep:OperatorPrecedence:OFF -Xep:ArrayRecordComponent:OFF -Xep:JavaLangClash:OFF -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/generated-test-sources/.* -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true</compiler.findings>
     <!-- Keystores of tests need not be costly to guess: with the JDK's usual counts that took half the time of tests of commands. -->
-    <surefire.argLine>-XX:+UseSerialGC -XX:MetaspaceSize=256m -Xmx2g -Djava.util.concurrent.ForkJoinPool.common.parallelism=4 -Dkeystore.pkcs12.keyPbeIterationCount=10 -Dkeystore.pkcs12.certPbeIterationCount=10 -Dkeystore.pkcs12.macIterationCount=10</surefire.argLine>
+    <surefire.argLine>-XX:TieredStopAtLevel=${tests.jit} -XX:ReservedCodeCacheSize=240m -XX:+UseSerialGC -XX:MetaspaceSize=256m -Xmx2g -Djava.util.concurrent.ForkJoinPool.common.parallelism=4 -Dkeystore.pkcs12.keyPbeIterationCount=10 -Dkeystore.pkcs12.certPbeIterationCount=10 -Dkeystore.pkcs12.macIterationCount=10</surefire.argLine>
     <!-- A test that hangs ends the build after these seconds, with the reports of those before it. -->
     <surefire.timeout>2700</surefire.timeout>
     <!-- What the first tier leaves out (CONTRIBUTING.md, "Two tiers"); nothing where -Dtest names a class. -->
     <tests.without>slow,soak</tests.without>
     <tests.with></tests.with>
     <tests.jvms>2</tests.jvms>
+    <!-- 1: the tests' JVMs compile quickly and not thoroughly. -DargLine on the command line does not reach them. -->
+    <tests.jit>4</tests.jit>
     <tests.reports>${project.build.directory}/surefire-reports</tests.reports>
     <argLine></argLine>
   </properties>
