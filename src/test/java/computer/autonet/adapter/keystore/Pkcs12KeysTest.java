@@ -7,9 +7,9 @@ import computer.autonet.base.Hash;
 import computer.autonet.port.KeysException;
 import computer.autonet.port.KeysException.Reason;
 import computer.autonet.protocol.crypto.Ed25519Key;
-import computer.autonet.protocol.crypto.RsaKey;
 import computer.autonet.protocol.crypto.Secp256k1Key;
 import computer.autonet.protocol.crypto.SigningKey;
+import computer.autonet.testkit.KnownRsaKey;
 import computer.autonet.testkit.Patience;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -74,7 +74,7 @@ class Pkcs12KeysTest {
         Map<String, SigningKey> keys = Map.of(
                 "alice", ed("alice"),
                 "bob", Secp256k1Key.ofSeed(Hash.digest("bob").toArray()),
-                "carol", RsaKey.ofSeed(Hash.digest("carol").toArray()));
+                "carol", KnownRsaKey.get());
         var store = Pkcs12Keys.create(file(), PASSWORD);
         assertThat(store.names()).isEmpty();
         keys.forEach(store::add);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import computer.autonet.base.Hash;
+import computer.autonet.testkit.KnownRsaKey;
 import java.math.BigInteger;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
@@ -12,8 +13,8 @@ import java.security.spec.MGF1ParameterSpec;
 import java.security.spec.PSSParameterSpec;
 import java.security.spec.RSAPrivateCrtKeySpec;
 import java.security.spec.RSAPublicKeySpec;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -21,14 +22,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 class RsaTest {
     private static final byte[] MESSAGE = Hash.digest("message").toArray();
 
-    private static RsaKey key;
+    private final RsaKey key = KnownRsaKey.get();
 
-    @BeforeAll
-    static void generate() {
-        key = RsaKey.ofSeed(Hash.digest("rsa").toArray());
-    }
-
-    private static boolean verify(byte[] message, byte[] signature) {
+    private boolean verify(byte[] message, byte[] signature) {
         return SignatureScheme.ARWEAVE.verify(key.owner().toArray(), message, signature);
     }
 
@@ -91,6 +87,14 @@ class RsaTest {
                 .isFalse();
         assertThat(SignatureScheme.ARWEAVE.verify(zero, MESSAGE, key.sign(MESSAGE)))
                 .isFalse();
+    }
+
+    @Test
+    @Tag("slow")
+    @Tag("computing")
+    @DisplayName("MSG-10 a seed keeps its key")
+    void ofSeed() {
+        assertThat(RsaKey.ofSeed(KnownRsaKey.SEED.toArray()).numbers()).isEqualTo(key.numbers());
     }
 
     @Test

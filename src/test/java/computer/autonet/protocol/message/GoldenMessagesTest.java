@@ -7,9 +7,9 @@ import computer.autonet.base.Hash;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
 import computer.autonet.protocol.crypto.Ed25519Key;
-import computer.autonet.protocol.crypto.RsaKey;
 import computer.autonet.protocol.crypto.Secp256k1Key;
 import computer.autonet.protocol.crypto.SigningKey;
+import computer.autonet.testkit.KnownRsaKey;
 import java.util.Optional;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -45,9 +45,9 @@ class GoldenMessagesTest {
     }
 
     @Test
-    @DisplayName("MSG-01 MSG-02 MSG-10 the RSA item keeps its bytes, and a seed its key")
+    @DisplayName("MSG-01 MSG-02 MSG-10 the RSA item keeps its bytes")
     void rsa() {
-        SigningKey key = RsaKey.ofSeed(Hash.digest("rsa").toArray());
+        SigningKey key = KnownRsaKey.get();
         assertThat(key.identity()).hasToString("923cddd4706b356009cbee9fe197ebc99aedaf6ab8f8b4770bda7ac0c4cc697d");
         assertThat(signedBy(key).id()).hasToString("4adaf3db76012e876df161b0de7621e40fc0636e9663a7885b3fe0d5b0ed9976");
     }
