@@ -127,7 +127,7 @@ class PaidKeepingTest {
                     20,
                     14_000,
                     4,
-                    8_000);
+                    7_000);
             ProcessId agreement = get(client.submit(
                             ADA,
                             account(ADA),
