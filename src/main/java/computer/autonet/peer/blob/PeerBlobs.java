@@ -27,6 +27,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
 import org.apache.pekko.actor.Address;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -138,31 +140,22 @@ public final class PeerBlobs implements Blobs {
      * that has not joined yet, or was given up itself, and sees nobody.
      */
     private boolean isAlone() {
-        Cluster cluster = Cluster.get(system);
-        if (!MAY_HOLD.contains(cluster.selfMember().status())) {
-            return false;
-        }
-        for (Member member : cluster.state().getMembers()) {
-            if (MAY_HOLD.contains(member.status()) && !member.equals(cluster.selfMember())) {
-                return false;
-            }
-        }
-        return true;
+        return MAY_HOLD.contains(Cluster.get(system).selfMember().status())
+                && otherMembers().noneMatch(member -> MAY_HOLD.contains(member.status()));
     }
 
     /** A node hears of a member before it hears where that keeps its blobs. */
     private boolean lacksAKeeper() {
+        List<Address> known =
+                keepers.stream().map(keeper -> keeper.path().address()).toList();
+        return otherMembers()
+                .anyMatch(member -> member.status().equals(MemberStatus.up()) && !known.contains(member.address()));
+    }
+
+    private Stream<Member> otherMembers() {
         Cluster cluster = Cluster.get(system);
-        Set<Address> known = new HashSet<>();
-        keepers.forEach(keeper -> known.add(keeper.path().address()));
-        for (Member member : cluster.state().getMembers()) {
-            if (member.status().equals(MemberStatus.up())
-                    && !member.equals(cluster.selfMember())
-                    && !known.contains(member.address())) {
-                return true;
-            }
-        }
-        return false;
+        return StreamSupport.stream(cluster.state().getMembers().spliterator(), false)
+                .filter(member -> !member.equals(cluster.selfMember()));
     }
 
     private boolean isReachable(ActorRef<KeeperRequest> peer) {
