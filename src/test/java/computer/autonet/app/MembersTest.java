@@ -33,8 +33,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import javax.net.ssl.SSLSocket;
@@ -78,7 +76,7 @@ class MembersTest {
                     .isZero();
             long deadline = Patience.until(120);
             while (shown(cluster, 0).equals(before)) {
-                pauseBefore(deadline);
+                Patience.pauseBefore(deadline, "the new certificate");
             }
             // Those who meet anew meet with it.
             cluster.nodes.get(1).kill();
@@ -98,16 +96,11 @@ class MembersTest {
         }
     }
 
-    private static void awaitGone(ThreeNodes cluster, String name) throws IOException, InterruptedException {
+    private static void awaitGone(ThreeNodes cluster, String name) throws IOException {
         long deadline = Patience.until(60);
         while (members(cluster, 0).contains(name)) {
-            pauseBefore(deadline);
+            Patience.pauseBefore(deadline, name + " has gone");
         }
-    }
-
-    private static void pauseBefore(long deadline) throws InterruptedException {
-        assertThat(System.nanoTime()).as("what is waited for has come").isLessThan(deadline);
-        new CountDownLatch(1).await(200, TimeUnit.MILLISECONDS);
     }
 
     private static List<String> members(ThreeNodes cluster, int asked) throws IOException {
@@ -155,7 +148,7 @@ class MembersTest {
         // It tells what the last look found, and the first may have come too early.
         long deadline = Patience.until(60);
         while (!get(at + "/ready").body().equals("ready\n")) {
-            pauseBefore(deadline);
+            Patience.pauseBefore(deadline, "it is ready");
         }
         assertThat(get(at + "/elsewhere").statusCode()).isEqualTo(404);
         String offered = cluster.metrics(0);
@@ -211,7 +204,7 @@ class MembersTest {
         long deadline = Patience.until(60);
         JsonNode members;
         do {
-            pauseBefore(deadline);
+            Patience.pauseBefore(deadline, "somebody hosts a shard");
             members = new ObjectMapper().readTree(get(uri).body()).get("members");
         } while (members.findValues("shards").stream().mapToInt(JsonNode::asInt).sum() == 0);
         assertThat(members.findValuesAsText("name")).containsExactlyInAnyOrder("a", "b", "c", "g");

@@ -25,6 +25,14 @@ public final class Patience {
         }
     }
 
+    /** Between two looks that cost something: fails if the moment of {@link #until} has come, and pauses otherwise. */
+    public static void pauseBefore(long deadline, String what) {
+        if (System.nanoTime() > deadline) {
+            throw new AssertionError("not in time: " + what);
+        }
+        LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(250));
+    }
+
     /** The moment at which waiting is over, as {@link System#nanoTime()} tells it. */
     public static long until(long aloneSeconds) {
         return System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds(aloneSeconds));

@@ -117,8 +117,7 @@ class ThreeHostsTest {
         long deadline = Patience.until(60);
         JsonNode seen = look.call();
         while (!seen.get(field).asText().startsWith(beginning)) {
-            assertThat(System.nanoTime()).as("'%s' in %s", beginning, seen).isLessThan(deadline);
-            new CountDownLatch(1).await(1, TimeUnit.SECONDS);
+            Patience.pauseBefore(deadline, "'" + beginning + "' in " + seen);
             seen = look.call();
         }
         return seen;
