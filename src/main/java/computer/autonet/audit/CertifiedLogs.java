@@ -127,6 +127,7 @@ public final class CertifiedLogs {
 
     private final Genesis genesis;
     private final LogSource source;
+    private final TimeMarks marks;
     private final ProcessId constitution;
 
     private CertifiedHeads heads = CertifiedHeads.NONE;
@@ -143,12 +144,12 @@ public final class CertifiedLogs {
 
     private final int threads;
 
-    public CertifiedLogs(Genesis genesis, LogSource source) {
-        this(genesis, source, 1);
-    }
-
-    /** @param threads that read and judge logs at the same time; a source must then answer several at once */
-    public CertifiedLogs(Genesis genesis, LogSource source, int threads) {
+    /**
+     * @param marks of the committee's log, at least up to the proposal that is checked: what that covers was written before it
+     * @param threads that read and judge logs at the same time; a source must then answer several at once
+     */
+    public CertifiedLogs(Genesis genesis, LogSource source, TimeMarks marks, int threads) {
+        this.marks = marks;
         this.genesis = genesis;
         this.source = source;
         this.threads = threads;
@@ -231,6 +232,7 @@ public final class CertifiedLogs {
                                                     source,
                                                     process,
                                                     entry.draft().slot())));
+                            marks.check(entry.draft(), log.state());
                         } else {
                             log.follow(entry);
                         }

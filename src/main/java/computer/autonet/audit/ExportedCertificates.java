@@ -30,6 +30,7 @@ final class ExportedCertificates {
     private final ExportFolder folder;
     private final ProcessId committee;
     private final Set<Hash> ids = new HashSet<>();
+    private final TimeMarks marks = new TimeMarks();
     private CertifiedHeads heads = CertifiedHeads.NONE;
     private Optional<SignedCertificate> last = Optional.empty();
     private Optional<String> problem = Optional.empty();
@@ -57,6 +58,7 @@ final class ExportedCertificates {
                 for (var stored : part) {
                     SealedEntry entry = EntryCodec.read(committee, stored);
                     log.follow(entry);
+                    marks.take(log.state());
                     if (entry.draft().events().stream().anyMatch(CommitteeEvent.Certified.class::isInstance)) {
                         take(((CommitteeState) log.state().domain())
                                 .certification()
@@ -95,6 +97,10 @@ final class ExportedCertificates {
     /** How far each log is certified. */
     CertifiedHeads heads() {
         return heads;
+    }
+
+    TimeMarks marks() {
+        return marks;
     }
 
     Optional<SignedCertificate> last() {

@@ -17,6 +17,7 @@ import computer.autonet.protocol.law.LawSchedule;
 import computer.autonet.protocol.process.Event;
 import computer.autonet.protocol.process.Input;
 import computer.autonet.protocol.process.ProcessState;
+import computer.autonet.protocol.process.TimeMark;
 import computer.autonet.v1.ExportManifest;
 import java.nio.file.Path;
 import java.util.HashSet;
@@ -42,6 +43,10 @@ public final class Exporter {
     private final Map<ProcessId, Replay<?, ?, ?>> logs = new TreeMap<>();
     /** The last slot that somebody received from, of logs that are not read so far. */
     private Map<ProcessId, Long> needed = new TreeMap<>();
+
+    private final TimeMarks marks = new TimeMarks();
+    /** That entries name, and the committee's log lacks as far as it is read. */
+    private final Set<TimeMark> namedMarks = new HashSet<>();
 
     private boolean complete;
     private boolean certified;
@@ -102,8 +107,10 @@ public final class Exporter {
         readUntilClosed(out, genesis);
         // AUDIT-09: after all others, as a law may come into force while they are read.
         ProcessId constitution = ExportedLaws.constitution(genesis);
-        readAll(out, genesis, constitution);
-        readUntilClosed(out, genesis);
+        do {
+            readAll(out, genesis, constitution);
+            readUntilClosed(out, genesis);
+        } while (readMarks(out, genesis));
         long entries = 0;
         var manifest = ExportManifest.newBuilder()
                 .setFormat(ExportFolder.FORMAT)
@@ -152,6 +159,19 @@ public final class Exporter {
                 readProposed(out, genesis);
             }
         } while (!needed.isEmpty());
+    }
+
+    /** AUDIT-02: returns whether the committee's log was read on. What it does not have, a host has invented, as an audit will say. */
+    private boolean readMarks(ExportFolder out, Genesis genesis) {
+        ProcessId committee = ExportedCertificates.committee(genesis);
+        namedMarks.removeIf(marks::has);
+        if (namedMarks.isEmpty()) {
+            return false;
+        }
+        namedMarks.clear();
+        readAll(out, genesis, committee);
+        readUntilClosed(out, genesis);
+        return true;
     }
 
     /**
@@ -235,17 +255,22 @@ public final class Exporter {
         }
         Replay<?, ?, ?> log =
                 logs.computeIfAbsent(process, p -> Replay.of(genesis, LawSchedule.unchanged(genesis.law()), p));
+        ProcessId committee = ExportedCertificates.committee(genesis);
         for (int from = 0; from < stored.size(); from += DECODED) {
             stored.subList(from, Math.min(stored.size(), from + DECODED)).parallelStream()
                     .map(bytes -> EntryCodec.read(process, bytes))
                     .toList()
-                    .forEach(entry -> follow(log, entry));
+                    .forEach(entry -> follow(log, entry, committee));
         }
         out.append(process, stored);
     }
 
-    private void follow(Replay<?, ?, ?> log, SealedEntry entry) {
+    private void follow(Replay<?, ?, ?> log, SealedEntry entry, ProcessId committee) {
         log.follow(entry);
+        if (entry.process().equals(committee)) {
+            marks.take(log.state());
+        }
+        entry.draft().mark().ifPresent(namedMarks::add);
         NamedBlobs.of(entry).forEach(blobs::add);
         if (certified) {
             requireCertified(entry);

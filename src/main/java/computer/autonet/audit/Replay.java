@@ -83,7 +83,7 @@ final class Replay<S, C extends Command, E extends Event> {
 
     /**
      * Judges the next input of a log again and compares (AUDIT-03). What other processes sent is taken as it stands here;
-     * {@link Traffic} compares it with their logs.
+     * {@link Traffic} compares it with their logs, and {@link TimeMarks} the stamp with the committee's.
      *
      * @param wrongMessage what {@link #message} found
      * @param results what is wrong with something that was computed elsewhere
@@ -157,7 +157,7 @@ final class Replay<S, C extends Command, E extends Event> {
         if (!(outcome instanceof Outcome.Record record)) {
             throw broken(draft.slot(), "the rules do not record this input: " + outcome);
         }
-        if (!record.draft().equals(draft)) {
+        if (!record.draft().naming(draft.mark()).equals(draft)) {
             throw broken(
                     draft.slot(),
                     "the rules decide otherwise: " + record.draft().events() + " and "

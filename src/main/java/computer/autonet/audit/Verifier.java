@@ -245,6 +245,7 @@ public final class Verifier {
                     SealedEntry entry = read.entry().get();
                     laws.requireFor(entry);
                     replay.judge(entry, read.wrongMessage(), results);
+                    certificates.marks().check(entry.draft(), replay.state());
                     if (certificates.endsAt(replay.state())) {
                         certificates.compare(replay.state(), StateCodec.root(replay.state()));
                     }

@@ -73,6 +73,11 @@ public final class Replica {
         return evolving.state.timestampMillis();
     }
 
+    /** All that follows from the entries so far. */
+    public ProcessState<?> process() {
+        return evolving.state;
+    }
+
     /** The kind's own state, such as a {@code TaskState}. */
     public Object state() {
         return evolving.state.domain();

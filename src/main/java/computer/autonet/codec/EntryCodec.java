@@ -12,6 +12,7 @@ import computer.autonet.protocol.process.Event;
 import computer.autonet.protocol.process.Input;
 import computer.autonet.protocol.process.Parcel;
 import computer.autonet.protocol.process.Result;
+import computer.autonet.protocol.process.TimeMark;
 import computer.autonet.v1.Entry;
 import computer.autonet.v1.EntryEvents;
 import computer.autonet.v1.EntryInput;
@@ -129,7 +130,8 @@ public final class EntryCodec {
                                     Ids.fromProto(p.getReceiver()),
                                     p.getSequence(),
                                     PayloadCodec.payload(p.getPayload())))
-                            .toList());
+                            .toList(),
+                    mark(input));
             Hash previous = Ids.hash(entry.getPrevious());
             Hash hash = Ids.hash(entry.getHash());
             Hash computed = hash(
@@ -175,6 +177,9 @@ public final class EntryCodec {
     private static EntryInput input(Draft draft) {
         var input = EntryInput.newBuilder();
         draft.law().map(LawCodec::toProto).ifPresent(input::setLaw);
+        draft.mark()
+                .ifPresent(mark ->
+                        input.getMarkBuilder().setId(Ids.bytes(mark.id())).setAtMillis(mark.atMillis()));
         if (draft.input() instanceof Input.Signed signed) {
             input.setSigned(Ids.bytes(signed.raw()));
         } else if (draft.input() instanceof Input.Tick tick) {
@@ -185,6 +190,13 @@ public final class EntryCodec {
             input.setFromProcess(PayloadCodec.toProto((Input.FromProcess) draft.input()));
         }
         return input.build();
+    }
+
+    private static Optional<TimeMark> mark(EntryInput input) {
+        return input.hasMark()
+                ? Optional.of(new TimeMark(
+                        Ids.hash(input.getMark().getId()), input.getMark().getAtMillis()))
+                : Optional.empty();
     }
 
     /** PROC-15. */

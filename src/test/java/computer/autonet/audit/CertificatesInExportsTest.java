@@ -15,9 +15,6 @@ import computer.autonet.protocol.committee.Batch;
 import computer.autonet.protocol.committee.Certificate;
 import computer.autonet.protocol.committee.CertifiedHeads;
 import computer.autonet.protocol.committee.CommitteeCommand;
-import computer.autonet.protocol.committee.CommitteeState;
-import computer.autonet.protocol.crypto.DerivedKeys;
-import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.law.Parameter;
 import computer.autonet.testkit.Mutations;
@@ -39,8 +36,7 @@ class CertificatesInExportsTest {
     private final Scene scene = new Scene();
     private final KernelNetwork network = scene.network;
     private final ProcessId committee = network.owned(Kind.COMMITTEE, network.genesis.networkId());
-    private final List<SigningKey> members = scene.keys.subList(5, 8);
-    private final CertifiedLogs logs = new CertifiedLogs(network.genesis, network);
+    private final Certifying members = new Certifying(scene);
 
     /** One who was paid and never did anything. */
     private final ProcessId paid = network.owned(Kind.ACCOUNT, Hash.digest("paid"));
@@ -54,38 +50,7 @@ class CertificatesInExportsTest {
                 network.account(scene.keys.get(0)),
                 new AccountCommand.Transfer(Hash.digest("paid"), Amount.ofTokens(5)));
         network.settle();
-        certify();
-    }
-
-    private CommitteeState state() {
-        return network.state(committee, CommitteeState.class);
-    }
-
-    private Certificate certify() {
-        return certify(() -> {});
-    }
-
-    /** @param agreed runs before anybody has signed */
-    private Certificate certify(Runnable agreed) {
-        var made = logs.next(state().certification().number(), network.nowMillis, state().beacon(), any -> true);
-        byte[] content = BatchCodec.encode(made.batch());
-        BlobId blob = BlobId.of(content);
-        network.blobs.put(blob, content);
-        Certificate next = CertifiedHeads.next(
-                logs.heads(), made.batch(), state().certification().parent(), blob);
-        network.submit(members.get(0), committee, new CommitteeCommand.Propose(next, network.nowMillis));
-        for (SigningKey member : members.subList(1, 3)) {
-            network.submit(member, committee, new CommitteeCommand.Approve(next.id(), 0));
-        }
-        agreed.run();
-        for (SigningKey member : members.subList(0, 2)) {
-            var signature = DerivedKeys.chain(member, network.account(member), 0)
-                    .signDigest(next.id().toArray());
-            network.submit(member, committee, new CommitteeCommand.Sign(next.id(), Bytes.of(signature)));
-        }
-        assertThat(state().certification().last().orElseThrow().certificate()).isEqualTo(next);
-        logs.take(made.batch(), made.part());
-        return next;
+        members.certify();
     }
 
     private void export(LogSource source) {
@@ -115,7 +80,7 @@ class CertificatesInExportsTest {
                 network.account(scene.keys.get(1)),
                 new AccountCommand.Transfer(Hash.digest("paid"), Amount.ofTokens(1)));
         network.settle();
-        Certificate newest = certify();
+        Certificate newest = members.certify();
         export(network);
         AuditReport report = verify(Optional.of(newest.id()));
         assertThat(report.problem()).isEmpty();
@@ -139,7 +104,7 @@ class CertificatesInExportsTest {
                 network.account(scene.keys.get(1)),
                 new AccountCommand.Transfer(Hash.digest("late"), Amount.ofTokens(1)));
         network.settle();
-        Certificate next = certify(() -> export(listedBefore(late)));
+        Certificate next = members.certify(() -> export(listedBefore(late)));
         Backup backup = Backup.open(folder);
         assertThat(backup.processes()).contains(late);
         assertThat(new ExportFolder(folder).hasBlob(next.batch())).isTrue();
@@ -148,13 +113,20 @@ class CertificatesInExportsTest {
     @Test
     void audit11AProposalOfRubbishKeepsNobodyFromTakingABackup() {
         network.nowMillis += 10_000;
-        var made = logs.next(state().certification().number(), network.nowMillis, state().beacon(), any -> true);
+        var made = members.logs.next(
+                members.state().certification().number(),
+                network.nowMillis,
+                members.state().beacon(),
+                any -> true);
         byte[] rubbish = {-1, -1, -1};
         network.blobs.put(BlobId.of(rubbish), rubbish);
         Certificate next = CertifiedHeads.next(
-                logs.heads(), made.batch(), state().certification().parent(), BlobId.of(rubbish));
-        network.submit(members.get(0), committee, new CommitteeCommand.Propose(next, network.nowMillis));
-        assertThat(state().certification().open()).isPresent();
+                members.logs.heads(),
+                made.batch(),
+                members.state().certification().parent(),
+                BlobId.of(rubbish));
+        network.submit(members.proposer(), committee, new CommitteeCommand.Propose(next, network.nowMillis));
+        assertThat(members.state().certification().open()).isPresent();
         export(network);
         assertThat(verify(Optional.empty()).problem()).isEmpty();
     }
@@ -168,14 +140,20 @@ class CertificatesInExportsTest {
                 network.account(scene.keys.get(1)),
                 new AccountCommand.Transfer(Hash.digest("paid"), Amount.ofTokens(1)));
         network.settle();
-        Batch honest = logs.next(state().certification().number(), network.nowMillis, state().beacon(), any -> true)
+        Batch honest = members.logs
+                .next(
+                        members.state().certification().number(),
+                        network.nowMillis,
+                        members.state().beacon(),
+                        any -> true)
                 .batch();
         List<Batch> read = Mutations.of(BatchCodec.encode(honest), 2_000)
                 .flatMap(this::following)
                 .toList();
         assertThat(read).hasSizeGreaterThan(200);
         assertThat(read)
-                .filteredOn(batch -> logs.check(batch, any -> true).part().isPresent())
+                .filteredOn(
+                        batch -> members.logs.check(batch, any -> true).part().isPresent())
                 .isNotEmpty()
                 .allSatisfy(batch -> {
                     assertThat(honest.logs()).containsAllEntriesOf(batch.logs());
@@ -184,14 +162,15 @@ class CertificatesInExportsTest {
         Law invented = honest.law().with(Parameter.SILENCE_CHARGE, 0);
         var lying = new Batch(
                 honest.network(), honest.number(), honest.atMillis(), honest.beacon(), invented, honest.logs());
-        assertThat(logs.check(lying, any -> true).part()).isEmpty();
-        assertThat(logs.check(honest, any -> true).part()).isPresent();
+        assertThat(members.logs.check(lying, any -> true).part()).isEmpty();
+        assertThat(members.logs.check(honest, any -> true).part()).isPresent();
     }
 
     private Stream<Batch> following(byte[] bytes) {
         try {
             Batch batch = BatchCodec.decode(bytes);
-            CertifiedHeads.next(logs.heads(), batch, state().certification().parent(), BlobId.of(bytes));
+            CertifiedHeads.next(
+                    members.logs.heads(), batch, members.state().certification().parent(), BlobId.of(bytes));
             return Stream.of(batch);
         } catch (CodecException | IllegalArgumentException refused) {
             return Stream.empty();
@@ -239,7 +218,12 @@ class CertificatesInExportsTest {
     void audit10AnotherHistoryLacksTheCertificatesOfThisOne() {
         export(new Scene().network);
         assertThat(verify(Optional.empty()).problem()).isEmpty();
-        Hash known = state().certification().last().orElseThrow().certificate().id();
+        Hash known = members.state()
+                .certification()
+                .last()
+                .orElseThrow()
+                .certificate()
+                .id();
         assertThat(verify(Optional.of(known)).problem()).isPresent();
     }
 }

@@ -42,7 +42,7 @@ class CertifiedLogsTest {
     private final ProcessId other = network.account(scene.keys.get(1));
 
     private CertifiedLogs logs(LogSource source) {
-        return new CertifiedLogs(network.genesis, source, 3);
+        return new CertifiedLogs(network.genesis, source, network.marks(), 3);
     }
 
     private CertifiedLogs.Made next(CertifiedLogs logs, long number) {

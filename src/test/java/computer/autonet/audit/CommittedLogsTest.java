@@ -114,6 +114,7 @@ class CommittedLogsTest {
                         "AccountCommand.Stamp",
                         "CommitteeCommand.Attend",
                         "CommitteeCommand.Leave",
+                        "CommitteeCommand.MarkTime",
                         "CommitteeCommand.Reject",
                         "CommitteeCommand.Settle",
                         "ConstitutionCommand.Enact",

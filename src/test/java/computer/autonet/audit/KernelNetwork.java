@@ -34,6 +34,7 @@ import computer.autonet.protocol.process.Payload;
 import computer.autonet.protocol.process.ProcessState;
 import computer.autonet.protocol.process.Result;
 import computer.autonet.testkit.FirstGenesis;
+import computer.autonet.testkit.Timekeeper;
 import java.math.BigInteger;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -59,6 +60,7 @@ public final class KernelNetwork implements LogSource {
     public long nowMillis = START_MILLIS;
 
     private final SortedMap<ProcessId, Host<?, ?, ?>> hosts = new TreeMap<>();
+    private final Timekeeper timekeeper;
 
     record Undelivered(ProcessId receiver, Input.FromProcess message) {}
 
@@ -81,6 +83,13 @@ public final class KernelNetwork implements LogSource {
                 assets,
                 key("treasury").identity(),
                 List.of(rich.get(0).identity()));
+        timekeeper = new Timekeeper(
+                genesis.networkId(),
+                message -> host(owned(Kind.COMMITTEE, genesis.networkId())).take(message));
+    }
+
+    TimeMarks marks() {
+        return timekeeper.marks();
     }
 
     public static SigningKey key(String name) {
@@ -269,10 +278,12 @@ public final class KernelNetwork implements LogSource {
             }
         }
 
-        private SealedEntry record(Draft draft) {
+        private SealedEntry record(Draft decided) {
+            Draft draft = timekeeper.bound(state, decided);
             SealedEntry entry = EntryCodec.seal(state.id(), draft, state.head());
             log.add(entry);
             state = kernel.evolve(state, draft, entry.hash());
+            timekeeper.recorded(state);
             List<Parcel> outbox = draft.outbox();
             for (int index = 0; index < outbox.size(); index++) {
                 Parcel parcel = outbox.get(index);

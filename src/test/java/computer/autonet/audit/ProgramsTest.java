@@ -410,7 +410,7 @@ class ProgramsTest {
         ProcessId program =
                 spawn("", "Module", ProgramState.text(BlobId.of(counter).hash()));
         count(program, 0, 1_100);
-        var certified = new CertifiedLogs(network.genesis, network);
+        var certified = new CertifiedLogs(network.genesis, network, network.marks(), 1);
         var beacon = new Beacon(1, Hash.digest("beacon"));
         CertifiedLogs.Made first = certified.next(1, network.nowMillis, beacon, any -> false);
         certified.take(first.batch(), first.part());

@@ -45,7 +45,7 @@ class CommitteeCommandsTest extends AtAShell {
                 Tables.<ProcessId, CommitteeState.Waiting>empty(),
                 new ProcessId(Kind.PROJECT, Hash.digest("project")),
                 request);
-        var none = new Certification(Optional.empty(), Optional.empty(), List.of(), 0);
+        var none = new Certification(Optional.empty(), Optional.empty(), List.of(), 0, 0);
         var alone = new CommitteeState(Tables.empty(), beacon, waiting, Optional.empty(), none);
         assertThat(CommitteeCommands.doing(alone, Law.FIRST)).isEqualTo("waits for members: 0 are there, 2 are needed");
         var open = new CommitteeState.Collection(0, 60_000, Tables.empty(), false);

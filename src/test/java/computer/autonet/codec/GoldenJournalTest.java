@@ -32,6 +32,7 @@ import computer.autonet.protocol.process.Payload;
 import computer.autonet.protocol.process.ProcessState;
 import computer.autonet.protocol.process.Receipts;
 import computer.autonet.protocol.process.Refusal;
+import computer.autonet.protocol.process.TimeMark;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.reflect.ParameterizedType;
@@ -170,6 +171,10 @@ class GoldenJournalTest {
             head = sealed.hash();
             outbox = outbox.after(account, draft, head);
         }
+        var mark = new TimeMark(Hash.digest("certificate"), 1_799_999_000_000L);
+        SealedEntry marked = EntryCodec.seal(account, log.get(2).naming(Optional.of(mark)), head);
+        assertThat(EntryCodec.read(account, marked.stored())).isEqualTo(marked);
+        lines.put("Entry.withMark", hex(marked.stored().toArray()));
         var state = new ProcessState<>(
                 account,
                 Law.FIRST,

@@ -14,6 +14,7 @@ import computer.autonet.process.door.Processes;
 import computer.autonet.process.host.ProcessRegions;
 import computer.autonet.protocol.constitution.ConstitutionGuard;
 import computer.autonet.protocol.law.LawSchedule;
+import computer.autonet.protocol.process.Horizon;
 import computer.autonet.testkit.LoneStorage;
 import computer.autonet.v1.GatewayServiceClient;
 import computer.autonet.v1.NodeMember;
@@ -68,6 +69,7 @@ public final class LiveNode implements AutoCloseable {
                 Entities.ALL,
                 Settlers.GENESIS,
                 LAWS,
+                () -> Horizon.OPEN,
                 new ConstitutionGuard(),
                 clock,
                 Leases.get(system),

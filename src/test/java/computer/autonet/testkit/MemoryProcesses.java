@@ -2,6 +2,7 @@ package computer.autonet.testkit;
 
 import computer.autonet.base.BlobId;
 import computer.autonet.base.Bytes;
+import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
 import computer.autonet.codec.EntryCodec;
 import computer.autonet.codec.KindCodec;
@@ -38,6 +39,7 @@ public final class MemoryProcesses {
     private Consumer<SealedEntry> logged = entry -> {};
 
     private final Evaluator.Shelf shelf;
+    private final Timekeeper timekeeper;
 
     public MemoryProcesses(Genesis genesis) {
         this(genesis, new NoShelf());
@@ -47,6 +49,8 @@ public final class MemoryProcesses {
     MemoryProcesses(Genesis genesis, Evaluator.Shelf shelf) {
         this.genesis = genesis;
         this.shelf = shelf;
+        ProcessId committee = ProcessId.owned(Kind.COMMITTEE, genesis.networkId(), genesis.networkId());
+        this.timekeeper = new Timekeeper(genesis.networkId(), message -> decide(host(committee), message));
     }
 
     private static final class NoShelf implements Evaluator.Shelf {
@@ -177,7 +181,8 @@ public final class MemoryProcesses {
             return decide(host, input);
         }
         if (outcome instanceof Outcome.Record record) {
-            SealedEntry entry = host.append(record.draft());
+            SealedEntry entry = host.append(timekeeper.bound(host.state, record.draft()));
+            timekeeper.recorded(host.state);
             entries++;
             logged.accept(entry);
         }

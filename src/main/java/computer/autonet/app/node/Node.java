@@ -10,6 +10,7 @@ import computer.autonet.adapter.lease.Leases;
 import computer.autonet.adapter.metrics.Metrics;
 import computer.autonet.app.settings.UserError;
 import computer.autonet.base.Hash;
+import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
 import computer.autonet.client.GatewayApi;
 import computer.autonet.client.NetworkClient;
@@ -32,9 +33,11 @@ import computer.autonet.peer.overlay.Overlay;
 import computer.autonet.peer.storage.PeerStorage;
 import computer.autonet.port.Evaluators;
 import computer.autonet.port.Trainer;
+import computer.autonet.process.door.FollowedHorizon;
 import computer.autonet.process.door.FollowedLaws;
 import computer.autonet.process.door.Processes;
 import computer.autonet.process.host.ProcessRegions;
+import computer.autonet.protocol.committee.CommitteeCommand;
 import computer.autonet.protocol.committee.SignedCertificate;
 import computer.autonet.protocol.constitution.ConstitutionGuard;
 import computer.autonet.protocol.crypto.Ed25519Key;
@@ -114,6 +117,7 @@ public final class Node implements AutoCloseable {
     private final ProcessRegions regions;
     private final Processes processes;
     private final FollowedLaws laws;
+    private final FollowedHorizon horizon;
     private Optional<MetricsServer> metricsServer = Optional.empty();
 
     private Node(
@@ -140,11 +144,14 @@ public final class Node implements AutoCloseable {
         this.ended = SystemEnd.of(system);
         this.laws = FollowedLaws.start(
                 system, genesis, InstantSource.system(), lacking -> TurnedAway.lacks(system, lacking.why()));
+        ProcessId committee = ProcessId.owned(Kind.COMMITTEE, genesis.networkId(), genesis.networkId());
+        this.horizon = new FollowedHorizon(system, committee, laws, InstantSource.system());
         this.regions = ProcessRegions.start(
                 system,
                 Entities.ALL,
                 genesis,
                 laws,
+                horizon,
                 new ConstitutionGuard(),
                 InstantSource.system(),
                 stamps,
@@ -175,6 +182,7 @@ public final class Node implements AutoCloseable {
         this.awareness = new Awareness(this::surroundings);
         this.api = new NodeGateway(endpoint, Materializer.createMaterializer(system));
         this.client = new NetworkClient(api);
+        horizon.follow(processes, () -> client.submit(storage.key(), committee, new CommitteeCommand.MarkTime()));
         this.keeping = new PaidKeeping(
                 client,
                 storage.key(),
@@ -438,9 +446,9 @@ public final class Node implements AutoCloseable {
         return survival;
     }
 
-    /** What gRPC health answers (NODE-04): a member within reach of a majority, whose journal and disk answer. */
+    /** What gRPC health answers (NODE-04): a member within reach of a majority, whose journal and disk answer, and which may record. */
     public boolean isServing() {
-        return awareness.fresh() && survival.health().good();
+        return awareness.fresh() && survival.health().good() && horizon.allowsNow();
     }
 
     /** Where other nodes reach this one. */

@@ -114,7 +114,10 @@ public final class Certifier implements AutoCloseable {
             FollowedCommittee followed = follow(genesis);
             Examiner read = examiner;
             if (read == null) {
-                read = new Examiner(network, followed, new CertifiedLogs(genesis, new NetworkLogs(network), readers));
+                read = new Examiner(
+                        network,
+                        followed,
+                        new CertifiedLogs(genesis, new NetworkLogs(network), followed.marks(), readers));
                 examiner = read;
             }
             for (var next = followed.next(); next.isPresent(); next = followed.next()) {

@@ -1,5 +1,6 @@
 package computer.autonet.engine.governance;
 
+import computer.autonet.audit.TimeMarks;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
 import computer.autonet.client.NetworkClient;
@@ -21,6 +22,10 @@ final class FollowedCommittee implements AutoCloseable {
     /** A certificate names the newest beacon that its proposer knew, which is one since the last. More are made only in a long halt. */
     private static final int BEACONS = 65_536;
 
+    /** A month of a network that is certified every ten seconds. An entry that has waited longer cannot be certified any more. */
+    private static final int MARKS = 262_144;
+
+    private final TimeMarks marks = new TimeMarks(MARKS);
     private final Replica replica;
     private final Subscription watch;
     private final Deque<SignedCertificate> certificates = new ArrayDeque<>();
@@ -41,6 +46,7 @@ final class FollowedCommittee implements AutoCloseable {
         if (!replica.take(entry)) {
             return;
         }
+        marks.take(replica.process());
         CommitteeState state = state();
         for (Event event : entry.draft().events()) {
             if (event instanceof CommitteeEvent.Certified) {
@@ -61,8 +67,13 @@ final class FollowedCommittee implements AutoCloseable {
         return watch.ended().toCompletableFuture().isDone();
     }
 
-    CommitteeState state() {
+    synchronized CommitteeState state() {
         return (CommitteeState) replica.state();
+    }
+
+    /** Those of every entry that {@link #state} has. */
+    TimeMarks marks() {
+        return marks;
     }
 
     synchronized boolean knows(Beacon beacon) {

@@ -5,6 +5,7 @@ import computer.autonet.port.Fencing;
 import computer.autonet.protocol.genesis.Genesis;
 import computer.autonet.protocol.law.LawSchedule;
 import computer.autonet.protocol.process.Guard;
+import computer.autonet.protocol.process.Horizon;
 import java.time.InstantSource;
 import java.util.function.Supplier;
 
@@ -12,6 +13,7 @@ import java.util.function.Supplier;
  * The services that all processes of a node share.
  *
  * @param laws which law decides when, as far as this node knows now
+ * @param horizon how far it may stamp entries
  * @param guard judges acts against the constitution
  * @param clock stamps inputs; the only clock that the protocol sees
  * @param blobs that this node can get now, for kinds that need more than their log holds
@@ -20,6 +22,7 @@ import java.util.function.Supplier;
 public record Host(
         Genesis genesis,
         Supplier<LawSchedule> laws,
+        Supplier<Horizon> horizon,
         Guard guard,
         InstantSource clock,
         Fencing fencing,
@@ -32,6 +35,17 @@ public record Host(
     Host stampedBy(InstantSource other) {
         return other.equals(clock)
                 ? this
-                : new Host(genesis, laws, guard, other, fencing, blobs, verifier, routes, settings, new Outages());
+                : new Host(
+                        genesis,
+                        laws,
+                        horizon,
+                        guard,
+                        other,
+                        fencing,
+                        blobs,
+                        verifier,
+                        routes,
+                        settings,
+                        new Outages());
     }
 }

@@ -6,8 +6,10 @@ import computer.autonet.codec.CodecException;
 import computer.autonet.codec.KindCodec;
 import computer.autonet.codec.KnownVersions;
 import computer.autonet.codec.PayloadCodec;
+import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.process.Command;
 import computer.autonet.protocol.process.Event;
+import computer.autonet.protocol.process.Horizon;
 import computer.autonet.protocol.process.Input;
 import computer.autonet.protocol.process.Kernel;
 import computer.autonet.protocol.process.Outcome;
@@ -48,7 +50,7 @@ public class ProcessActor<S, C extends Command, E extends Event>
     private static final Object IDLE_TIMER = "idle";
     private static final Object LAW_TIMER = "law";
 
-    /** How soon what waits for the law is looked at again. */
+    /** How soon what waits for the law, or for a mark of time, is looked at again. */
     private static final Duration LAW_PAUSE = Duration.ofMillis(200);
 
     private static final Object STANDSTILL_TIMER = "standstill";
@@ -174,13 +176,17 @@ public class ProcessActor<S, C extends Command, E extends Event>
         return writeSoon();
     }
 
-    /** LAW-06: a node that has not read the constitution's log for too long decides nothing; callers wait, or ask again. */
-    private boolean knowsTheLaw(Hosted<S> hosted) {
-        long timestamp = Math.max(host.clock().millis(), hosted.state().timestampMillis());
+    /**
+     * LAW-06, PROC-30: a node that has not heard of the constitution or of the committee for too long decides nothing; callers wait,
+     * or ask again.
+     */
+    private boolean mayDecide(ProcessState<S> state, long now, Horizon horizon) {
+        long timestamp = Math.max(now, state.timestampMillis());
+        Law law = kernel.lawAt(state, timestamp);
         // The constitution knows every law from its own log, also those that this program lacks.
-        return timestamp < kernel.knownUntilMillis(hosted.state())
-                && KnownVersions.lacking(kernel.lawAt(hosted.state(), timestamp))
-                        .isEmpty();
+        return timestamp < kernel.knownUntilMillis(state)
+                && KnownVersions.lacking(law).isEmpty()
+                && horizon.allows(id.kind(), timestamp, law);
     }
 
     // Messages of other processes
@@ -263,16 +269,18 @@ public class ProcessActor<S, C extends Command, E extends Event>
      * and answers then.
      */
     private Effect<JournalRecord, Hosted<S>> onWrite(Hosted<S> hosted, Local.Write write) {
-        if (!knowsTheLaw(hosted)) {
+        long now = host.clock().millis();
+        Horizon horizon = host.horizon().get();
+        if (!mayDecide(hosted.state(), now, horizon)) {
             // Processes send again; signers wait or ask again; a deadline stands.
             inputs.keepOwn();
             placement.timers().startSingleTimer(LAW_TIMER, write, LAW_PAUSE);
             return Effect().none();
         }
         writeDue = false;
-        long now = host.clock().millis();
         long lost = host.outages().lostMillis(hosted.state().timestampMillis(), now);
-        StateMachine.Batch<S> batch = judge.judge(hosted.state(), inputs, lost, now, epoch);
+        StateMachine.Batch<S> batch =
+                judge.judge(hosted.state(), inputs, lost, new StateMachine.Moment(now, epoch, horizon));
         if (batch.answers().isEmpty()) {
             return Effect().none();
         }

@@ -11,6 +11,7 @@ import computer.autonet.protocol.crypto.SignatureScheme;
 import computer.autonet.protocol.genesis.Genesis;
 import computer.autonet.protocol.law.LawSchedule;
 import computer.autonet.protocol.process.Guard;
+import computer.autonet.protocol.process.Horizon;
 import computer.autonet.wire.KryoSerializer;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -59,13 +60,15 @@ public final class ProcessRegions implements Routes {
     private ProcessRegions(
             Genesis genesis,
             Supplier<LawSchedule> laws,
+            Supplier<Horizon> horizon,
             Guard guard,
             InstantSource clock,
             Fencing fencing,
             Supplier<Blobs> blobs,
             SignatureChecks verifier,
             HostSettings settings) {
-        this.host = new Host(genesis, laws, guard, clock, fencing, blobs, verifier, this, settings, new Outages());
+        this.host =
+                new Host(genesis, laws, horizon, guard, clock, fencing, blobs, verifier, this, settings, new Outages());
     }
 
     /** HOST-14. */
@@ -79,11 +82,12 @@ public final class ProcessRegions implements Routes {
             Collection<HostedKind> kinds,
             Genesis genesis,
             Supplier<LawSchedule> laws,
+            Supplier<Horizon> horizon,
             Guard guard,
             InstantSource clock,
             Fencing fencing,
             Supplier<Blobs> blobs) {
-        return start(system, kinds, genesis, laws, guard, clock, process -> clock, fencing, blobs);
+        return start(system, kinds, genesis, laws, horizon, guard, clock, process -> clock, fencing, blobs);
     }
 
     /** @param stamps by which each process is stamped: the node's own clock, unless the host cheats */
@@ -92,6 +96,7 @@ public final class ProcessRegions implements Routes {
             Collection<HostedKind> kinds,
             Genesis genesis,
             Supplier<LawSchedule> laws,
+            Supplier<Horizon> horizon,
             Guard guard,
             InstantSource clock,
             Function<ProcessId, InstantSource> stamps,
@@ -102,7 +107,7 @@ public final class ProcessRegions implements Routes {
         var threads = system.dispatchers().lookup(DispatcherSelector.fromConfig("autonet.process.verifier-dispatcher"));
         threads.execute(SignatureScheme::hasten);
         var verifier = new SignatureChecks(genesis, threads, settings.maxVerifying());
-        var regions = new ProcessRegions(genesis, laws, guard, clock, fencing, blobs, verifier, settings);
+        var regions = new ProcessRegions(genesis, laws, horizon, guard, clock, fencing, blobs, verifier, settings);
         var shards = new Shards(settings.shards());
         ClusterSharding sharding = ClusterSharding.get(system);
         var plans = new EvenShards.Plans();

@@ -4,7 +4,9 @@ import computer.autonet.base.ProcessId;
 import computer.autonet.codec.EntryCodec;
 import computer.autonet.codec.SealedEntry;
 import computer.autonet.protocol.process.Command;
+import computer.autonet.protocol.process.Draft;
 import computer.autonet.protocol.process.Event;
+import computer.autonet.protocol.process.Horizon;
 import computer.autonet.protocol.process.Input;
 import computer.autonet.protocol.process.Kernel;
 import computer.autonet.protocol.process.Outbox;
@@ -66,6 +68,9 @@ final class StateMachine<S, C extends Command, E extends Event> {
         }
     }
 
+    /** When, under which lease and within which horizon one write is made. */
+    record Moment(long nowMillis, long epoch, Horizon horizon) {}
+
     private final ProcessId id;
     private final Kernel<S, C, E> kernel;
 
@@ -82,7 +87,7 @@ final class StateMachine<S, C extends Command, E extends Event> {
      *
      * @param lostMillis how long the host could record nothing since the last entry (PROC-24)
      */
-    Batch<S> judge(ProcessState<S> before, Inputs inputs, long lostMillis, long nowMillis, long epoch) {
+    Batch<S> judge(ProcessState<S> before, Inputs inputs, long lostMillis, Moment moment) {
         List<Runnable> answers = new ArrayList<>();
         List<JournalRecord.Made> entries = new ArrayList<>();
         ProcessState<S> state = before;
@@ -93,16 +98,16 @@ final class StateMachine<S, C extends Command, E extends Event> {
                 break;
             }
             if (answers.isEmpty()) {
-                Optional<Input.Tick> outage = kernel.afterOutage(state, lostMillis, nowMillis);
+                Optional<Input.Tick> outage = kernel.afterOutage(state, lostMillis, moment.nowMillis());
                 if (outage.isPresent()) {
-                    Judged<S> moved = judge(state, outage.get(), nowMillis, epoch);
+                    Judged<S> moved = judge(state, outage.get(), moment);
                     state = moved.after();
                     entries.addAll(moved.entries());
                 }
             }
             Judged<S> judged;
             try {
-                judged = judge(state, next.input(), nowMillis, epoch);
+                judged = judge(state, next.input(), moment);
             } catch (RuntimeException e) {
                 Optional<Refusal> refusal = fault(next.input(), e);
                 refusal.ifPresent(
@@ -137,7 +142,15 @@ final class StateMachine<S, C extends Command, E extends Event> {
     }
 
     /** HOST-02: due ticks first, then the input. */
-    Judged<S> judge(ProcessState<S> before, Input input, long nowMillis, long epoch) {
+    Judged<S> judge(ProcessState<S> before, Input input, Moment moment) {
+        // PROC-25 would give the entry that stamp.
+        if (input instanceof Input.FromProcess message
+                && message.sentMillis() > moment.nowMillis()
+                && !allows(before, message.sentMillis(), moment)) {
+            return new Judged<>(List.of(), new Outcome.Early(message.sentMillis()), Optional.empty(), before);
+        }
+        long nowMillis = moment.nowMillis();
+        long epoch = moment.epoch();
         List<JournalRecord.Made> entries = new ArrayList<>();
         ProcessState<S> state = before;
         Outcome outcome = kernel.decide(state, input, nowMillis, epoch);
@@ -148,19 +161,29 @@ final class StateMachine<S, C extends Command, E extends Event> {
                 throw new IllegalStateException(
                         "the rules do not move past deadline " + first.tick().dueMillis() + " of " + id);
             }
-            SealedEntry sealed = EntryCodec.seal(id, tick.draft(), state.head());
+            SealedEntry sealed = seal(state, tick.draft(), moment);
             state = kernel.evolve(state, sealed.draft(), sealed.hash());
             entries.add(new JournalRecord.Made(sealed, state));
             outcome = kernel.decide(state, input, nowMillis, epoch);
         }
         Optional<Receipt> receipt = Optional.empty();
         if (outcome instanceof Outcome.Record own) {
-            SealedEntry sealed = EntryCodec.seal(id, own.draft(), state.head());
+            SealedEntry sealed = seal(state, own.draft(), moment);
             receipt = Optional.of(Receipt.of(id, own.draft(), sealed.hash()));
             state = kernel.evolve(state, sealed.draft(), sealed.hash());
             entries.add(new JournalRecord.Made(sealed, state));
         }
         return new Judged<>(entries, outcome, receipt, state);
+    }
+
+    private boolean allows(ProcessState<S> state, long timestampMillis, Moment moment) {
+        return moment.horizon().allows(id.kind(), timestampMillis, kernel.lawAt(state, timestampMillis));
+    }
+
+    /** PROC-30. */
+    private SealedEntry seal(ProcessState<S> state, Draft entry, Moment moment) {
+        Draft bound = moment.horizon().bound(id.kind(), entry, entry.law().orElse(state.law()));
+        return EntryCodec.seal(id, bound, state.head());
     }
 
     Hosted<S> initial() {

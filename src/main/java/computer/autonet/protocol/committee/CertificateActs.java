@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** What members do for a certificate (docs/spec/certificate.md). */
+/** What members do for a certificate, and what anybody does where there is none (docs/spec/certificate.md). */
 record CertificateActs(CommitteeState state, Context context) {
     private static final String WATCH = "watch the committee, and act when it asks for it";
 
@@ -151,6 +151,17 @@ record CertificateActs(CommitteeState state, Context context) {
             progress.record(new CommitteeEvent.Signed(who, command.signature()));
             return progress.accepted();
         });
+    }
+
+    /** CERT-14: it needs no member, so that stakes return also where the committee is gone for good. */
+    Decision<CommitteeEvent> markTime() {
+        long due = state.certification().markDueMillis(context.law());
+        if (context.timestampMillis() < due) {
+            return Decision.refuse(Code.ALREADY_DONE, "no mark of time is due before " + due, "nothing is left to do");
+        }
+        var progress = new Progress(state, context);
+        progress.record(new CommitteeEvent.TimeMarked(context.timestampMillis()));
+        return progress.accepted();
     }
 
     /** CERT-07: who objects to it; all of them owe something once the others have agreed. */

@@ -4,6 +4,7 @@ import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
 import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.law.Parameter;
+import computer.autonet.protocol.process.TimeMark;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -13,10 +14,15 @@ import java.util.Optional;
  *
  * @param dropped whose proposals for the next certificate were not agreed to; they wait until others have tried
  * @param droppedMillis until when the last of these proposals had time; 0: there is none
+ * @param markedMillis when somebody last had the time marked since the last certificate; 0: nobody has
  */
 public record Certification(
-        Optional<SignedCertificate> last, Optional<Candidate> open, List<Identity> dropped, long droppedMillis) {
-    static final Certification NONE = new Certification(Optional.empty(), Optional.empty(), List.of(), 0);
+        Optional<SignedCertificate> last,
+        Optional<Candidate> open,
+        List<Identity> dropped,
+        long droppedMillis,
+        long markedMillis) {
+    static final Certification NONE = new Certification(Optional.empty(), Optional.empty(), List.of(), 0, 0);
 
     public Certification {
         dropped = List.copyOf(dropped);
@@ -44,8 +50,29 @@ public record Certification(
                 || nowMillis >= droppedMillis + law.get(Parameter.HEARTBEAT);
     }
 
+    /**
+     * CERT-14: the newest mark after an entry of the committee's log. That is the last certificate, unless it is too old.
+     *
+     * @param law by which that entry was decided
+     */
+    public TimeMark markAfter(Hash entry, long timestampMillis, Law law) {
+        return last.filter(signed -> timestampMillis < TimeMark.nextDueMillis(signed.atMillis(), law))
+                .map(signed -> new TimeMark(signed.certificate().id(), signed.atMillis()))
+                .orElseGet(() -> new TimeMark(entry, timestampMillis));
+    }
+
+    /** CERT-14: from when on anybody may have an entry written that is a mark. */
+    long markDueMillis(Law law) {
+        long certified = last.map(SignedCertificate::atMillis).orElse(0L);
+        return TimeMark.nextDueMillis(Math.max(certified, markedMillis), law);
+    }
+
+    Certification marked(long atMillis) {
+        return new Certification(last, open, dropped, droppedMillis, atMillis);
+    }
+
     Certification with(Candidate proposal) {
-        return new Certification(last, Optional.of(proposal), dropped, droppedMillis);
+        return new Certification(last, Optional.of(proposal), dropped, droppedMillis, markedMillis);
     }
 
     Certification drop() {
@@ -53,7 +80,7 @@ public record Certification(
         List<Identity> all = new ArrayList<>(dropped);
         all.remove(failed.proposer());
         all.add(failed.proposer());
-        return new Certification(last, Optional.empty(), all, failed.deadlineMillis());
+        return new Certification(last, Optional.empty(), all, failed.deadlineMillis(), markedMillis);
     }
 
     Certification complete() {
@@ -62,6 +89,7 @@ public record Certification(
                 Optional.of(new SignedCertificate(made.certificate(), made.atMillis(), made.signatures())),
                 Optional.empty(),
                 List.of(),
+                0,
                 0);
     }
 }

@@ -203,6 +203,14 @@ public sealed interface CommitteeCommand extends Command {
         }
     }
 
+    /** Signed by anybody: certificates are missing for long, and an entry of the committee is to stand in for one (CERT-14). */
+    record MarkTime() implements CommitteeCommand, Act {
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.on(this);
+        }
+    }
+
     /** An answer to each command. */
     interface Visitor<R> {
         R on(Enrol command);
@@ -224,5 +232,7 @@ public sealed interface CommitteeCommand extends Command {
         R on(Reject command);
 
         R on(Sign command);
+
+        R on(MarkTime command);
     }
 }

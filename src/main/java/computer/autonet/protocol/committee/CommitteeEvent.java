@@ -204,4 +204,12 @@ public sealed interface CommitteeEvent extends Event {
             return state.with(state.certification().complete());
         }
     }
+
+    /** This entry was written only to be a mark of time. */
+    record TimeMarked(long atMillis) implements CommitteeEvent {
+        @Override
+        public CommitteeState evolve(CommitteeState state) {
+            return state.with(state.certification().marked(atMillis));
+        }
+    }
 }

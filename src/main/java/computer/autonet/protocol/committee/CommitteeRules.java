@@ -306,5 +306,10 @@ public final class CommitteeRules implements Rules<CommitteeState, CommitteeComm
         public Decision<CommitteeEvent> on(CommitteeCommand.Sign command) {
             return new CertificateActs(state, context).sign(command);
         }
+
+        @Override
+        public Decision<CommitteeEvent> on(CommitteeCommand.MarkTime command) {
+            return new CertificateActs(state, context).markTime();
+        }
     }
 }

@@ -137,7 +137,9 @@ public enum Parameter {
     /** A deadline's tick that is logged later than this shows that the host was away. */
     TICK_GRACE(Unit.TIME, 2_000, 500, 60_000),
     /** How far the clocks of two hosts may differ before one does not take the other's messages at once (PROC-25). */
-    CLOCK_SKEW(Unit.TIME, 10_000, 1_000, 600_000);
+    CLOCK_SKEW(Unit.TIME, 10_000, 1_000, 600_000),
+    /** How far an entry may be stamped after the certificate that it names (PROC-30). */
+    STAMP_LEAD(Unit.TIME, 21_600_000, 10_000, days(7));
 
     private final Unit unit;
     private final long byDefault;

@@ -13,6 +13,7 @@ import java.util.stream.IntStream;
  * @param law by which this entry was decided (PROC-14); named by slot 0, and where it is not that of the entry before
  * @param bounced why the input, a message from a process, was not accepted
  * @param extendedMillis by how much open deadlines move, because the host was away when one fell due
+ * @param mark what bounds its timestamp (PROC-30); absent where it needs none
  */
 public record Draft(
         long slot,
@@ -23,13 +24,32 @@ public record Draft(
         List<Event> events,
         Optional<Refusal> bounced,
         long extendedMillis,
-        List<Parcel> outbox) {
+        List<Parcel> outbox,
+        Optional<TimeMark> mark) {
     public Draft {
         if (slot == 0 && law.isEmpty()) {
             throw new IllegalArgumentException("slot 0 names the law by which a log begins");
         }
         events = List.copyOf(events);
         outbox = List.copyOf(outbox);
+    }
+
+    /** As the rules decide it; its host adds the mark. */
+    public Draft(
+            long slot,
+            long epoch,
+            long timestampMillis,
+            Optional<Law> law,
+            Input input,
+            List<Event> events,
+            Optional<Refusal> bounced,
+            long extendedMillis,
+            List<Parcel> outbox) {
+        this(slot, epoch, timestampMillis, law, input, events, bounced, extendedMillis, outbox, Optional.empty());
+    }
+
+    public Draft naming(Optional<TimeMark> other) {
+        return new Draft(slot, epoch, timestampMillis, law, input, events, bounced, extendedMillis, outbox, other);
     }
 
     /** GATE-04: what this entry of {@code self} created: whose id follows from a place in its outbox. */

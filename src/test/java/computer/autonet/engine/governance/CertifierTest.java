@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.ByteString;
 import com.typesafe.config.ConfigFactory;
 import computer.autonet.audit.CertifiedLogs;
+import computer.autonet.audit.TimeMarks;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Asset;
 import computer.autonet.base.BlobId;
@@ -170,7 +171,7 @@ class CertifierTest {
         Batch batch = BatchCodec.decode(get(client.getBlob(first.batch())));
         assertThat(CertifiedHeads.next(CertifiedHeads.NONE, batch, Certificate.NO_PARENT, first.batch()))
                 .isEqualTo(first);
-        var outsider = new CertifiedLogs(genesis, new NetworkLogs(client));
+        var outsider = new CertifiedLogs(genesis, new NetworkLogs(client), new TimeMarks(), 1);
         outsider.follow(batch);
 
         get(client.submit(
@@ -326,7 +327,7 @@ class CertifierTest {
     }
 
     private Batch everything(NetworkClient through) {
-        return new CertifiedLogs(genesis, new NetworkLogs(through))
+        return new CertifiedLogs(genesis, new NetworkLogs(through), new TimeMarks(), 1)
                 .next(1, now(), state().beacon(), any -> false)
                 .batch();
     }
@@ -404,7 +405,7 @@ class CertifierTest {
                 .containsOnlyKeys(members.get(0).identity());
 
         network.tickNext();
-        Batch all = new CertifiedLogs(genesis, new NetworkLogs(client))
+        Batch all = new CertifiedLogs(genesis, new NetworkLogs(client), new TimeMarks(), 1)
                 .next(3, now(), state().beacon(), any -> false)
                 .batch();
         Hash complete = propose(members.get(1), CertifiedHeads.NONE, all);

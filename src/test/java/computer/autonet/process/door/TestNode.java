@@ -10,6 +10,7 @@ import computer.autonet.process.host.HostedKind;
 import computer.autonet.process.host.ProcessRegions;
 import computer.autonet.protocol.constitution.ConstitutionGuard;
 import computer.autonet.protocol.law.LawSchedule;
+import computer.autonet.protocol.process.Horizon;
 import computer.autonet.testkit.HeldBlobs;
 import computer.autonet.testkit.People;
 import java.nio.file.Path;
@@ -54,6 +55,7 @@ final class TestNode implements AutoCloseable {
                 kinds,
                 People.GENESIS,
                 () -> LawSchedule.unchanged(People.GENESIS.law()),
+                () -> Horizon.OPEN,
                 new ConstitutionGuard(),
                 clock,
                 Leases.get(system),

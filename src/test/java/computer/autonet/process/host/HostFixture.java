@@ -13,6 +13,7 @@ import computer.autonet.port.Fencing;
 import computer.autonet.protocol.account.AccountState;
 import computer.autonet.protocol.constitution.ConstitutionGuard;
 import computer.autonet.protocol.law.LawSchedule;
+import computer.autonet.protocol.process.Horizon;
 import computer.autonet.testkit.HeldBlobs;
 import computer.autonet.testkit.People;
 import computer.autonet.wire.ParsedBytes;
@@ -119,6 +120,7 @@ public final class HostFixture implements AutoCloseable {
         this.host = new Host(
                 People.GENESIS,
                 () -> laws,
+                () -> horizon,
                 new ConstitutionGuard(),
                 hand,
                 hand,
@@ -130,6 +132,7 @@ public final class HostFixture implements AutoCloseable {
     }
 
     volatile LawSchedule laws = LawSchedule.unchanged(People.GENESIS.law());
+    volatile Horizon horizon = Horizon.OPEN;
 
     public ActorRef<Request> start(ProcessId id, HostedKind kind) {
         return start(id, kind, hand);

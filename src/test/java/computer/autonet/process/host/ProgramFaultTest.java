@@ -17,6 +17,7 @@ import computer.autonet.protocol.process.Command;
 import computer.autonet.protocol.process.Context;
 import computer.autonet.protocol.process.Decision;
 import computer.autonet.protocol.process.Event;
+import computer.autonet.protocol.process.Horizon;
 import computer.autonet.protocol.process.Input;
 import computer.autonet.protocol.process.Kernel;
 import computer.autonet.protocol.process.Payload;
@@ -108,7 +109,8 @@ class ProgramFaultTest {
         var inputs = new Inputs(self, 1);
         var answers = new ArrayList<String>();
         inputs.add(input, (outcome, receipt) -> answers.add(outcome.toString()));
-        var batch = new StateMachine<>(self, kernel).judge(kernel.initial(self), inputs, 0, HostFixture.START, 1);
+        var batch = new StateMachine<>(self, kernel)
+                .judge(kernel.initial(self), inputs, 0, new StateMachine.Moment(HostFixture.START, 1, Horizon.OPEN));
         assertThat(batch.entries()).isEmpty();
         batch.answers().forEach(Runnable::run);
         assertThat(inputs.hasReady()).isFalse();

@@ -27,8 +27,11 @@ import computer.autonet.protocol.committee.CommitteeState;
 import computer.autonet.protocol.committee.SignedCertificate;
 import computer.autonet.protocol.crypto.Secp256k1Key;
 import computer.autonet.protocol.crypto.VrfKey;
+import computer.autonet.protocol.law.Law;
+import computer.autonet.protocol.law.Parameter;
 import computer.autonet.protocol.process.Code;
 import computer.autonet.protocol.process.Decision;
+import computer.autonet.protocol.process.TimeMark;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -37,7 +40,7 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** The rules CERT-02 to CERT-07, each by its sentence. Four members: a, b and c with 500 ATN, d with 1,000. */
+/** The rules CERT-02 to CERT-07 and CERT-14, each by its sentence. Four members: a, b and c with 500 ATN, d with 1,000. */
 class CertificateRulesTest {
     private static final ProcessId BROKEN = process(Kind.TASK, "broken");
 
@@ -155,6 +158,30 @@ class CertificateRulesTest {
         assertThat(open().certificate().parent())
                 .isEqualTo(last().orElseThrow().certificate().id());
         refused(propose("b", "other"), Code.WRONG_PHASE);
+    }
+
+    @Test
+    void cert14AnybodyHasTheTimeMarkedWhenTheLastCertificateIsHalfALeadOldAndThenNotAgainForAsLong() {
+        long half = Law.FIRST.get(Parameter.STAMP_LEAD) / 2;
+        certify("logs");
+        for (int marks = 0; marks < 2; marks++) {
+            committee.nowMillis += half - 1;
+            refused(committee.ask(identity("stranger"), new CommitteeCommand.MarkTime()), Code.ALREADY_DONE);
+            committee.nowMillis += 1;
+            accepted(committee.ask(identity("stranger"), new CommitteeCommand.MarkTime()));
+        }
+    }
+
+    @Test
+    void cert14AnEntryOfTheCommitteeIsAMarkOnlyWhereTheLastCertificateIsHalfALeadOld() {
+        Hash entry = Hash.digest("entry");
+        certify("logs");
+        long certified = committee.nowMillis;
+        long old = certified + Law.FIRST.get(Parameter.STAMP_LEAD) / 2;
+        assertThat(committee.state.certification().markAfter(entry, old - 1, Law.FIRST))
+                .isEqualTo(new TimeMark(last().orElseThrow().certificate().id(), certified));
+        assertThat(committee.state.certification().markAfter(entry, old, Law.FIRST))
+                .isEqualTo(new TimeMark(entry, old));
     }
 
     @Test

@@ -18,6 +18,7 @@ import computer.autonet.protocol.process.Outcome;
 import computer.autonet.protocol.process.ProcessState;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
@@ -142,7 +143,7 @@ final class Host<S, C extends Command, E extends Event> {
         for (Stored stored : journal) {
             Draft draft = stored.draft();
             Outcome outcome = kernel.decide(replayed, draft.input(), draft.timestampMillis(), draft.epoch());
-            assertThat(outcome).isEqualTo(new Outcome.Record(draft));
+            assertThat(outcome).isEqualTo(new Outcome.Record(draft.naming(Optional.empty())));
             replayed = kernel.evolve(replayed, draft, stored.hash());
         }
         assertThat(replayed).isEqualTo(state);

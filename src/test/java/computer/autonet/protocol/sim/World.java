@@ -28,6 +28,7 @@ import computer.autonet.protocol.process.Outcome;
 import computer.autonet.protocol.process.Owed;
 import computer.autonet.protocol.process.Parcel;
 import computer.autonet.protocol.process.ProcessState;
+import computer.autonet.testkit.Timekeeper;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -71,6 +72,7 @@ final class World {
             : Long.compare(a.order(), b.order()));
     private final Map<List<Object>, ProcessId> names = new HashMap<>();
     private final Kernels kernels;
+    private final Timekeeper timekeeper;
     private final long skewMillis;
     private Faults faults;
     private long nowMillis = 1_000_000;
@@ -117,6 +119,7 @@ final class World {
                 guardians);
         this.invariants = new Invariants(genesis.issued());
         this.kernels = new Kernels(genesis, this::laws, real);
+        this.timekeeper = new Timekeeper(genesis.networkId(), message -> offer(committee(), message));
         this.skewMillis = real ? MOST_SKEW_MILLIS : 0;
         funded.forEach(identity -> host(account(identity)));
     }
@@ -216,7 +219,13 @@ final class World {
                     return Optional.empty();
                 }
             } else if (outcome instanceof Outcome.Record record) {
-                return write(host, record) ? Optional.of(outcome) : Optional.empty();
+                if (!timekeeper.allows(host.state(), record.draft())) {
+                    // PROC-30: the committee is down. Everything else is sent again.
+                    after(1_000, () -> alarm(host));
+                    return Optional.empty();
+                }
+                var bound = new Outcome.Record(timekeeper.bound(host.state(), record.draft()));
+                return write(host, bound) ? Optional.of(bound) : Optional.empty();
             } else {
                 return Optional.of(outcome);
             }
@@ -241,6 +250,7 @@ final class World {
         } else {
             host.apply(stored);
         }
+        timekeeper.recorded(host.state());
         invariants.afterEntry(before, dueBefore, stored.draft(), stored.hash(), host.state(), host.deadlineMillis());
         if (!crashes) {
             stored.draft().outbox().forEach(parcel -> deliverSoon(host, parcel));

@@ -1,0 +1,83 @@
+package computer.autonet.audit;
+
+import computer.autonet.base.Newest;
+import computer.autonet.base.ProcessId;
+import computer.autonet.protocol.committee.CommitteeState;
+import computer.autonet.protocol.process.Draft;
+import computer.autonet.protocol.process.Horizon;
+import computer.autonet.protocol.process.ProcessState;
+import computer.autonet.protocol.process.TimeMark;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.Optional;
+import java.util.Set;
+
+/** The marks of time that the committee's log has had so far (CERT-14), with which the stamps of other logs are compared. */
+public final class TimeMarks {
+    private final Set<TimeMark> marks;
+    private Horizon horizon = Horizon.OPEN;
+
+    /** Keeps them all. */
+    public TimeMarks() {
+        this(Integer.MAX_VALUE);
+    }
+
+    /** @param most that it keeps; the oldest are forgotten */
+    public TimeMarks(int most) {
+        this.marks = Collections.newSetFromMap(new Newest<>(most));
+    }
+
+    /** @param committee its state after each of its entries, in their order */
+    public synchronized void take(ProcessState<?> committee) {
+        TimeMark newest = ((CommitteeState) committee.domain())
+                .certification()
+                .markAfter(committee.head(), committee.timestampMillis(), committee.law());
+        marks.add(newest);
+        long origin = committee.nextSlot() == 1 ? committee.timestampMillis() : horizon.originMillis();
+        horizon = new Horizon(origin, Optional.of(newest));
+    }
+
+    /** That of a host that has read as much. */
+    public synchronized Horizon horizon() {
+        return horizon;
+    }
+
+    synchronized boolean has(TimeMark mark) {
+        return marks.contains(mark);
+    }
+
+    /**
+     * PROC-30.
+     *
+     * @param after the state after the entry
+     * @throws Replay.Broken if it is stamped later than the network can have been
+     */
+    void check(Draft entry, ProcessState<?> after) throws Replay.Broken {
+        ProcessId process = after.id();
+        long stamp = entry.timestampMillis();
+        if (entry.mark().isEmpty()) {
+            if (horizon().needsMark(process.kind(), stamp, after.law())) {
+                throw broken(process, entry, "and names no certificate");
+            }
+            return;
+        }
+        TimeMark mark = entry.mark().get();
+        if (!mark.covers(stamp, after.law())) {
+            throw broken(
+                    process,
+                    entry,
+                    "more than the law's stamp-lead after the certificate that it names, of "
+                            + Instant.ofEpochMilli(mark.atMillis()));
+        }
+        if (!has(mark)) {
+            throw broken(process, entry, "and names certificate " + mark.id() + ", which the committee's log lacks");
+        }
+    }
+
+    private static Replay.Broken broken(ProcessId process, Draft entry, String why) {
+        return new Replay.Broken(new Finding(
+                process.toString(),
+                entry.slot(),
+                "it is stamped " + Instant.ofEpochMilli(entry.timestampMillis()) + ", " + why));
+    }
+}

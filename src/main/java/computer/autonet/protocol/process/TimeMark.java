@@ -1,0 +1,27 @@
+package computer.autonet.protocol.process;
+
+import computer.autonet.base.Hash;
+import computer.autonet.protocol.law.Law;
+import computer.autonet.protocol.law.Parameter;
+
+/**
+ * A time that the network had reached (CERT-14). Nobody knows its id beforehand, so an entry that names it was written after it.
+ *
+ * @param id of a certificate; where certificates are missing, the hash of an entry of the committee
+ * @param atMillis the time of that certificate or entry
+ */
+public record TimeMark(Hash id, long atMillis) {
+    /** PROC-30: whether an entry that names this mark may have this timestamp. */
+    public boolean covers(long timestampMillis, Law law) {
+        return isWithinLead(atMillis, timestampMillis, law);
+    }
+
+    static boolean isWithinLead(long sinceMillis, long timestampMillis, Law law) {
+        return timestampMillis <= sinceMillis + law.get(Parameter.STAMP_LEAD);
+    }
+
+    /** CERT-14: when the next mark is due. The other half of the lead is the time to make it, and to tell all hosts. */
+    public static long nextDueMillis(long lastMillis, Law law) {
+        return lastMillis + law.get(Parameter.STAMP_LEAD) / 2;
+    }
+}
