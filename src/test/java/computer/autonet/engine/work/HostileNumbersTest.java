@@ -1,8 +1,5 @@
 package computer.autonet.engine.work;
 
-import static computer.autonet.engine.work.WorkEngineTest.finishes;
-import static computer.autonet.engine.work.WorkEngineTest.staff;
-import static computer.autonet.engine.work.WorkEngineTest.uncharged;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import computer.autonet.base.Amount;
@@ -54,19 +51,19 @@ class HostileNumbersTest {
     void train12WhoShowsPointsThatAreNoNumbersIsSilentAndNobodyElsePays() {
         try (var town = new Town(1, 3, 3, false, 1, 2)) {
             WorkEngine engine = town.engine();
-            staff(town, engine, 2, 3);
+            town.staff(engine, 2, 3);
             town.solver(engine, 8, new Duties() {
                 @Override
                 public Duty solver(ParticipantContext context, Examples data) {
                     return new ShowsNoNumbers(context, data);
                 }
             });
-            finishes(town);
+            town.finishes();
             assertThat(town.state().summaries())
                     .singleElement()
                     .satisfies(round -> assertThat(round.silent())
                             .containsExactly(Town.key(8).identity()));
-            uncharged(town, Role.COORDINATOR);
+            town.chargedNobody(Role.COORDINATOR);
         }
     }
 
@@ -75,14 +72,14 @@ class HostileNumbersTest {
     void train12ARunWithHugeMomentsEarnsNothingAndCostsNothing() {
         try (var town = new Town(1, 2, 3, false, 1, 2)) {
             town.trainer.moment = 3e38f;
-            staff(town, town.engine(), 2, 3);
+            town.staff(town.engine(), 2, 3);
             town.run(state -> !state.summaries().isEmpty());
             RoundSummary round = town.state().summaries().get(0);
             assertThat(round.accepted()).isEmpty();
             assertThat(round.rejected()).hasSize(2);
             assertThat(town.member(Role.SOLVER, 3).earned()).isEqualTo(Amount.ZERO);
-            uncharged(town, Role.SOLVER);
-            uncharged(town, Role.COORDINATOR);
+            town.chargedNobody(Role.SOLVER);
+            town.chargedNobody(Role.COORDINATOR);
         }
     }
 
@@ -91,7 +88,7 @@ class HostileNumbersTest {
     void work21AnUpdateThatNobodyCouldTrainFromIsRejected() {
         try (var town = new Town(1, 1, 3, true)) {
             WorkEngine engine = town.engine();
-            staff(town, engine, 0, 3);
+            town.staff(engine, 0, 3);
             town.solver(engine, 8, new Duties() {
                 @Override
                 public Duty solver(ParticipantContext context, Examples data) {

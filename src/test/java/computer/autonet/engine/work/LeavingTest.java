@@ -1,7 +1,5 @@
 package computer.autonet.engine.work;
 
-import static computer.autonet.engine.work.WorkEngineTest.finishes;
-import static computer.autonet.engine.work.WorkEngineTest.uncharged;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import computer.autonet.client.NetworkClient;
@@ -117,11 +115,11 @@ class LeavingTest {
             assertThat(seat.hasLeft()).as("only before its draw").isEqualTo(phase == TaskState.AwaitingSolutions.class);
 
             holding.let().complete(null);
-            finishes(town);
+            town.finishes();
             Town.get(left);
             Town.get(toldAgain);
-            uncharged(town, Role.SOLVER);
-            uncharged(town, Role.COORDINATOR);
+            town.chargedNobody(Role.SOLVER);
+            town.chargedNobody(Role.COORDINATOR);
         }
     }
 }

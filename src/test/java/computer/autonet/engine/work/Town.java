@@ -1,5 +1,7 @@
 package computer.autonet.engine.work;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import com.typesafe.config.ConfigFactory;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Asset;
@@ -221,7 +223,18 @@ public final class Town implements AutoCloseable {
         return engine;
     }
 
-    /** Proposer 1, aggregator 2, solvers from 3 on, coordinators from 13 on. */
+    /** Honest people in all roles: proposer 1, aggregator 2, solvers from 3 on, coordinators from 13 on. */
+    void staff(WorkEngine engine, int solvers, int coordinators) {
+        proposer(engine, 1, Behaviour.HONEST);
+        aggregator(engine, 2);
+        for (int i = 0; i < solvers; i++) {
+            solver(engine, 3 + i, Behaviour.HONEST);
+        }
+        for (int i = 0; i < coordinators; i++) {
+            coordinator(engine, 13 + i, Behaviour.HONEST);
+        }
+    }
+
     Participant proposer(WorkEngine engine, int person, Behaviour behaviour) {
         return added(engine.proposer(key(person), project, STAKE, Town::truth, behaviour));
     }
@@ -249,6 +262,24 @@ public final class Town implements AutoCloseable {
 
     Member member(Role role, int person) {
         return Tables.at(state().roster(), new MemberKey(role, key(person).identity()));
+    }
+
+    ProcessId owned(Kind kind, int person) {
+        return ProcessId.owned(kind, genesis.networkId(), key(person).identity().address());
+    }
+
+    /** Fails unless the role has members, and none of them was charged. */
+    void chargedNobody(Role role) {
+        assertThat(state().roster().entrySet())
+                .filteredOn(member -> member.getKey().role() == role)
+                .isNotEmpty()
+                .allSatisfy(member -> assertThat(member.getValue().charged()).isEqualTo(Amount.ZERO));
+    }
+
+    /** Runs the project, and fails unless it is complete then. */
+    void finishes() {
+        run();
+        assertThat(state().stage()).as(String.join("\n", events)).isInstanceOf(Stage.Complete.class);
     }
 
     /** Lets time pass, whenever all are idle, until the project is complete or has paused. */
