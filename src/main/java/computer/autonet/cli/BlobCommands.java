@@ -3,22 +3,14 @@ package computer.autonet.cli;
 import computer.autonet.base.Amount;
 import computer.autonet.base.BlobId;
 import computer.autonet.base.Bytes;
-import computer.autonet.base.Cid;
-import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
-import computer.autonet.client.NetworkInfo;
 import computer.autonet.codec.Ids;
-import computer.autonet.codec.StorageCodec;
-import computer.autonet.codec.StorageCodec.Wish;
 import computer.autonet.protocol.agreement.AgreementTerms;
-import computer.autonet.protocol.agreement.KeptBlob;
 import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.storage.Policy;
 import computer.autonet.v1.ListBlobsRequest;
-import computer.autonet.v1.ProlongBlobRequest;
-import computer.autonet.v1.ReleaseBlobRequest;
 import computer.autonet.v1.RepairBlobRequest;
 import computer.autonet.v1.SpreadBlob;
 import computer.autonet.v1.StatBlobRequest;
@@ -29,14 +21,9 @@ import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.function.BiFunction;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -56,15 +43,6 @@ import picocli.CommandLine.Spec;
             "A blob is named by the SHA-256 of its bytes, or by the same as a CID."
         })
 final class BlobCommands implements Runnable {
-    /** Of an audit: whoever lacks half of the chunks is found out in 15 of 16. */
-    private static final int SAMPLES = 4;
-
-    /** How long a node has for the answer to an audit, if the period is long enough. */
-    private static final long ANSWER_MILLIS = Duration.ofMinutes(10).toMillis();
-
-    /** BLOB-09: what a CID names that is the blob's own, and not that of a list of blocks. */
-    private static final String RAW = "raw bytes";
-
     private final Equipment equipment;
 
     @Spec
@@ -78,14 +56,6 @@ final class BlobCommands implements Runnable {
     public void run() {
         throw new ParameterException(
                 spec.commandLine(), "give a command: put, get, export, stat, list, pin, pay, delete or repair");
-    }
-
-    /** Who says so, and when: what a signed wish needs besides. */
-    private record Signer(SigningKey key, NetworkInfo network) {
-        Bytes keep(BlobId blob, long size, Policy policy, Duration time) {
-            long now = network.nowMillis();
-            return StorageCodec.sign(key, network.id(), Wish.spread(blob, size, policy, now + time.toMillis()), now);
-        }
     }
 
     @Command(
@@ -102,30 +72,7 @@ final class BlobCommands implements Runnable {
             @Mixin GatewayOptions gateway,
             @Mixin SignerOptions signer,
             @Parameters(paramLabel = "ID", arity = "1..*", description = "The blobs.") List<String> blobs,
-            @Option(
-                            names = "--price",
-                            paramLabel = "ATN",
-                            description = "For one shard and one period (default: what its keepers ask).")
-                    @Nullable
-                    String price,
-            @Option(
-                            names = "--bond",
-                            paramLabel = "ATN",
-                            description = "What a node locks for each shard (default: 1, or all it can earn if less).")
-                    @Nullable
-                    String bond,
-            @Option(
-                            names = "--periods",
-                            paramLabel = "N",
-                            defaultValue = "28",
-                            description = "How often nodes are asked and paid (default: ${DEFAULT-VALUE}).")
-                    int periods,
-            @Option(
-                            names = "--period",
-                            paramLabel = "TIME",
-                            defaultValue = "1d",
-                            description = "In hours, days or years (default: ${DEFAULT-VALUE}).")
-                    String period,
+            @Mixin AgreementOptions offer,
             @Option(
                             names = "--project",
                             paramLabel = "PROJECT",
@@ -133,9 +80,9 @@ final class BlobCommands implements Runnable {
                     @Nullable
                     String project) {
         List<BlobId> ids = blobs.stream().map(Parse::blob).distinct().toList();
-        long each = Parse.time("--period", period).toMillis();
+        long periodMillis = offer.periodMillis();
         try (Session session = gateway.open(equipment.connector())) {
-            Signer who = signer(session, signer);
+            BlobOwner who = owner(session, signer);
             var payer = new Payer(
                     session,
                     who.key(),
@@ -145,22 +92,9 @@ final class BlobCommands implements Runnable {
             for (PaidTogether group :
                     PaidTogether.of(ids.stream().map(id -> known(session, id)).toList())) {
                 int shards = group.kept().size();
-                Amount pay = price == null
-                        ? asked(session, group, each)
-                        : Parse.amount(price).share(shards, 1);
-                var terms = new AgreementTerms(
-                        group.kept(),
-                        group.places(),
-                        pay,
-                        bond == null
-                                ? Amount.ofTokens(shards).min(pay.share(periods, 1))
-                                : Parse.amount(bond).share(shards, 1),
-                        periods,
-                        each,
-                        SAMPLES,
-                        Math.min(ANSWER_MILLIS, each / 2));
+                AgreementTerms terms = offer.terms(session, group, periodMillis);
                 long until = terms.endMillis(who.network().nowMillis());
-                ProcessId agreement = found(session, who, payer, group, terms, until);
+                ProcessId agreement = who.agree(payer, group, terms, until);
                 // Those after it may fail.
                 output.progress("agreement " + agreement + " pays for " + Report.count(shards, "blob"));
                 locked = locked.plus(terms.whole());
@@ -176,58 +110,8 @@ final class BlobCommands implements Runnable {
         return 0;
     }
 
-    /** An agreement of which the keepers of its blobs know. */
-    private static ProcessId found(
-            Session session, Signer who, Payer payer, PaidTogether group, AgreementTerms terms, long untilMillis) {
-        ProcessId agreement = payer.found(terms);
-        try {
-            for (SpreadBlob blob : group.blobs()) {
-                Wish wish = Wish.spread(
-                                new BlobId(Ids.hash(blob.getId())),
-                                blob.getSize(),
-                                PaidTogether.policy(blob),
-                                untilMillis + terms.periodMillis())
-                        .paidBy(agreement.hash());
-                Bytes signed = StorageCodec.sign(
-                        who.key(), who.network().id(), wish, who.network().nowMillis());
-                var unused = session.await(session.gateway()
-                        .prolongBlob(ProlongBlobRequest.newBuilder()
-                                .setKeep(Ids.bytes(signed))
-                                .build()));
-            }
-        } catch (RuntimeException e) {
-            // Nobody would ever earn what is locked.
-            payer.end(agreement);
-            throw e;
-        }
-        return agreement;
-    }
-
-    /** What keepers take for a place and a period. */
-    private static Amount asked(Session session, PaidTogether group, long periodMillis) {
-        var prices = new HashMap<String, Amount>();
-        ProviderCommands.nodes(session)
-                .forEach(node ->
-                        ProviderCommands.storage(node).ifPresent(offer -> prices.put(node.getId(), offer.price())));
-        SpreadBlob first = group.blobs().get(0);
-        List<Amount> asked = first.getKeepersList().stream()
-                .map(keeper -> prices.getOrDefault(keeper.getNode(), Amount.ZERO))
-                .toList();
-        long chunks = group.kept().stream().mapToLong(KeptBlob::chunks).sum();
-        Amount price = AgreementTerms.price(AgreementTerms.fair(asked, first.getData()), chunks, periodMillis);
-        if (price.isZero()) {
-            throw CliException.users(
-                    "PRICE_MISSING",
-                    "enough of those who keep the blob ask for nothing",
-                    "say what you pay with --price");
-        }
-        return price;
-    }
-
-    private Signer signer(Session session, SignerOptions options) {
-        return new Signer(
-                options.key(equipment.keyFiles()),
-                session.await(session.client().network()));
+    private BlobOwner owner(Session session, SignerOptions signer) {
+        return BlobOwner.of(session, signer.key(equipment.keyFiles()));
     }
 
     @Command(
@@ -318,9 +202,8 @@ final class BlobCommands implements Runnable {
         long size = Files.size(file);
         SigningKey key = signer.key(equipment.keyFiles());
         return FileTransfer.run(gateway, equipment.connector(), output, (session, transfer) -> {
-            Bytes signed = new Signer(key, session.await(session.client().network()))
-                    .keep(id, size, spread.apply(session, size), time);
-            return report(transfer.put(id, file, size, signed).getSpread());
+            Bytes signed = BlobOwner.of(session, key).keep(id, size, spread.apply(session, size), time);
+            return BlobReport.of(transfer.put(id, file, size, signed).getSpread());
         });
     }
 
@@ -424,12 +307,7 @@ final class BlobCommands implements Runnable {
                 String root = CarFile.write(plain, unfinished);
                 Files.move(unfinished, file, StandardCopyOption.REPLACE_EXISTING);
                 Files.delete(plain);
-                return new Report()
-                        .with("blob", id)
-                        .with("root", root)
-                        .with("root kind", root.equals(Cid.of(id)) ? RAW : "UnixFS root")
-                        .with("bytes", size)
-                        .with("file", car);
+                return BlobReport.archived(id, root, size, car);
             });
             output.print(exported, car);
         } catch (IOException e) {
@@ -450,7 +328,7 @@ final class BlobCommands implements Runnable {
             @Parameters(paramLabel = "ID", description = "The blob.") String blob) {
         BlobId id = Parse.blob(blob);
         try (Session session = gateway.open(equipment.connector())) {
-            output.print(report(known(session, id)));
+            output.print(BlobReport.of(known(session, id)));
         }
         return 0;
     }
@@ -485,25 +363,11 @@ final class BlobCommands implements Runnable {
                                     .build()))
                     .getBlobsList()
                     .stream()
-                    .map(blob -> new Report()
-                            // Whole, so that it can be given to other commands.
-                            .with("blob", new BlobId(Ids.hash(blob.getId())).toString())
-                            .with("bytes", blob.getSize())
-                            .with("policy", blob.getData() + "+" + blob.getParity())
-                            .with("shards", shards(blob).size())
-                            .with("until", until(blob, owner.address())))
+                    .map(blob -> BlobReport.row(blob, owner))
                     .toList();
             output.print(new Report().with("owner", owner).with("blobs", rows));
         }
         return 0;
-    }
-
-    private static Instant until(SpreadBlob blob, Hash owner) {
-        return blob.getClaimsList().stream()
-                .filter(claim -> Ids.hash(claim.getOwner()).equals(owner))
-                .map(claim -> Instant.ofEpochMilli(claim.getUntilMillis()))
-                .findFirst()
-                .orElse(Instant.EPOCH);
     }
 
     @Command(
@@ -529,13 +393,9 @@ final class BlobCommands implements Runnable {
         Duration time = Parse.time("--keep", keep);
         try (Session session = gateway.open(equipment.connector())) {
             SpreadBlob there = known(session, id);
-            Bytes signed = signer(session, signer)
-                    .keep(id, there.getSize(), new Policy(there.getData(), there.getParity()), time);
-            output.print(report(session.await(session.gateway()
-                            .prolongBlob(ProlongBlobRequest.newBuilder()
-                                    .setKeep(Ids.bytes(signed))
-                                    .build()))
-                    .getBlob()));
+            BlobOwner who = owner(session, signer);
+            Bytes signed = who.keep(id, there.getSize(), PaidTogether.policy(there), time);
+            output.print(BlobReport.of(who.prolong(signed)));
         }
         return 0;
     }
@@ -555,20 +415,12 @@ final class BlobCommands implements Runnable {
             @Parameters(paramLabel = "ID", description = "The blob.") String blob) {
         BlobId id = Parse.blob(blob);
         try (Session session = gateway.open(equipment.connector())) {
-            Signer who = signer(session, signer);
-            boolean kept = known(session, id).getClaimsList().stream()
-                    .anyMatch(claim -> Ids.hash(claim.getOwner())
-                            .equals(who.key().identity().address()));
-            if (!kept) {
+            BlobOwner who = owner(session, signer);
+            if (!who.claims(known(session, id))) {
                 throw CliException.users(
                         "NO_SUCH_BLOB", "blob " + id + " is not kept for " + signer.name(), "see 'autonet blob list'");
             }
-            Bytes signed = StorageCodec.signRelease(
-                    who.key(), who.network().id(), id, who.network().nowMillis());
-            var unused = session.await(session.gateway()
-                    .releaseBlob(ReleaseBlobRequest.newBuilder()
-                            .setRelease(Ids.bytes(signed))
-                            .build()));
+            who.release(id);
             output.print(
                     new Report().with("blob", id).with("released by", who.key().identity()));
         }
@@ -592,44 +444,9 @@ final class BlobCommands implements Runnable {
             var unused = known(session, id);
             var request =
                     RepairBlobRequest.newBuilder().setId(Ids.bytes(id.hash())).build();
-            output.print(
-                    report(session.await(session.gateway().repairBlob(request)).getBlobs(0)));
+            output.print(BlobReport.of(
+                    session.await(session.gateway().repairBlob(request)).getBlobs(0)));
         }
         return 0;
-    }
-
-    private static Map<Integer, List<SpreadBlob.Keeper>> shards(SpreadBlob blob) {
-        return blob.getKeepersList().stream()
-                .collect(Collectors.groupingBy(SpreadBlob.Keeper::getShard, TreeMap::new, Collectors.toList()));
-    }
-
-    private static Report report(SpreadBlob blob) {
-        var id = new BlobId(Ids.hash(blob.getId()));
-        Map<Integer, List<SpreadBlob.Keeper>> shards = shards(blob);
-        return new Report()
-                .with("blob", id)
-                .with("cid", Cid.of(id))
-                .with("cid kind", RAW)
-                .with("bytes", blob.getSize())
-                .with("stored bytes", blob.getStored())
-                .with("policy", blob.getData() + "+" + blob.getParity())
-                .with("shards", shards.size() + " of " + (blob.getData() + blob.getParity()))
-                .with("survives", "the loss of " + Report.count(blob.getSurvives(), "node"))
-                .with(
-                        "claims",
-                        blob.getClaimsList().stream()
-                                .map(claim -> new Report()
-                                        .with("owner", new Identity(Ids.hash(claim.getOwner())))
-                                        .with("until", Instant.ofEpochMilli(claim.getUntilMillis())))
-                                .toList())
-                .with(
-                        "keepers",
-                        blob.getKeepersList().stream()
-                                .sorted(Comparator.comparing(SpreadBlob.Keeper::getShard))
-                                .map(keeper -> new Report()
-                                        .with("shard", keeper.getShard())
-                                        .with("node", keeper.getNode())
-                                        .with("address", keeper.getAddress()))
-                                .toList());
     }
 }
