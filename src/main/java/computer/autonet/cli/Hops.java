@@ -3,7 +3,6 @@ package computer.autonet.cli;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
 import computer.autonet.base.Tables;
-import computer.autonet.codec.Ids;
 import computer.autonet.codec.SealedEntry;
 import computer.autonet.protocol.process.Event;
 import computer.autonet.protocol.process.Input;
@@ -18,7 +17,6 @@ import computer.autonet.protocol.program.ProgramRequest;
 import computer.autonet.protocol.program.ProgramRules;
 import computer.autonet.protocol.program.ProgramState;
 import computer.autonet.protocol.program.Results;
-import computer.autonet.v1.GetAnswerRequest;
 import computer.autonet.v1.NumberedAnswer;
 import java.time.Instant;
 import java.util.ArrayDeque;
@@ -164,12 +162,7 @@ final class Hops {
         Deque<Open> open = new ArrayDeque<>(List.of(new Open(program, number, 0)));
         while (!open.isEmpty() && hops.size() < MOST) {
             Open next = open.removeFirst();
-            NumberedAnswer answer = session.await(session.gateway()
-                            .getAnswer(GetAnswerRequest.newBuilder()
-                                    .setProgram(Ids.toProto(next.program()))
-                                    .setNumber(next.number())
-                                    .build()))
-                    .getAnswer();
+            NumberedAnswer answer = new RemoteProgram(session, next.program()).answer(next.number());
             hops.add(new Report()
                     .with("hop", hops.size() + 1)
                     .with("from hop", next.after())

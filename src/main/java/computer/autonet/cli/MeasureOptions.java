@@ -147,7 +147,7 @@ final class MeasureOptions {
     List<Measure> measures(Function<String, Hash> owners, LetterOptions letter) {
         List<Measure> measures = new ArrayList<>();
         if (program != null) {
-            measures.add(new Measure.Instruct(ProgramCommands.program(program), letter.marked(), letter.data()));
+            measures.add(new Measure.Instruct(Parse.program(program), letter.marked(), letter.data()));
         }
         if (pay != null) {
             Asset paid = Parse.asset(asset);

@@ -4,9 +4,12 @@ import computer.autonet.base.Amount;
 import computer.autonet.base.Asset;
 import computer.autonet.base.BlobId;
 import computer.autonet.base.Cid;
+import computer.autonet.base.Hash;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
 import computer.autonet.protocol.law.Unit;
+import computer.autonet.protocol.program.ProgramRules;
+import computer.autonet.protocol.program.ProgramState;
 import computer.autonet.protocol.storage.Policy;
 import java.math.BigInteger;
 import java.nio.file.Files;
@@ -47,6 +50,34 @@ public final class Parse {
             throw CliException.users("ID_INVALID", text + " is no " + kind.label(), "name a " + kind.label());
         }
         return id;
+    }
+
+    /** {@code prog...} as ao writes ids, or {@code program:HEX}. */
+    static ProcessId program(String text) {
+        // In hexadecimal digits there is no p.
+        if (text.startsWith("p") && !text.contains(":") && ProgramState.id(text).isEmpty()) {
+            throw CliException.users(
+                    "ID_INVALID",
+                    "'" + text + "' is no program's whole id",
+                    "write all 43 characters, as spawn printed them");
+        }
+        return ProgramState.id(text)
+                .map(hash -> new ProcessId(ProgramRules.KIND, hash))
+                .orElseGet(() -> process(ProgramRules.KIND, text));
+    }
+
+    /** Whether it says which of a program's messages is meant, and not the message's id. */
+    static boolean isMessageNumber(String message) {
+        return message.matches("[0-9]{1,18}");
+    }
+
+    /** The id of a program's message. */
+    static Hash message(String text) {
+        return ProgramState.id(text)
+                .orElseThrow(() -> CliException.users(
+                        "ID_INVALID",
+                        "'" + text + "' is no message",
+                        "write its number, or the 43 characters of its id"));
     }
 
     static Asset asset(String text) {

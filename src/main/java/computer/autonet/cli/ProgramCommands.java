@@ -1,57 +1,33 @@
 package computer.autonet.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import computer.autonet.audit.Exporter;
 import computer.autonet.base.Amount;
 import computer.autonet.base.BlobId;
 import computer.autonet.base.Bytes;
 import computer.autonet.base.Hash;
-import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
-import computer.autonet.codec.Ids;
-import computer.autonet.port.Evaluator;
-import computer.autonet.port.Evaluators;
 import computer.autonet.protocol.account.AccountState;
 import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.message.DataItem;
 import computer.autonet.protocol.message.Tag;
-import computer.autonet.protocol.process.Input;
 import computer.autonet.protocol.process.Receipt;
 import computer.autonet.protocol.program.Assignment;
-import computer.autonet.protocol.program.Image;
 import computer.autonet.protocol.program.Money;
-import computer.autonet.protocol.program.ProgramCommand;
 import computer.autonet.protocol.program.ProgramRequest;
-import computer.autonet.protocol.program.ProgramRules;
 import computer.autonet.protocol.program.ProgramState;
 import computer.autonet.protocol.program.Results;
-import computer.autonet.protocol.program.Run;
-import computer.autonet.protocol.program.Spawn;
 import computer.autonet.protocol.program.TrainedModel;
-import computer.autonet.v1.GetAnswerRequest;
-import computer.autonet.v1.GetModelRequest;
-import computer.autonet.v1.GetNetworkRequest;
-import computer.autonet.v1.ListAnswersRequest;
-import computer.autonet.v1.ListAnswersResponse;
-import computer.autonet.v1.Model;
 import computer.autonet.v1.NumberedAnswer;
-import computer.autonet.v1.Recipe;
-import computer.autonet.v1.TryMessageRequest;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.function.Predicate;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -71,11 +47,6 @@ import picocli.CommandLine.Spec;
             "Ids are written as ao writes them: 43 characters, those of programs beginning with prog."
         })
 final class ProgramCommands implements Runnable {
-    private static final ObjectMapper JSON = new ObjectMapper();
-
-    /** Entries of a log in which the last messages usually are. */
-    private static final long FIRST_LOOK = 100;
-
     private final Equipment equipment;
 
     @Spec
@@ -131,13 +102,7 @@ final class ProgramCommands implements Runnable {
             @Mixin GatewayOptions gateway,
             @Mixin SignerOptions signer,
             @Parameters(paramLabel = "FILE", description = "The module.") Path file) {
-        Bytes module = LetterOptions.file(file);
-        String unfit = Evaluators.of(Run.FUNCTION)
-                .map(machine -> (String) machine.evaluate(module, NoShelf.NONE))
-                .orElse("");
-        if (!unfit.isEmpty()) {
-            throw CliException.users("MODULE_UNUSABLE", file.toString(), unfit);
-        }
+        Bytes module = ModuleFile.read(file);
         SigningKey key = signer.key(equipment.keyFiles());
         try (Session session = gateway.open(equipment.connector())) {
             BlobId id = session.await(session.client().putBlob(key, module.toArray()));
@@ -152,21 +117,6 @@ final class ProgramCommands implements Runnable {
         return 0;
     }
 
-    /** To look at a module nothing else is needed. */
-    private enum NoShelf implements Evaluator.Shelf {
-        NONE;
-
-        @Override
-        public Optional<Bytes> blob(BlobId id) {
-            return Optional.empty();
-        }
-
-        @Override
-        public BlobId keep(Bytes content) {
-            return BlobId.of(content.toArray());
-        }
-    }
-
     @Command(
             name = "spawn",
             mixinStandardHelpOptions = true,
@@ -179,7 +129,8 @@ final class ProgramCommands implements Runnable {
             @Option(names = "--module", paramLabel = "ID", description = "Another module than that for Lua.") @Nullable
                     String module,
             @Option(names = "--tag", paramLabel = "NAME=VALUE", description = "A tag for the program; repeatable.")
-                    java.util.@Nullable Map<String, String> tags,
+                    @Nullable
+                    Map<String, String> tags,
             @Option(
                             names = "--cron",
                             paramLabel = "INTERVAL",
@@ -209,45 +160,22 @@ final class ProgramCommands implements Runnable {
         }
         try (Session session = gateway.open(equipment.connector())) {
             if (project != null) {
-                own.add(new Tag(TrainedModel.TAG, newestModel(session, project).toString()));
+                own.add(new Tag(
+                        TrainedModel.TAG,
+                        NewProgram.newestModel(session, project).toString()));
             }
-            DataItem item = founding(session, key, Optional.ofNullable(module), code, own);
+            DataItem item = NewProgram.item(session, key, Optional.ofNullable(module), code, own);
             ProcessId program = session.await(session.client().submit(item)).process();
             Report report = new Report()
                     .with("program", ProgramState.text(program.hash()))
                     .with("owner", ProgramState.text(key.identity().address()));
             output.print(
-                    noWait ? report : report.with("said", ProgramReport.said(answer(session, program, item.id()))));
+                    noWait
+                            ? report
+                            : report.with(
+                                    "said", ProgramReport.said(new RemoteProgram(session, program).answer(item.id()))));
         }
         return 0;
-    }
-
-    private static TrainedModel newestModel(Session session, String project) {
-        Model model = session.await(session.gateway()
-                        .getModel(GetModelRequest.newBuilder()
-                                .setProject(Ids.toProto(session.process(Kind.PROJECT, project)))
-                                .build()))
-                .getModel();
-        Recipe shape = model.getRecipe();
-        return new TrainedModel(
-                new BlobId(Ids.hash(model.getId())),
-                shape.getModel(),
-                shape.getRows(),
-                shape.getCols(),
-                shape.getClasses());
-    }
-
-    private static DataItem founding(
-            Session session, SigningKey key, Optional<String> module, Optional<Bytes> source, List<Tag> own) {
-        String runs = module.orElseGet(() -> ProgramState.text(
-                Ids.hash(session.await(session.gateway().getNetwork(GetNetworkRequest.getDefaultInstance()))
-                        .getLuaModule())));
-        List<Tag> tags = new ArrayList<>(List.of(new Tag("Module", runs)));
-        if (source.isPresent()) {
-            tags.add(new Tag("On-Boot", "Data"));
-        }
-        tags.addAll(own);
-        return LetterOptions.item(key, Optional.empty(), tags, source.orElse(Bytes.EMPTY));
     }
 
     // Messages
@@ -275,7 +203,7 @@ final class ProgramCommands implements Runnable {
                     String pay,
             @Mixin AssetOptions asset,
             @Parameters(paramLabel = "ID", description = "The program.") String program) {
-        ProcessId id = program(program);
+        ProcessId id = Parse.program(program);
         Optional<Money> money = Optional.ofNullable(pay).map(sum -> new Money(asset.asset(), asset.amount(sum)));
         SigningKey key = signer.key(equipment.keyFiles());
         if (money.isPresent()) {
@@ -286,7 +214,7 @@ final class ProgramCommands implements Runnable {
                     output.print(new Report().with("paid", sum).with("number", number));
                     return 0;
                 }
-                NumberedAnswer answer = answer(session, id, number);
+                NumberedAnswer answer = new RemoteProgram(session, id).answer(number);
                 String became = ProgramReport.failed(answer) ? "returned" : "paid";
                 output.print(ProgramReport.answered(new Report().with(became, sum), answer));
                 return status(answer);
@@ -301,7 +229,7 @@ final class ProgramCommands implements Runnable {
                 output.print(report);
                 return 0;
             }
-            NumberedAnswer answer = answer(session, id, item.id());
+            NumberedAnswer answer = new RemoteProgram(session, id).answer(item.id());
             output.print(ProgramReport.answered(report, answer));
             return status(answer);
         }
@@ -323,27 +251,11 @@ final class ProgramCommands implements Runnable {
             @Mixin LetterOptions letter,
             @Parameters(paramLabel = "ID", description = "The program.") String program) {
         try (Session session = gateway.open(equipment.connector())) {
-            JsonNode reply = asked(
-                    session,
-                    program(program),
-                    letter.tags(),
-                    new String(letter.data().toArray(), StandardCharsets.UTF_8));
+            JsonNode reply = new RemoteProgram(session, Parse.program(program))
+                    .ask(letter.tags(), new String(letter.data().toArray(), StandardCharsets.UTF_8));
             output.print(ProgramReport.told(new Report(), reply));
         }
         return 0;
-    }
-
-    /** What a program would answer. */
-    static JsonNode asked(Session session, ProcessId program, List<Tag> tags, String data) {
-        ObjectNode message = JSON.createObjectNode().put("Data", data).put("Timestamp", session.nowMillis());
-        ArrayNode written = message.putArray("Tags");
-        tags.forEach(tag -> written.addObject().put("name", tag.name()).put("value", tag.value()));
-        return ProgramReport.json(session.await(session.gateway()
-                        .tryMessage(TryMessageRequest.newBuilder()
-                                .setProgram(Ids.toProto(program))
-                                .setMessage(message.toString())
-                                .build()))
-                .getReply());
     }
 
     @Command(
@@ -365,21 +277,15 @@ final class ProgramCommands implements Runnable {
                     String other,
             @Parameters(index = "0", paramLabel = "ID", description = "The program that is to take it.") String program,
             @Parameters(index = "1", paramLabel = "MESSAGE", description = "The message's id.") String message) {
-        ProcessId id = program(program);
-        Hash wanted = id(message);
+        ProcessId id = Parse.program(program);
+        Hash wanted = Parse.message(message);
         try (Session session = gateway.open(equipment.connector())) {
-            DataItem sent = session.entries(program(other), 0).stream()
-                    .flatMap(entry -> entry.draft().input() instanceof Input.Signed signed
-                                    && signed.id().equals(wanted)
-                                    && signed.command() instanceof ProgramCommand.Take take
-                            ? Stream.of(take.item())
-                            : Stream.empty())
-                    .findFirst()
+            DataItem sent = new RemoteProgram(session, Parse.program(other))
+                    .signed(wanted)
                     .orElseThrow(() -> CliException.users(
                             "NO_SUCH_MESSAGE", "nobody has signed " + message + " for " + other, "check both ids"));
-            DataItem item = Assignment.of(sent, id.hash());
-            session.await(session.client().submit(item));
-            output.print(ProgramReport.answered(new Report(), answer(session, id, item.id())));
+            NumberedAnswer answer = new RemoteProgram(session, id).send(Assignment.of(sent, id.hash()));
+            output.print(ProgramReport.answered(new Report(), answer));
         }
         return 0;
     }
@@ -394,16 +300,13 @@ final class ProgramCommands implements Runnable {
             @Mixin GatewayOptions gateway,
             @Parameters(index = "0", paramLabel = "ID", description = "The program.") String program,
             @Parameters(index = "1", paramLabel = "MESSAGE", description = "Its id, or its number.") String message) {
-        var request = GetAnswerRequest.newBuilder().setProgram(Ids.toProto(program(program)));
-        if (isNumber(message)) {
-            request.setNumber(Long.parseLong(message));
-        } else {
-            request.setMessage(Ids.bytes(id(message)));
-        }
+        ProcessId id = Parse.program(program);
+        Optional<Hash> named = Parse.isMessageNumber(message) ? Optional.empty() : Optional.of(Parse.message(message));
         try (Session session = gateway.open(equipment.connector())) {
-            output.print(ProgramReport.answered(
-                    new Report(),
-                    session.await(session.gateway().getAnswer(request.build())).getAnswer()));
+            var remote = new RemoteProgram(session, id);
+            NumberedAnswer answer =
+                    named.isPresent() ? remote.answer(named.get()) : remote.answer(Long.parseLong(message));
+            output.print(ProgramReport.answered(new Report(), answer));
         }
         return 0;
     }
@@ -424,19 +327,7 @@ final class ProgramCommands implements Runnable {
                     int limit,
             @Parameters(paramLabel = "ID", description = "The program.") String program) {
         try (Session session = gateway.open(equipment.connector())) {
-            ListAnswersResponse answers = session.await(session.gateway()
-                    .listAnswers(ListAnswersRequest.newBuilder()
-                            .setProgram(Ids.toProto(program(program)))
-                            .setNewest(true)
-                            .setLimit(limit)
-                            .build()));
-            output.print(new Report()
-                    .with("answered", answers.getAnswered())
-                    .with(
-                            "answers",
-                            answers.getAnswersList().stream()
-                                    .map(answer -> ProgramReport.answered(new Report(), answer))
-                                    .toList()));
+            output.print(ProgramReport.listed(new RemoteProgram(session, Parse.program(program)).lastAnswers(limit)));
         }
         return 0;
     }
@@ -459,12 +350,12 @@ final class ProgramCommands implements Runnable {
             @Parameters(index = "1", arity = "0..1", paramLabel = "MESSAGE", description = "Its id, or its number.")
                     @Nullable
                     String message) {
-        ProcessId id = program(program);
+        ProcessId id = Parse.program(program);
         try (Session session = gateway.open(equipment.connector())) {
-            state(session, id);
+            var remote = new RemoteProgram(session, id);
+            remote.state();
             if (message == null) {
-                List<ProgramReport.Got> got = got(session, id, messages -> messages.size() >= limit);
-                List<ProgramReport.Got> last = got.subList(Math.max(0, got.size() - limit), got.size());
+                List<ProgramReport.Got> last = remote.lastMessages(limit);
                 if (output.json()) {
                     output.print(new Report()
                             .with(
@@ -475,31 +366,9 @@ final class ProgramCommands implements Runnable {
                 }
                 return 0;
             }
-            Predicate<ProgramReport.Got> wanted = isNumber(message)
-                    ? got -> got.number() == Long.parseLong(message)
-                    : got -> got.id().equals(Optional.of(id(message)));
-            output.print(got(session, id, messages -> messages.stream().anyMatch(wanted)).stream()
-                    .filter(wanted)
-                    .findFirst()
-                    .orElseThrow(() -> CliException.users(
-                            "NO_SUCH_MESSAGE", "the program has no message " + message, "check it, and the program"))
-                    .report());
+            output.print(remote.message(message).report());
         }
         return 0;
-    }
-
-    /** What a program got, from its log's end back until that is enough: people ask for what is new. */
-    private static List<ProgramReport.Got> got(
-            Session session, ProcessId program, Predicate<List<ProgramReport.Got>> enough) {
-        long end = session.await(session.client().process(program, 0, 1)).nextSlot();
-        for (long back = FIRST_LOOK; ; back *= 10) {
-            List<ProgramReport.Got> got = session.entries(program, Math.max(0, end - back)).stream()
-                    .flatMap(entry -> ProgramReport.got(entry).stream())
-                    .toList();
-            if (back >= end || enough.test(got)) {
-                return got;
-            }
-        }
     }
 
     @Command(
@@ -518,9 +387,9 @@ final class ProgramCommands implements Runnable {
                     Long from,
             @Option(names = "--no-follow", description = "Print what there is, and end.") boolean once,
             @Parameters(paramLabel = "ID", description = "The program.") String program) {
-        ProcessId id = program(program);
+        ProcessId id = Parse.program(program);
         try (Session session = gateway.open(equipment.connector())) {
-            state(session, id);
+            new RemoteProgram(session, id).state();
             long first = from == null ? 0 : from;
             var results = new Results();
             if (once) {
@@ -550,45 +419,11 @@ final class ProgramCommands implements Runnable {
             @Mixin GatewayOptions gateway,
             @Parameters(paramLabel = "ID", description = "The program.") String program) {
         try (Session session = gateway.open(equipment.connector())) {
-            ProgramState state = state(session, program(program));
-            Spawn spawn = state.spawn().orElseThrow();
+            ProcessId id = Parse.program(program);
+            ProgramState state = new RemoteProgram(session, id).state();
             AccountState account =
                     session.await(session.client().account(state.self())).state();
-            output.print(new Report()
-                    .with("program", ProgramState.text(state.self()))
-                    .with("process", program(program))
-                    .with("owner", ProgramState.text(spawn.owner()))
-                    .with("module", ProgramState.text(spawn.module().hash()))
-                    .with("model", spawn.model())
-                    .with(
-                            "trust",
-                            spawn.trust().stream()
-                                    .map(tag -> tag.name() + "=" + tag.value())
-                                    .reduce((all, next) -> all + " " + next))
-                    .with("messages", state.next())
-                    .with("answered", state.answered())
-                    .with(
-                            "attested",
-                            state.claim()
-                                    .flatMap(claim -> state.attesters()
-                                            .map(people -> "by " + claim.agree().size() + " of " + people.needed())))
-                    .with(
-                            "counts from",
-                            state.standsAtMillis().stream()
-                                    .mapToObj(Instant::ofEpochMilli)
-                                    .findFirst())
-                    .with("memory", state.root())
-                    .with("chain", state.chain())
-                    .with("image", state.image().map(Image::blob))
-                    .with("balance", account.balance())
-                    .with("free gas", Math.max(0, state.tank().free()))
-                    .with("bought gas", state.tank().bought())
-                    .with(
-                            "cron",
-                            state.cron()
-                                    .map(cron -> "every " + cron.intervalMillis() / 1_000 + " s"
-                                            + (state.isStopped() ? ", stopped until there is gas" : "")))
-                    .with("assets", AccountCommands.assets(account)));
+            output.print(ProgramReport.standing(id, state, account));
         }
         return 0;
     }
@@ -603,22 +438,9 @@ final class ProgramCommands implements Runnable {
             @Mixin GatewayOptions gateway,
             @Parameters(paramLabel = "ID", description = "The program.") String program) {
         try (Session session = gateway.open(equipment.connector())) {
-            output.print(ProgramReport.trust(state(session, program(program))));
+            output.print(ProgramReport.trust(new RemoteProgram(session, Parse.program(program)).state()));
         }
         return 0;
-    }
-
-    static ProgramState state(Session session, ProcessId id) {
-        var state = (ProgramState) computer.autonet.codec.KindCodec.of(ProgramRules.KIND)
-                .stateFromProto(
-                        session.await(session.client().process(id, 0, 1)).state());
-        if (state.spawn().isEmpty()) {
-            throw CliException.users(
-                    "NO_SUCH_PROCESS",
-                    "nobody founded " + ProgramState.text(id.hash()),
-                    "check the id; a program founded just now is there a moment later");
-        }
-        return state;
     }
 
     @Command(
@@ -633,10 +455,10 @@ final class ProgramCommands implements Runnable {
             @Parameters(index = "0", paramLabel = "ID", description = "The program.") String program,
             @Parameters(index = "1", paramLabel = "AMOUNT", description = "In ATN, such as 2.5.") String amount) {
         Amount sum = Parse.amount(amount);
-        ProcessId id = program(program);
+        ProcessId id = Parse.program(program);
         SigningKey key = signer.key(equipment.keyFiles());
         try (Session session = gateway.open(equipment.connector())) {
-            state(session, id);
+            new RemoteProgram(session, id).state();
             Receipt receipt = session.submit(key, ProgramRequest.Fuel.of(id, sum, session.nowMillis()));
             output.print(AccountCommands.applied(receipt)
                     .with("program", ProgramState.text(id.hash()))
@@ -661,9 +483,9 @@ final class ProgramCommands implements Runnable {
                     long number) {
         try (Session session = gateway.open(equipment.connector())) {
             var trace = new Hops(session);
-            List<Report> hops = trace.of(program(program), number);
+            List<Report> hops = trace.of(Parse.program(program), number);
             output.print(new Report()
-                    .with("causes", trace.causes(program(program), number))
+                    .with("causes", trace.causes(Parse.program(program), number))
                     .with("hops", hops));
         }
         return 0;
@@ -684,14 +506,15 @@ final class ProgramCommands implements Runnable {
             @Mixin SignerOptions signer,
             @Option(names = "--no-follow", description = "Attest what waits now, and end.") boolean once,
             @Parameters(paramLabel = "ID", description = "The program.") String program) {
-        ProcessId id = program(program);
+        ProcessId id = Parse.program(program);
         SigningKey key = signer.key(equipment.keyFiles());
         try (Session session = gateway.open(equipment.connector())) {
             var attester = new Attester(session, key, id, output);
+            ProgramState state = new RemoteProgram(session, id).state();
             if (once) {
-                attester.attest(state(session, id));
+                attester.attest(state);
             } else {
-                attester.follow(state(session, id));
+                attester.follow(state);
             }
         }
         return 0;
@@ -711,10 +534,11 @@ final class ProgramCommands implements Runnable {
             @Option(names = "--out", required = true, paramLabel = "DIR", description = "A new or empty folder.")
                     Path out,
             @Parameters(paramLabel = "ID", description = "The program.") String program) {
-        ProcessId id = program(program);
+        ProcessId id = Parse.program(program);
         try (Session session = gateway.open(equipment.connector())) {
-            state(session, id);
-            output.print(ExportCommand.report(out, write(session, output, id, out)));
+            var remote = new RemoteProgram(session, id);
+            remote.state();
+            output.print(ExportCommand.report(out, remote.export(output, out)));
         }
         return 0;
     }
@@ -737,88 +561,28 @@ final class ProgramCommands implements Runnable {
         try (Session session = gateway.open(equipment.connector())) {
             ProcessId program;
             if (existing == null) {
-                DataItem item = founding(
+                DataItem item = NewProgram.item(
                         session,
                         key,
                         Optional.empty(),
                         Optional.ofNullable(source).map(LetterOptions::file),
                         List.of());
                 program = session.await(session.client().submit(item)).process();
-                answer(session, program, item.id());
+                new RemoteProgram(session, program).answer(item.id());
             } else {
-                program = program(existing);
+                program = Parse.program(existing);
             }
             output.progress("program " + ProgramState.text(program.hash()) + "; end with Ctrl-D");
             var lines = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
             for (String line = lines.readLine(); line != null; line = lines.readLine()) {
                 DataItem item = LetterOptions.item(
                         key, Optional.of(program.hash()), List.of(new Tag("Action", "Eval")), LetterOptions.text(line));
-                session.await(session.client().submit(item));
-                NumberedAnswer answer = answer(session, program, item.id());
+                NumberedAnswer answer = new RemoteProgram(session, program).send(item);
                 output.line(ProgramReport.said(answer), ProgramReport.answered(new Report(), answer));
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
         return 0;
-    }
-
-    /** Writes a program so that it can live on elsewhere (AUDIT-12). */
-    static Exporter.Exported write(Session session, OutputOptions output, ProcessId program, Path folder) {
-        List<ProcessId> selected = new ArrayList<>(List.of(program));
-        ProcessId account = session.account(program.hash());
-        if (session.await(session.client().process(account, 0, 0)).nextSlot() > 0) {
-            selected.add(account);
-        }
-        return new Exporter(new GatewayLogSource(session), output::progress).writeToGoOn(folder, selected);
-    }
-
-    // Answers
-
-    private static NumberedAnswer answer(Session session, ProcessId program, long number) {
-        return session.await(session.gateway()
-                        .getAnswer(GetAnswerRequest.newBuilder()
-                                .setProgram(Ids.toProto(program))
-                                .setNumber(number)
-                                .build()))
-                .getAnswer();
-    }
-
-    private static NumberedAnswer answer(Session session, ProcessId program, Hash message) {
-        return session.await(session.gateway()
-                        .getAnswer(GetAnswerRequest.newBuilder()
-                                .setProgram(Ids.toProto(program))
-                                .setMessage(Ids.bytes(message))
-                                .build()))
-                .getAnswer();
-    }
-
-    // Ids
-
-    /** {@code prog...} as ao writes ids, or {@code program:HEX}. */
-    static ProcessId program(String text) {
-        // In hexadecimal digits there is no p.
-        if (text.startsWith("p") && !text.contains(":") && ProgramState.id(text).isEmpty()) {
-            throw CliException.users(
-                    "ID_INVALID",
-                    "'" + text + "' is no program's whole id",
-                    "write all 43 characters, as spawn printed them");
-        }
-        return ProgramState.id(text)
-                .map(hash -> new ProcessId(ProgramRules.KIND, hash))
-                .orElseGet(() -> Parse.process(ProgramRules.KIND, text));
-    }
-
-    /** Whether it says which of a program's messages is meant, and not the message's id. */
-    private static boolean isNumber(String message) {
-        return message.matches("[0-9]{1,18}");
-    }
-
-    private static Hash id(String text) {
-        return ProgramState.id(text)
-                .orElseThrow(() -> CliException.users(
-                        "ID_INVALID",
-                        "'" + text + "' is no message",
-                        "write its number, or the 43 characters of its id"));
     }
 }

@@ -5,12 +5,15 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import computer.autonet.base.Bytes;
 import computer.autonet.base.Hash;
+import computer.autonet.base.ProcessId;
 import computer.autonet.codec.Ids;
 import computer.autonet.codec.SealedEntry;
+import computer.autonet.protocol.account.AccountState;
 import computer.autonet.protocol.message.Tag;
 import computer.autonet.protocol.process.Event;
 import computer.autonet.protocol.program.Answer;
 import computer.autonet.protocol.program.Attesters;
+import computer.autonet.protocol.program.Image;
 import computer.autonet.protocol.program.Letter;
 import computer.autonet.protocol.program.Paid;
 import computer.autonet.protocol.program.ProgramEvent;
@@ -18,6 +21,7 @@ import computer.autonet.protocol.program.ProgramRequest;
 import computer.autonet.protocol.program.ProgramState;
 import computer.autonet.protocol.program.Results;
 import computer.autonet.protocol.program.Spawn;
+import computer.autonet.v1.ListAnswersResponse;
 import computer.autonet.v1.NumberedAnswer;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -25,7 +29,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** What programs get and answer, for people. */
+/** Where programs stand, what they get and what they answer, for people. */
 final class ProgramReport {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final List<String> OF_PROTOCOL = List.of("Data-Protocol", "Variant", "Type", "Reference");
@@ -83,6 +87,16 @@ final class ProgramReport {
                 json(answer));
     }
 
+    static Report listed(ListAnswersResponse answers) {
+        return new Report()
+                .with("answered", answers.getAnswered())
+                .with(
+                        "answers",
+                        answers.getAnswersList().stream()
+                                .map(answer -> answered(new Report(), answer))
+                                .toList());
+    }
+
     static Report told(Report report, JsonNode reply) {
         report.with("gas", reply.path("GasUsed").asLong());
         if (reply.has("Error")) {
@@ -118,6 +132,46 @@ final class ProgramReport {
                         .filter(tag -> !OF_PROTOCOL.contains(tag.name()))
                         .map(tag -> tag.name() + "=" + tag.value())
                         .toList());
+    }
+
+    /** Where a program stands: its messages, its memory, its gas. */
+    static Report standing(ProcessId id, ProgramState state, AccountState account) {
+        Spawn spawn = state.spawn().orElseThrow();
+        return new Report()
+                .with("program", ProgramState.text(state.self()))
+                .with("process", id)
+                .with("owner", ProgramState.text(spawn.owner()))
+                .with("module", ProgramState.text(spawn.module().hash()))
+                .with("model", spawn.model())
+                .with(
+                        "trust",
+                        spawn.trust().stream()
+                                .map(tag -> tag.name() + "=" + tag.value())
+                                .reduce((all, next) -> all + " " + next))
+                .with("messages", state.next())
+                .with("answered", state.answered())
+                .with(
+                        "attested",
+                        state.claim()
+                                .flatMap(claim -> state.attesters()
+                                        .map(people -> "by " + claim.agree().size() + " of " + people.needed())))
+                .with(
+                        "counts from",
+                        state.standsAtMillis().stream()
+                                .mapToObj(Instant::ofEpochMilli)
+                                .findFirst())
+                .with("memory", state.root())
+                .with("chain", state.chain())
+                .with("image", state.image().map(Image::blob))
+                .with("balance", account.balance())
+                .with("free gas", Math.max(0, state.tank().free()))
+                .with("bought gas", state.tank().bought())
+                .with(
+                        "cron",
+                        state.cron()
+                                .map(cron -> "every " + cron.intervalMillis() / 1_000 + " s"
+                                        + (state.isStopped() ? ", stopped until there is gas" : "")))
+                .with("assets", AccountCommands.assets(account));
     }
 
     /** Whom a program believes, in words. */

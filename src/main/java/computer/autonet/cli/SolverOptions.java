@@ -68,11 +68,10 @@ final class SolverOptions {
     }
 
     private static Numbers byProgram(Session session, String program, Posed problem, long number) {
-        JsonNode reply = ProgramCommands.asked(
-                session,
-                ProgramCommands.program(program),
-                List.of(new Tag("Action", "Solve"), new Tag("Piece", Long.toString(number))),
-                told(problem, number).toString());
+        JsonNode reply = new RemoteProgram(session, Parse.program(program))
+                .ask(
+                        List.of(new Tag("Action", "Solve"), new Tag("Piece", Long.toString(number))),
+                        told(problem, number).toString());
         if (reply.has("Error")) {
             throw CliException.ours(
                     "PROGRAM_FAILED", reply.get("Error").asText(), "see what it does with Action=Solve: program ask");

@@ -88,7 +88,7 @@ final class SporeCommands implements Runnable {
                     export,
                     () -> program == null
                             ? new Exporter(new GatewayLogSource(session), output::progress).write(export)
-                            : ProgramCommands.write(session, output, ProgramCommands.program(program), export));
+                            : new RemoteProgram(session, Parse.program(program)).export(output, export));
             BackupCommand.requireHolds(output, export);
             known.addAll(gateways(session));
             Spore.write(export, out, List.copyOf(known), Program.hash(), whole);

@@ -391,8 +391,8 @@ class ProgramCommandsTest extends AtAShell {
         var gateway = new NodeGateway(
                 shell.network, SystemMaterializer.get(shell.system).materializer());
         try (var session = new Session(gateway, Shell.NOWHERE, Duration.ofMinutes(1), () -> {})) {
-            ProcessId id = ProgramCommands.program(program);
-            ProgramState state = ProgramCommands.state(session, id);
+            ProcessId id = Parse.program(program);
+            ProgramState state = new RemoteProgram(session, id).state();
             var attester = new Attester(session, key, id, output);
             assertThatThrownBy(() -> attester.attest(state)).hasMessageStartingWith("INSUFFICIENT_FUNDS");
             ok("account", "transfer", "--as", "alice", "--to", key.identity().address() + "", "10");
