@@ -28,6 +28,9 @@ class DisasterTest {
     /** They go on when the first node is up, and the others have yet to start, and to train again what they have lost. */
     private static final PhaseTimes PHASES = new PhaseTimes(300_000, 300_000, 300_000, 300_000, 300_000, 300_000);
 
+    /** As in a network of some age: entries name certificates, and those of the backup are too old to go on with (PROC-30). */
+    private static final String SHORT_LEAD = "stamp-lead=30s";
+
     private static final long SECONDS = 240;
 
     @TempDir
@@ -36,7 +39,7 @@ class DisasterTest {
     @Test
     void audit11AProjectGoesOnAfterAllNodesAndTheirDatabaseAreLost() throws Exception {
         String backup = folder.resolve("backup").toString();
-        try (ThreeNodes cluster = ThreeNodes.lenient(folder, TestCassandra.shared(), "lost", true);
+        try (ThreeNodes cluster = ThreeNodes.lenient(folder, TestCassandra.shared(), "lost", true, SHORT_LEAD);
                 var stranger = new Local()) {
             SigningKey owner = TinyProject.owner(cluster.network(""));
             String gateway = "127.0.0.1:" + cluster.gateways.get(0);
