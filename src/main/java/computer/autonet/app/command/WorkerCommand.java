@@ -19,6 +19,7 @@ import computer.autonet.cli.OutputOptions;
 import computer.autonet.cli.Parse;
 import computer.autonet.cli.SignerOptions;
 import computer.autonet.client.NetworkClient;
+import computer.autonet.client.Timer;
 import computer.autonet.engine.governance.CertifiedPast;
 import computer.autonet.engine.governance.Certifier;
 import computer.autonet.engine.work.Stake;
@@ -31,6 +32,7 @@ import computer.autonet.protocol.project.ProjectState;
 import computer.autonet.protocol.project.RoundSummary;
 import computer.autonet.protocol.role.Role;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -118,7 +120,8 @@ public final class WorkerCommand implements Callable<Integer> {
         var seen = new KnownCertificate(workDir);
         var past = new CertifiedPast(
                 certificate == null ? seen.read() : Optional.of(KnownCertificate.parse("--certificate", certificate)),
-                new Findings(seen, ending.over()));
+                Timer.MACHINE::millis,
+                new Findings(seen, console, ending.over()));
         try (var outside = RemoteNode.connect(gateway, past.witness());
                 past) {
             var client = outside.client();
@@ -161,17 +164,26 @@ public final class WorkerCommand implements Callable<Integer> {
 
     /** CERT-12: who works for a node that shows another past earns nothing, and may sign what it is charged for. */
     private final class Findings implements CertifiedPast.Findings {
+        private static final String ASK_FOR_NEWER =
+                "ask somebody you trust for a newer certificate (committee show) and pass --certificate";
+
         private final KnownCertificate seen;
+        private final Console console;
         private final CompletableFuture<String> over;
 
-        Findings(KnownCertificate seen, CompletableFuture<String> over) {
+        Findings(KnownCertificate seen, Console console, CompletableFuture<String> over) {
             this.seen = seen;
+            this.console = console;
             this.over = over;
         }
 
         @Override
         public void certified(Hash id) {
-            seen.write(id);
+            try {
+                seen.write(id);
+            } catch (UserError e) {
+                over.completeExceptionally(e);
+            }
         }
 
         @Override
@@ -181,6 +193,30 @@ public final class WorkerCommand implements Callable<Integer> {
                     "the node at " + gateway.address() + " does not show what the network's committee certified: "
                             + why,
                     "work through another node (--gateway HOST:PORT)"));
+        }
+
+        @Override
+        public void lostTrack(String why) {
+            over.completeExceptionally(new UserError(
+                    "NODE_UNRELIABLE",
+                    "the node at " + gateway.address() + " may have invented the committee that it shows: " + why,
+                    ASK_FOR_NEWER));
+        }
+
+        /** CERT-16: a halt of the committee looks the same, and work has to go on after it. */
+        @Override
+        public void unconfirmed(long sinceMillis, String why) {
+            Instant since = Instant.ofEpochSecond(sinceMillis / 1_000);
+            console.say(
+                    "unchecked",
+                    "what the node at " + gateway.address() + " has shown since " + since + " may be invented: " + why
+                            + "; if the network still certifies, " + ASK_FOR_NEWER + ", or use another --gateway",
+                    event -> event.with("since", since.toString()).with("why", why));
+        }
+
+        @Override
+        public void confirmed() {
+            console.say("checked", "certificates confirm again what the node shows", event -> event);
         }
     }
 

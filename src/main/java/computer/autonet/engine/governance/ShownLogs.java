@@ -1,6 +1,7 @@
 package computer.autonet.engine.governance;
 
 import computer.autonet.base.Hash;
+import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
 import computer.autonet.client.Witness;
 import computer.autonet.codec.SealedEntry;
@@ -11,12 +12,15 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.TreeMap;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * What a node shows of the logs that somebody follows through it, compared with how far the committee has certified them
- * (CERT-12). An entry's hash covers all before it, so that the last certified one is enough.
+ * (CERT-12). An entry's hash covers all before it, so that the last certified one is enough. It also knows how long
+ * entries have waited for that (CERT-16).
  */
 final class ShownLogs implements Witness {
     /** Of each log. An entry that was shown longer ago is covered by the next certificate that names the log. */
@@ -27,6 +31,9 @@ final class ShownLogs implements Witness {
 
     /** After an outage certificates come all at once, and the watch of a log may be back some seconds later. */
     static final long PATIENCE_MILLIS = 20_000;
+
+    /** So long after a log's first entry was shown, old ones may follow. Later an entry is new, whatever its stamp says. */
+    static final long CATCH_UP_MILLIS = 600_000;
 
     private static final class Log {
         /** Where each of those begins who follow it now. */
@@ -40,14 +47,43 @@ final class ShownLogs implements Witness {
 
         int certificatesSince;
         long owedSinceMillis;
+
+        /** When each entry was shown that no trusted certificate has confirmed, by its slot. */
+        final TreeMap<Long, Long> waiting = new TreeMap<>();
+
+        long nextSlot;
+        long caughtUpMillis = Long.MAX_VALUE;
+
+        // Numbers of entries: that a batch names, that agree with one, and that a trusted certificate stands for.
+        long named;
+        long agreeing;
+        long trusted;
+
+        Log(long fromSlot) {
+            nextSlot = fromSlot;
+        }
     }
 
     private final Map<ProcessId, Log> logs = new HashMap<>();
     private Optional<String> problem = Optional.empty();
+    private final LongSupplier clock;
+
+    /** Entries stamped until then may be in batches that were not compared with their log, and in no later one. */
+    private long pastMillis;
+
+    /** @param clock this machine's, in milliseconds */
+    ShownLogs(LongSupplier clock) {
+        this.clock = clock;
+    }
+
+    /** @param networkMillis the batches of all certificates from then on will be compared */
+    synchronized void began(long networkMillis) {
+        pastMillis = networkMillis;
+    }
 
     @Override
     public synchronized void opened(ProcessId process, long fromSlot) {
-        logs.computeIfAbsent(process, any -> new Log()).begins.add(fromSlot);
+        logs.computeIfAbsent(process, any -> new Log(fromSlot)).begins.add(fromSlot);
     }
 
     @Override
@@ -75,6 +111,10 @@ final class ShownLogs implements Witness {
         if (log.entries.size() > REMEMBERED) {
             log.entries.pollFirstEntry();
         }
+        if (slot >= log.nextSlot) {
+            log.nextSlot = slot + 1;
+            await(log, entry);
+        }
         LogHead owed = log.owed;
         if (owed != null && slot == owed.entries() - 1) {
             log.owed = null;
@@ -82,12 +122,24 @@ final class ShownLogs implements Witness {
         }
     }
 
-    /**
-     * Compares what was shown with the next certificate.
-     *
-     * @param nowMillis by this machine's clock
-     */
-    synchronized void certified(Batch batch, long nowMillis) {
+    private void await(Log log, SealedEntry entry) {
+        long now = clock.getAsLong();
+        log.caughtUpMillis = Math.min(log.caughtUpMillis, now + CATCH_UP_MILLIS);
+        boolean old = entry.draft().timestampMillis() <= pastMillis && now < log.caughtUpMillis;
+        // No certificate is made for the committee's own log alone.
+        if (old || entry.process().kind() == Kind.COMMITTEE) {
+            return;
+        }
+        if (log.waiting.size() == REMEMBERED) {
+            log.waiting.pollLastEntry();
+        }
+        log.waiting.put(entry.draft().slot(), now);
+    }
+
+    /** Compares what was shown with the next certificate. */
+    synchronized void certified(Batch batch) {
+        long nowMillis = clock.getAsLong();
+        pastMillis = Math.max(pastMillis, batch.atMillis());
         logs.forEach((process, log) -> {
             if (log.owed != null
                     && ++log.certificatesSince >= PATIENCE
@@ -96,6 +148,7 @@ final class ShownLogs implements Witness {
             }
             LogHead head = batch.logs().get(process);
             if (head != null) {
+                log.named = head.entries();
                 if (log.owed == null) {
                     log.owedSinceMillis = nowMillis;
                 }
@@ -104,11 +157,29 @@ final class ShownLogs implements Witness {
         });
     }
 
+    /** The last certificate is trusted, and with it all before. */
+    synchronized void trusted() {
+        logs.values().forEach(log -> log.trusted = log.named);
+    }
+
+    /** When the oldest entry was shown that no trusted certificate has confirmed yet. */
+    synchronized OptionalLong waitingSinceMillis() {
+        logs.values()
+                .forEach(log ->
+                        log.waiting.headMap(Math.min(log.agreeing, log.trusted)).clear());
+        return logs.values().stream()
+                .filter(log -> !log.waiting.isEmpty())
+                .mapToLong(log -> log.waiting.firstEntry().getValue())
+                .min();
+    }
+
     private void compare(ProcessId process, Log log, LogHead certified) {
         long last = certified.entries() - 1;
         Hash shown = log.entries.get(last);
         if (shown != null) {
-            if (!shown.equals(certified.head())) {
+            if (shown.equals(certified.head())) {
+                log.agreeing = certified.entries();
+            } else {
                 differs(process, last, "shows another one than was certified");
             }
             log.entries.headMap(last).clear();

@@ -46,14 +46,12 @@ import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Flow;
-import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
@@ -67,6 +65,8 @@ import org.junit.jupiter.api.Test;
 
 /** Three members on machines of their own, over the real rules and logs. */
 class CertifierTest {
+    private static final long TOO_LONG = CertifiedPast.HEARTBEATS * Law.FIRST.get(Parameter.HEARTBEAT);
+
     private final ActorSystem system = ActorSystem.create(
             "certifier",
             ConfigFactory.parseString("pekko.fail-mixed-versions = off")
@@ -113,16 +113,17 @@ class CertifierTest {
     }
 
     @BeforeEach
-    void enrol() {
-        for (SigningKey member : members) {
-            for (KeyUse use : List.of(KeyUse.VRF, KeyUse.CHAIN)) {
-                var register = AccountCommand.RegisterKey.derived(use, member, genesis.networkId(), 0);
-                get(client.submit(member, account(member), register));
-            }
-            long now = get(client.network()).nowMillis();
-            get(client.submit(
-                    member, account(member), CommitteeCommand.Enrol.stake(committee, Amount.ofTokens(500), now)));
+    void enrolAll() {
+        members.forEach(this::enrol);
+    }
+
+    private void enrol(SigningKey member) {
+        for (KeyUse use : List.of(KeyUse.VRF, KeyUse.CHAIN)) {
+            var register = AccountCommand.RegisterKey.derived(use, member, genesis.networkId(), 0);
+            get(client.submit(member, account(member), register));
         }
+        long now = get(client.network()).nowMillis();
+        get(client.submit(member, account(member), CommitteeCommand.Enrol.stake(committee, Amount.ofTokens(500), now)));
     }
 
     private void certify(SigningKey... some) {
@@ -206,29 +207,82 @@ class CertifierTest {
         await(state -> running.get(2).last().isPresent());
     }
 
-    /**
-     * What an outsider finds of a node, whose answers about one log go through this: nothing at each certificate that it shows,
-     * or what is wrong.
-     */
-    private BlockingQueue<String> findings(Optional<Hash> known, UnaryOperator<Draft> lie) {
-        var found = new LinkedBlockingQueue<String>();
-        var past = new CertifiedPast(known, new CertifiedPast.Findings() {
-            @Override
-            public void certified(Hash certificate) {
-                found.add("");
-            }
+    /** A worker outside the cluster, with a clock of its own, that follows the first member's account. */
+    private final class Outsider implements CertifiedPast.Findings {
+        private final List<String> found = new ArrayList<>();
+        private final AtomicLong nowMillis = new AtomicLong();
+        private final AtomicLong shown = new AtomicLong();
+        private final ProcessId log = account(members.get(0));
+        private final Runnable look;
 
-            @Override
-            public void differs(String why) {
-                found.add(why);
-            }
-        });
-        outside.add(past);
-        ProcessId log = account(members.get(0));
-        var client = new NetworkClient(lying(log, lie), past.witness());
-        client.watch(log, 0, entry -> {});
-        past.follow(client);
-        return found;
+        Outsider(Optional<Hash> known, GatewayApi node) {
+            var past = new CertifiedPast(known, nowMillis::get, this);
+            outside.add(past);
+            var through = new NetworkClient(node, past.witness());
+            look = past.begin(through);
+            through.watch(log, 0, entry -> shown.incrementAndGet());
+        }
+
+        /** What it finds at one look, so much later than the node has shown all entries. */
+        List<String> findsAfter(long millis) {
+            Patience.await(
+                    "the entries are shown",
+                    15,
+                    () -> shown.get() == network.log(log).size());
+            nowMillis.addAndGet(millis);
+            found.clear();
+            look.run();
+            return List.copyOf(found);
+        }
+
+        @Override
+        public void certified(Hash certificate) {
+            found.add("knows " + certificate);
+        }
+
+        @Override
+        public void differs(String why) {
+            found.add("differs: " + why);
+        }
+
+        @Override
+        public void lostTrack(String why) {
+            found.add("lost track: " + why);
+        }
+
+        @Override
+        public void unconfirmed(long sinceMillis, String why) {
+            found.add("unconfirmed: " + why);
+        }
+
+        @Override
+        public void confirmed() {
+            found.add("confirmed");
+        }
+    }
+
+    private Outsider outsider(Optional<Hash> known) {
+        return new Outsider(known, new NodeGateway(network, materializer));
+    }
+
+    /** Those who count certify all that has happened; then time passes, so that nothing later is covered. */
+    private Certificate certifyByHand(SigningKey... all) {
+        long number = state().certification().number();
+        Certifier machine = byHand(client, all);
+        turns(machine, "certificate " + number, () -> state().certification().number() > number);
+        machine.close();
+        later();
+        return state().certification().last().orElseThrow().certificate();
+    }
+
+    private Certificate certifyByAll() {
+        return certifyByHand(members.toArray(SigningKey[]::new));
+    }
+
+    /** Longer than a test takes, whose clients' clocks run on meanwhile. */
+    private void later() {
+        network.pass(300_000);
+        client.forgetClock();
     }
 
     /** A node that shows each entry of one log with other events, or at another time. */
@@ -289,24 +343,87 @@ class CertifierTest {
     }
 
     @Test
-    void cert12AnOutsiderFindsOutThatItsNodeShowsAnotherPast() throws InterruptedException {
-        certify(members.get(0), members.get(1), members.get(2));
-        Hash first = certificate(1).certificate().id();
-
-        var honest = findings(Optional.of(first), draft -> draft);
-        var stranger = findings(Optional.of(Hash.digest("another network's")), draft -> draft);
-        var liar = findings(Optional.of(first), draft -> changed(draft, draft.timestampMillis() + 1, draft.events()));
+    void cert12AnOutsiderFindsOutThatItsNodeShowsAnotherPast() {
+        Optional<Hash> first = Optional.of(certifyByAll().id());
+        var honest = outsider(first);
+        var stranger = outsider(Optional.of(Hash.digest("another network's")));
+        var liar = new Outsider(
+                first,
+                lying(account(members.get(0)), draft -> changed(draft, draft.timestampMillis() + 1, draft.events())));
+        later();
         pay();
-        certificate(2);
-        assertThat(next(honest)).isEmpty();
-        assertThat(next(stranger)).contains("known from before");
-        String why = next(liar);
-        // An entry may be shown after the certificate that covers it. Then a later one tells.
-        for (int more = 0; more < 3 && why.isEmpty(); more++) {
-            pay();
-            why = next(liar);
+        Hash second = certifyByAll().id();
+        assertThat(honest.findsAfter(0)).containsExactly("knows " + second);
+        assertThat(stranger.findsAfter(0)).singleElement().asString().contains("differs", "known from before");
+        assertThat(liar.findsAfter(0)).singleElement().asString().contains("another one than was certified");
+    }
+
+    /** A node with two of the three members restarts, and then these two go on without the third. */
+    @Test
+    void cert15AnOutsiderFollowsMembersThatAreAwayAndBack() {
+        var worker = outsider(Optional.of(certifyByAll().id()));
+        assertThat(worker.findsAfter(0)).isEmpty();
+        for (boolean present : List.of(false, true)) {
+            members.subList(0, 2).forEach(member -> attend(member, present));
         }
-        assertThat(why).contains("another one than was certified");
+        attend(members.get(2), false);
+        later();
+        pay();
+        Hash second = certifyByAll().id();
+        assertThat(worker.findsAfter(TOO_LONG)).containsExactly("knows " + second);
+    }
+
+    private void attend(SigningKey member, boolean present) {
+        get(client.submit(member, committee, new CommitteeCommand.Attend(present)));
+    }
+
+    @Test
+    void cert15AnOutsiderStopsAtACommitteeOfStrangersAndGoesOnFromANewerCertificate() {
+        Hash first = certifyByAll().id();
+        members.forEach(member -> get(client.submit(member, committee, new CommitteeCommand.Leave())));
+        SigningKey[] strangers = {key("x"), key("y")};
+        for (int i = 0; i < strangers.length; i++) {
+            var funds = new AccountCommand.Transfer(strangers[i].identity().address(), Amount.ofTokens(500));
+            get(client.submit(members.get(i), account(members.get(i)), funds));
+            enrol(strangers[i]);
+        }
+        Hash second = certifyByHand(strangers).id();
+        assertThat(outsider(Optional.of(first)).findsAfter(0))
+                .singleElement()
+                .asString()
+                .contains("lost track", "nobody is left");
+        assertThat(outsider(Optional.of(second)).findsAfter(0)).isEmpty();
+    }
+
+    @Test
+    void cert16AnOutsiderSaysOnceThatCertificatesOrBatchesAreMissingAndWhenThatIsOver() {
+        var worker = outsider(Optional.empty());
+        later();
+        pay();
+        assertThat(worker.findsAfter(TOO_LONG))
+                .as("before the first certificate")
+                .isEmpty();
+        Hash first = certifyByAll().id();
+        assertThat(worker.findsAfter(TOO_LONG)).containsExactly("knows " + first);
+
+        pay();
+        assertThat(worker.findsAfter(TOO_LONG - 1)).isEmpty();
+        assertThat(worker.findsAfter(1)).containsExactly("unconfirmed: it shows no certificate for that");
+        assertThat(worker.findsAfter(TOO_LONG)).isEmpty();
+        Certificate second = certifyByAll();
+        assertThat(worker.findsAfter(0)).containsExactly("knows " + second.id(), "confirmed");
+
+        pay();
+        Certificate third = certifyByAll();
+        pay();
+        Hash fourth = certifyByAll().id();
+        byte[] batch = network.blob(third.batch().hash());
+        network.forget(third.batch().hash());
+        assertThat(worker.findsAfter(TOO_LONG))
+                .containsExactly("unconfirmed: it does not give the batch of certificate 3");
+        get(client.putBlob(members.get(0), batch));
+        assertThat(worker.findsAfter(0))
+                .containsExactlyInAnyOrder("knows " + third.id(), "knows " + fourth, "confirmed");
     }
 
     /** What a member proposes that goes by no engine. */
@@ -454,9 +571,5 @@ class CertifierTest {
         turns(byHand(client, members.get(1)), "it looks at the batch", () -> network.sent() > 0);
         assertThat(network.sent()).isLessThan(bomb.length / 2);
         assertThat(opinionOf(members.get(1))).isEmpty();
-    }
-
-    private static String next(BlockingQueue<String> found) throws InterruptedException {
-        return Objects.requireNonNull(found.poll(Patience.seconds(10), TimeUnit.SECONDS), "nothing was found out");
     }
 }

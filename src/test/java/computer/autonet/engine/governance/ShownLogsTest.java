@@ -24,10 +24,10 @@ class ShownLogsTest {
     private static final Hash NETWORK = Hash.digest("shown");
     private static final ProcessId LOG = ProcessId.owned(Kind.ACCOUNT, NETWORK, Hash.digest("ada"));
 
-    private final ShownLogs logs = new ShownLogs();
     private long certificates;
     private long nowMillis = 1_000_000;
     private long apartMillis = 10_000;
+    private final ShownLogs logs = new ShownLogs(() -> nowMillis);
 
     /** A chain of entries; another time makes another log. */
     private static List<SealedEntry> log(int length, long millis) {
@@ -56,7 +56,7 @@ class ShownLogsTest {
         if (entries > 0) {
             heads.put(LOG, new LogHead(entries, log.get(entries - 1).hash(), Hash.digest("state")));
         }
-        logs.certified(new Batch(NETWORK, ++certificates, 1, new Beacon(0, NETWORK), Law.FIRST, heads), nowMillis);
+        logs.certified(new Batch(NETWORK, ++certificates, 1, new Beacon(0, NETWORK), Law.FIRST, heads));
         nowMillis += apartMillis;
     }
 
@@ -85,11 +85,11 @@ class ShownLogsTest {
         assertThat(logs.problem())
                 .hasValueSatisfying(why -> assertThat(why).contains("another one than was certified"));
 
-        var later = new ShownLogs();
+        var later = new ShownLogs(() -> nowMillis);
         later.opened(LOG, 0);
         var heads = new TreeMap<ProcessId, LogHead>();
         heads.put(LOG, new LogHead(7, log.get(6).hash(), Hash.digest("state")));
-        later.certified(new Batch(NETWORK, 1, 1, new Beacon(0, NETWORK), Law.FIRST, heads), 0);
+        later.certified(new Batch(NETWORK, 1, 1, new Beacon(0, NETWORK), Law.FIRST, heads));
         invented.forEach(later::shown);
         assertThat(later.problem()).isPresent();
     }
@@ -120,14 +120,15 @@ class ShownLogsTest {
         certify(log, 0);
         assertThat(logs.problem()).hasValueSatisfying(why -> assertThat(why).contains("keeps it back"));
 
-        var idle = new ShownLogs();
+        var idle = new ShownLogs(() -> nowMillis);
         idle.opened(LOG, 0);
         idle.closed(LOG, 0);
         idle.opened(LOG, 9);
         var heads = new TreeMap<ProcessId, LogHead>();
         heads.put(LOG, new LogHead(8, log.get(7).hash(), Hash.digest("state")));
         for (int i = 1; i <= ShownLogs.PATIENCE * 2; i++) {
-            idle.certified(new Batch(NETWORK, i, 1, new Beacon(0, NETWORK), Law.FIRST, heads), i * apartMillis);
+            idle.certified(new Batch(NETWORK, i, 1, new Beacon(0, NETWORK), Law.FIRST, heads));
+            nowMillis += apartMillis;
         }
         assertThat(idle.problem()).isEmpty();
     }
@@ -139,5 +140,44 @@ class ShownLogsTest {
         logs.shown(log(3, 1_000).get(2));
         logs.shown(log(3, 2_000).get(2));
         assertThat(logs.problem()).hasValueSatisfying(why -> assertThat(why).contains("two of them"));
+    }
+
+    @Test
+    void cert16AnEntryWaitsUntilATrustedCertificateIsFoundToCoverIt() {
+        List<SealedEntry> log = log(10, 1_000);
+        logs.opened(LOG, 0);
+        long first = nowMillis;
+        log.subList(0, 4).forEach(logs::shown);
+        certify(log, 0);
+        logs.trusted();
+        assertThat(logs.waitingSinceMillis()).as("a batch of other logs").hasValue(first);
+
+        long second = nowMillis;
+        log.subList(4, 6).forEach(logs::shown);
+        certify(log, 4);
+        assertThat(logs.waitingSinceMillis()).as("a batch that is not trusted").hasValue(first);
+        certify(log, 0);
+        logs.trusted();
+        assertThat(logs.waitingSinceMillis()).as("a trusted one after it").hasValue(second);
+
+        certify(log, 10);
+        logs.trusted();
+        assertThat(logs.waitingSinceMillis()).as("a head that is not shown").hasValue(second);
+        log.subList(6, 10).forEach(logs::shown);
+        assertThat(logs.waitingSinceMillis()).isEmpty();
+    }
+
+    @Test
+    void cert16ThePastOfAnIdleLogDoesNotWaitAndWhatIsBackdatedDoes() {
+        List<SealedEntry> log = log(10, 1_000);
+        logs.began(5_000);
+        logs.opened(LOG, 0);
+        log.subList(0, 9).forEach(logs::shown);
+        nowMillis += ShownLogs.CATCH_UP_MILLIS;
+        log.subList(0, 9).forEach(logs::shown);
+        assertThat(logs.waitingSinceMillis()).isEmpty();
+
+        logs.shown(log.get(9));
+        assertThat(logs.waitingSinceMillis()).hasValue(nowMillis);
     }
 }
