@@ -1,6 +1,5 @@
 package computer.autonet.audit;
 
-import computer.autonet.base.Newest;
 import computer.autonet.base.ProcessId;
 import computer.autonet.protocol.committee.CommitteeState;
 import computer.autonet.protocol.process.Draft;
@@ -8,24 +7,17 @@ import computer.autonet.protocol.process.Horizon;
 import computer.autonet.protocol.process.ProcessState;
 import computer.autonet.protocol.process.TimeMark;
 import java.time.Instant;
-import java.util.Collections;
+import java.util.Iterator;
+import java.util.LinkedHashSet;
 import java.util.Optional;
 import java.util.Set;
 
 /** The marks of time that the committee's log has had so far (CERT-14), with which the stamps of other logs are compared. */
 public final class TimeMarks {
-    private final Set<TimeMark> marks;
+    /** In the order of the log. */
+    private final Set<TimeMark> marks = new LinkedHashSet<>();
+
     private Horizon horizon = Horizon.OPEN;
-
-    /** Keeps them all. */
-    public TimeMarks() {
-        this(Integer.MAX_VALUE);
-    }
-
-    /** @param most that it keeps; the oldest are forgotten */
-    public TimeMarks(int most) {
-        this.marks = Collections.newSetFromMap(new Newest<>(most));
-    }
 
     /** @param committee its state after each of its entries, in their order */
     public synchronized void take(ProcessState<?> committee) {
@@ -35,6 +27,14 @@ public final class TimeMarks {
         marks.add(newest);
         long origin = committee.nextSlot() == 1 ? committee.timestampMillis() : horizon.originMillis();
         horizon = new Horizon(origin, Optional.of(newest));
+    }
+
+    /** Entries that name one of these do not hold any more. */
+    public synchronized void forgetBefore(long millis) {
+        Iterator<TimeMark> oldest = marks.iterator();
+        while (oldest.hasNext() && oldest.next().atMillis() < millis) {
+            oldest.remove();
+        }
     }
 
     /** That of a host that has read as much. */

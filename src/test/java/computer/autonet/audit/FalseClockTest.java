@@ -135,6 +135,14 @@ class FalseClockTest {
     }
 
     @Test
+    void cert14AMemberForgetsOnlyMarksThatAreOlderThanItSays() {
+        TimeMark later = payAfter(DAYS).draft().mark().orElseThrow();
+        network.marks().forgetBefore(later.atMillis());
+        assertThat(network.marks().has(today)).isFalse();
+        assertThat(network.marks().has(later)).isTrue();
+    }
+
+    @Test
     void audit02AnExportOfOneLogBringsTheMarksThatItNames() {
         payAfter(DAYS);
         Path folder = temp.resolve("one");

@@ -13,6 +13,7 @@ import computer.autonet.protocol.committee.CommitteeState;
 import computer.autonet.protocol.committee.SignedCertificate;
 import computer.autonet.protocol.genesis.Genesis;
 import computer.autonet.protocol.process.Event;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Optional;
@@ -22,10 +23,13 @@ final class FollowedCommittee implements AutoCloseable {
     /** A certificate names the newest beacon that its proposer knew, which is one since the last. More are made only in a long halt. */
     private static final int BEACONS = 65_536;
 
-    /** A month of a network that is certified every ten seconds. An entry that has waited longer cannot be certified any more. */
-    private static final int MARKS = 262_144;
+    /**
+     * How long before the last certificate a mark may be that an uncertified entry names. Not a number of marks: in a halt every
+     * entry of the committee is one, and a member could write as many as it takes.
+     */
+    private static final Duration MARKS_KEPT = Duration.ofDays(30);
 
-    private final TimeMarks marks = new TimeMarks(MARKS);
+    private final TimeMarks marks = new TimeMarks();
     private final Replica replica;
     private final Subscription watch;
     private final Deque<SignedCertificate> certificates = new ArrayDeque<>();
@@ -50,7 +54,9 @@ final class FollowedCommittee implements AutoCloseable {
         CommitteeState state = state();
         for (Event event : entry.draft().events()) {
             if (event instanceof CommitteeEvent.Certified) {
-                certificates.add(state.certification().last().orElseThrow());
+                SignedCertificate made = state.certification().last().orElseThrow();
+                certificates.add(made);
+                marks.forgetBefore(made.atMillis() - MARKS_KEPT.toMillis());
                 beacons.clear();
                 beacons.add(state.beacon());
             } else if (event instanceof CommitteeEvent.BeaconMade made) {

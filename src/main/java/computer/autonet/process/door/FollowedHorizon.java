@@ -134,7 +134,7 @@ public final class FollowedHorizon implements Supplier<Horizon> {
     }
 
     private CompletionStage<TimeMark> newest(Processes processes) {
-        return processes.query(committee, Question.rows(0, 0)).thenCompose(view -> {
+        return processes.query(committee, Question.SETTLED).thenCompose(view -> {
             var state = (CommitteeState)
                     KindCodec.of(committee.kind()).stateFromProto(StateCodec.domain(committee.kind(), view.domain()));
             return entry(processes, view.nextSlot() - 1).thenApply(found -> {

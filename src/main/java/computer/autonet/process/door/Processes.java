@@ -5,6 +5,7 @@ import computer.autonet.base.Causes;
 import computer.autonet.base.ProcessId;
 import computer.autonet.codec.MessageCodec;
 import computer.autonet.process.host.Answer;
+import computer.autonet.process.host.Host;
 import computer.autonet.process.host.HostSettings;
 import computer.autonet.process.host.Live;
 import computer.autonet.process.host.ProcessRegions;
@@ -12,6 +13,7 @@ import computer.autonet.process.host.ProcessView;
 import computer.autonet.process.host.Question;
 import computer.autonet.process.host.Request;
 import computer.autonet.protocol.process.Code;
+import computer.autonet.protocol.process.Horizon;
 import computer.autonet.protocol.process.Receipt;
 import computer.autonet.protocol.process.Refusal;
 import computer.autonet.wire.ParsedBytes;
@@ -64,6 +66,12 @@ public final class Processes {
      */
     public CompletionStage<Reply> submit(MessageCodec.Accepted parsed) {
         ProcessId target = parsed.target(regions.host().genesis().networkId());
+        if (waitsForMark(target)) {
+            return CompletableFuture.completedFuture(new Reply.Refused(new Refusal(
+                    Code.FULL,
+                    "this node waits for the committee's next mark of time",
+                    "send it again in a second; if that lasts, the node's log says why")));
+        }
         var message = new ParsedBytes<>(parsed.input().raw(), parsed);
         return bounded(target, begun -> begun ? submit(target, message) : submitFirst(target, message))
                 .exceptionallyCompose(failure -> Causes.of(failure) instanceof Overloaded
@@ -72,6 +80,15 @@ public final class Processes {
                                 String.valueOf(Causes.of(failure).getMessage()),
                                 "send it again in a second")))
                         : CompletableFuture.failedFuture(Causes.of(failure)));
+    }
+
+    /** HOST-26: messages that waited for it would take the places of those that bring it. */
+    private boolean waitsForMark(ProcessId target) {
+        Host host = regions.host();
+        Horizon horizon = host.horizon().get();
+        long now = host.clock().millis();
+        return !horizon.equals(Horizon.UNKNOWN)
+                && !horizon.allows(target.kind(), now, host.laws().get().at(now));
     }
 
     private CompletionStage<Reply> submit(ProcessId target, ParsedBytes<MessageCodec.Accepted> message) {

@@ -423,7 +423,9 @@ public class ProcessActor<S, C extends Command, E extends Event>
     // Reading
 
     private Effect<JournalRecord, Hosted<S>> onQuery(Hosted<S> hosted, Request.Query query) {
-        query.replyTo().tell(Answer.Told.of(ProcessView.of(hosted.state(), Question.of(query))));
+        if (!query.settled() || mayWrite()) {
+            query.replyTo().tell(Answer.Told.of(ProcessView.of(hosted.state(), Question.of(query))));
+        }
         return Effect().none();
     }
 

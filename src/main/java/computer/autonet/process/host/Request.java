@@ -28,12 +28,13 @@ public sealed interface Request permits Request.Wire, Local {
      *
      * @param sender address of who wants to know its nonce here, or empty
      */
-    record Query(Bytes sender, int fromRow, int maxRows, ActorRef<Answer> replyTo) implements Wire {
+    record Query(Bytes sender, int fromRow, int maxRows, boolean settled, ActorRef<Answer> replyTo) implements Wire {
         public static Query of(Question question, ActorRef<Answer> replyTo) {
             return new Query(
                     question.sender().map(who -> who.address().bytes()).orElse(Bytes.EMPTY),
                     question.fromRow(),
                     question.maxRows(),
+                    question.settled(),
                     replyTo);
         }
     }

@@ -15,7 +15,7 @@ public record Horizon(long originMillis, Optional<TimeMark> newest) {
     public static final Horizon UNKNOWN = new Horizon(0, Optional.empty());
 
     /** Of a network that will never have a committee. */
-    public static final Horizon OPEN = new Horizon(Long.MAX_VALUE / 2, Optional.empty());
+    public static final Horizon OPEN = new Horizon(Long.MAX_VALUE, Optional.empty());
 
     /**
      * Of a host that found the committee's log empty. The first entry may be written a moment later, by a clock that is behind.

@@ -125,7 +125,7 @@ class OneNodeTest {
             Reply reply = await(door.submit(message));
             assertThat(reply).isInstanceOf(Reply.Accepted.class);
             assertThat(await(host.submit(message))).isEqualTo(reply);
-            Question alice = new Question(Optional.of(ALICE.identity()), 0, Integer.MAX_VALUE);
+            Question alice = new Question(Optional.of(ALICE.identity()), 0, Integer.MAX_VALUE, false);
             ProcessView told = await(door.processes.query(People.account(ALICE), alice));
             assertThat(told).isEqualTo(await(host.processes.query(People.account(ALICE), alice)));
             assertThat(told.nextNonce()).isEqualTo(2);

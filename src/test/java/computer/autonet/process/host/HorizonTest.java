@@ -71,6 +71,29 @@ class HorizonTest {
     }
 
     @Test
+    void host26AHostWhoseLeaseIsInDoubtTellsNoMark() {
+        try (var host = new HostFixture()) {
+            ActorRef<Request> alice = host.start(account(ALICE), AccountActor.KIND);
+            host.state(alice);
+            host.hand.held = false;
+            alice.tell(Request.Query.of(Question.SETTLED, host.answers.getRef()));
+            host.state(alice);
+            host.answers.expectNoMessage(Duration.ofMillis(100));
+            host.hand.held = true;
+            alice.tell(Request.Query.of(Question.SETTLED, host.answers.getRef()));
+            assertThat(host.answers.receiveMessage()).isInstanceOf(Answer.Told.class);
+        }
+    }
+
+    @Test
+    void proc30AMarkAtTheEndOfTimeStopsNobody() {
+        Horizon horizon = markedAt(Long.MAX_VALUE - 1);
+        assertThat(horizon.allows(Kind.ACCOUNT, HostFixture.START, People.GENESIS.law()))
+                .isTrue();
+        assertThat(horizon.wantsMark(HostFixture.START, People.GENESIS.law())).isFalse();
+    }
+
+    @Test
     void proc30AHostThatFoundNoCommitteeGoesOnForHalfALeadAndTheCommitteeItselfAlways() {
         var law = People.GENESIS.law();
         Horizon horizon = Horizon.beforeCommittee(HostFixture.START, law);
