@@ -38,8 +38,8 @@ class CommittedLogsTest {
 
     /** The SHA-256 of each manifest, which has the heads and state roots of all logs and so stands for all of them. */
     private static final Map<String, String> MANIFESTS = Map.of(
-            "v1/round", "d9baee5bd15dd52fbabe6c7046f54a8f2de14067588563b0a2fb5cdf9b6f8e41",
-            "v1/acts", "6dff9f1f3f60dc18b539c1501db9889ddf8a8ad939da5cc192b03ebf1f4a03c1");
+            "v1/round", "bc9ccc440dec739bfc3303b970ab6ffc763caf37067e23bfb3959982b4c617ce",
+            "v1/acts", "5e4ad27cc3cfd665af7a8f8dbed70f5b3d365512dfaad168b76a160313f7268f");
 
     @ParameterizedTest
     @ValueSource(strings = {"v1/round", "v1/acts"})
@@ -80,6 +80,7 @@ class CommittedLogsTest {
         }
         assertThat(drafts.stream().anyMatch(draft -> draft.bounced().isPresent()))
                 .isTrue();
+        assertThat(drafts.stream().anyMatch(draft -> draft.mark().isPresent())).isTrue();
         assertThat(drafts.stream().anyMatch(draft -> draft.extendedMillis() > 0))
                 .isTrue();
         assertThat(drafts.stream().anyMatch(draft -> draft.input() instanceof Input.Tick))
@@ -114,7 +115,6 @@ class CommittedLogsTest {
                         "AccountCommand.Stamp",
                         "CommitteeCommand.Attend",
                         "CommitteeCommand.Leave",
-                        "CommitteeCommand.MarkTime",
                         "CommitteeCommand.Reject",
                         "CommitteeCommand.Settle",
                         "ConstitutionCommand.Enact",

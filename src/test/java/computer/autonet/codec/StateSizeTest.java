@@ -89,7 +89,8 @@ class StateSizeTest {
                 Hash.digest("beacon"),
                 Optional.empty(),
                 Optional.empty(),
-                Optional.of(seated));
+                Optional.of(seated),
+                parties("aggregator", 64));
         var result = new TaskResult(
                 List.copyOf(truths.keySet()),
                 updates,

@@ -1,13 +1,17 @@
 package computer.autonet.engine.work;
 
+import computer.autonet.base.Identity;
+import computer.autonet.protocol.project.Stage;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
 /** The aggregator's duty: compute the average of the accepted updates (WORK-10). */
 final class AggregatorDuty implements Duty {
+    private final Identity me;
     private final Averages averages;
 
     AggregatorDuty(ParticipantContext context) {
+        this.me = context.me();
         this.averages = new Averages(context);
     }
 
@@ -18,6 +22,8 @@ final class AggregatorDuty implements Duty {
 
     @Override
     public Optional<String> owed(Situation situation) {
-        return averages.owed(situation);
+        boolean drawn = situation.project().stage() instanceof Stage.Running running
+                && running.aggregators().contains(me);
+        return drawn ? Optional.of("its average") : averages.owed(situation);
     }
 }

@@ -50,7 +50,7 @@ final class Draws {
      *
      * @param involved whose owners have a part in the task, and get no place
      */
-    List<Identity> draw(Role role, Law law, Hash seed, Collection<Identity> involved, int count) {
+    private List<Identity> draw(Role role, Law law, Hash seed, Collection<Identity> involved, int count) {
         ProjectState.Founded state = progress.state();
         Roster roster = state.drawable(role, law);
         Set<Hash> owners = state.ownersOf(involved);
@@ -181,16 +181,23 @@ final class Draws {
         progress.askBeacon(reference);
     }
 
-    /** PROJ-08. */
+    /** PROJ-08. Aggregators are drawn at once, too: from now on each can compute its place, and must not choose by it (AGG-05). */
     void drawCommittee(Stage.Running running, Stage.Vacancy vacancy, Hash beacon) {
+        Law law = running.proposal().law();
         List<Identity> order = draw(
                 Role.COORDINATOR,
-                running.proposal().law(),
+                law,
                 Seeds.committee(beacon, vacancy.reference()),
                 vacancy.excluded(),
                 MAX_CANDIDATES);
+        List<Identity> aggregators = draw(
+                Role.AGGREGATOR,
+                law,
+                Seeds.aggregators(beacon, running.proposal().reference()),
+                List.of(),
+                law.count(Parameter.AGGREGATORS));
         progress.record(new ProjectEvent.CommitteeDrawn(
-                beacon, order, progress.state().terms().coordinators()));
+                beacon, order, progress.state().terms().coordinators(), aggregators));
         progress.bound();
         var next = (Stage.Running) progress.state().stage();
         var invitation = next.invitation().orElseThrow();

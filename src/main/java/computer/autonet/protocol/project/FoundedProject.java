@@ -13,7 +13,6 @@ import computer.autonet.protocol.aggregator.AggregationTerms;
 import computer.autonet.protocol.aggregator.AggregatorCommand;
 import computer.autonet.protocol.agreement.AgreementCommand;
 import computer.autonet.protocol.agreement.AgreementRules;
-import computer.autonet.protocol.draw.Seeds;
 import computer.autonet.protocol.law.Parameter;
 import computer.autonet.protocol.process.Code;
 import computer.autonet.protocol.process.Context;
@@ -404,13 +403,6 @@ record FoundedProject(ProjectState.Founded state, Context context)
         var progress = progress();
         progress.record(new ProjectEvent.TaskDecided(command.result()));
         Proposal proposal = running.get().proposal();
-        List<Identity> order = new Draws(progress)
-                .draw(
-                        Role.AGGREGATOR,
-                        proposal.law(),
-                        Seeds.aggregators(running.get().beacon(), proposal.reference()),
-                        List.of(),
-                        proposal.law().count(Parameter.AGGREGATORS));
         List<Identity> seated =
                 command.result().certifiers().stream().map(Seat::coordinator).toList();
         var weights = new Draws(progress).weights(running.get(), seated);
@@ -428,7 +420,7 @@ record FoundedProject(ProjectState.Founded state, Context context)
                                 .filter(who -> !seated.contains(who))
                                 .toList(),
                         weights.values().stream().distinct().count() > 1 ? weights : Tables.empty(),
-                        order,
+                        running.get().aggregators(),
                         state.terms().phases().aggregateMillis(),
                         state.terms().phases().openMillis())));
         return progress.accepted();

@@ -297,7 +297,8 @@ public sealed interface ProjectEvent extends Event {
                             drawing.beacon(),
                             Optional.empty(),
                             Optional.empty(),
-                            Optional.empty()));
+                            Optional.empty(),
+                            List.of()));
         }
     }
 
@@ -323,9 +324,11 @@ public sealed interface ProjectEvent extends Event {
     }
 
     /** A committee is being asked, in the order that the beacon gave. */
-    record CommitteeDrawn(Hash beacon, List<Identity> candidates, int wanted) implements ProjectEvent {
+    record CommitteeDrawn(Hash beacon, List<Identity> candidates, int wanted, List<Identity> aggregators)
+            implements ProjectEvent {
         public CommitteeDrawn {
             candidates = List.copyOf(candidates);
+            aggregators = List.copyOf(aggregators);
         }
 
         @Override
@@ -340,7 +343,8 @@ public sealed interface ProjectEvent extends Event {
                             beacon,
                             Optional.empty(),
                             Optional.of(Invitation.of(r.vacancy().orElseThrow().reference(), candidates, wanted)),
-                            Optional.empty()));
+                            Optional.empty(),
+                            aggregators));
         }
     }
 
@@ -372,16 +376,7 @@ public sealed interface ProjectEvent extends Event {
 
     private static ProjectState answered(ProjectState state, ProjectEvent event, Invitation invitation) {
         var r = stage(state, Stage.Running.class, event);
-        return founded(state, event)
-                .with(new Stage.Running(
-                        r.proposal(),
-                        r.task(),
-                        r.solvers(),
-                        r.committees(),
-                        r.beacon(),
-                        Optional.empty(),
-                        Optional.of(invitation),
-                        Optional.empty()));
+        return founded(state, event).with(r.with(Optional.of(invitation), Optional.empty()));
     }
 
     /** Everyone who was asked has answered; the task knows its committee. */
@@ -389,16 +384,7 @@ public sealed interface ProjectEvent extends Event {
         @Override
         public ProjectState evolve(ProjectState state) {
             var r = stage(state, Stage.Running.class, this);
-            return founded(state, this)
-                    .with(new Stage.Running(
-                            r.proposal(),
-                            r.task(),
-                            r.solvers(),
-                            r.committees(),
-                            r.beacon(),
-                            Optional.empty(),
-                            Optional.empty(),
-                            r.invitation()));
+            return founded(state, this).with(r.with(Optional.empty(), r.invitation()));
         }
     }
 

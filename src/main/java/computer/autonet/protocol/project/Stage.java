@@ -226,6 +226,7 @@ public sealed interface Stage {
      * @param beacon that drew the last one; before the first, that which drew the solvers
      * @param invitation the committee's draw, while it is going on
      * @param seats the seated committee
+     * @param aggregators that were drawn with it, in their order (AGG-05)
      */
     record Running(
             Proposal proposal,
@@ -235,10 +236,12 @@ public sealed interface Stage {
             Hash beacon,
             Optional<Vacancy> vacancy,
             Optional<Invitation> invitation,
-            Optional<Invitation> seats)
+            Optional<Invitation> seats,
+            List<Identity> aggregators)
             implements Stage {
         public Running {
             solvers = List.copyOf(solvers);
+            aggregators = List.copyOf(aggregators);
         }
 
         Running with(Vacancy value) {
@@ -250,7 +253,14 @@ public sealed interface Stage {
                     beacon,
                     Optional.of(value),
                     Optional.empty(),
-                    Optional.empty());
+                    Optional.empty(),
+                    List.of());
+        }
+
+        /** The committee's draw has gone on, or is over. */
+        Running with(Optional<Invitation> asked, Optional<Invitation> seated) {
+            return new Running(
+                    proposal, task, solvers, committees, beacon, Optional.empty(), asked, seated, aggregators);
         }
 
         @Override

@@ -86,12 +86,11 @@ class LeavingTest {
                 TaskState.Sealing.class,
                 TaskState.Opening.class
             })
-    void work15ASolverAndASeatThatHaveDoneTheirPartOfAPhaseStay(Class<?> phase) {
+    void work15ASolverASeatAndAnAggregatorThatHaveDoneTheirPartOfAPhaseStay(Class<?> phase) {
         try (var town = new Town(1, 2, 3)) {
             var holding = new Holding(phase, new CompletableFuture<>());
             WorkEngine staying = town.engine();
             town.proposer(staying, 1, Behaviour.HONEST);
-            town.aggregator(staying, 2);
             town.solver(staying, 3, holding);
             town.participants.add(staying.coordinator(Town.key(13), town.project, Town.STAKE, holding));
             town.coordinator(staying, 14, Behaviour.HONEST);
@@ -99,6 +98,7 @@ class LeavingTest {
             Participant solver = town.solver(ofSolver, 4, Behaviour.HONEST);
             WorkEngine ofSeat = town.engine();
             Participant seat = town.coordinator(ofSeat, 15, Behaviour.HONEST);
+            Participant aggregator = town.aggregator(ofSeat, 5);
             town.await(state -> state.stage() instanceof Stage.Running running
                     && phase.isInstance(town.network.state(running.task())));
             town.await(state -> town.network.allCaughtUp() && solver.idle() && seat.idle());
@@ -108,11 +108,14 @@ class LeavingTest {
             CompletionStage<Void> toldAgain = ofSeat.leave();
             town.await(state -> town.member(Role.SOLVER, 4).away()
                     && town.member(Role.COORDINATOR, 15).away()
+                    && town.member(Role.AGGREGATOR, 5).away()
                     && town.network.allCaughtUp()
                     && solver.idle()
-                    && seat.idle());
+                    && seat.idle()
+                    && aggregator.idle());
             assertThat(solver.hasLeft()).isFalse();
             assertThat(seat.hasLeft()).as("only before its draw").isEqualTo(phase == TaskState.AwaitingSolutions.class);
+            assertThat(aggregator.hasLeft()).isEqualTo(seat.hasLeft());
 
             holding.let().complete(null);
             town.finishes();
@@ -120,6 +123,7 @@ class LeavingTest {
             Town.get(toldAgain);
             town.chargedNobody(Role.SOLVER);
             town.chargedNobody(Role.COORDINATOR);
+            town.chargedNobody(Role.AGGREGATOR);
         }
     }
 }

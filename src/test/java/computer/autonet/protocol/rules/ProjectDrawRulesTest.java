@@ -17,6 +17,8 @@ import computer.autonet.base.Identity;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
 import computer.autonet.base.Tables;
+import computer.autonet.codec.StateCodec;
+import computer.autonet.codec.StateProof;
 import computer.autonet.protocol.account.AccountCommand;
 import computer.autonet.protocol.account.Backing;
 import computer.autonet.protocol.account.KeyUse;
@@ -29,6 +31,10 @@ import computer.autonet.protocol.coordinator.CoordinatorCommand;
 import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.law.Parameter;
 import computer.autonet.protocol.process.Code;
+import computer.autonet.protocol.process.Nonces;
+import computer.autonet.protocol.process.ProcessState;
+import computer.autonet.protocol.process.Receipts;
+import computer.autonet.protocol.project.MemberKey;
 import computer.autonet.protocol.project.ProjectCommand;
 import computer.autonet.protocol.project.Stage;
 import computer.autonet.protocol.role.Role;
@@ -89,6 +95,60 @@ class ProjectDrawRulesTest extends ProjectFixture {
                     .containsExactlyElementsOf(
                             all.stream().filter(who -> !who.equals(away)).toList());
         }
+    }
+
+    @Test
+    void agg05AnAggregatorThatCanComputeItsPlaceNeitherLeavesItNorComesForIt() {
+        Identity waiting = identity("waits to see its place");
+        found(Bench.terms());
+        join(Role.AGGREGATOR, waiting);
+        join(Role.AGGREGATOR, AGGREGATOR);
+        join(Role.PROPOSER, PROPOSER);
+        join(Role.SOLVER, SOLVER);
+        COORDINATORS.forEach(coordinator -> join(Role.COORDINATOR, coordinator));
+        ProcessId task = run();
+        accepted(project.ask(waiting, new ProjectCommand.Attend(Role.AGGREGATOR, false)));
+        List<Seat> seats = seat(task, List.of(SOLVER, PROPOSER));
+        accepted(project.ask(waiting, new ProjectCommand.Attend(Role.AGGREGATOR, true)));
+        accepted(project.ask(AGGREGATOR, new ProjectCommand.Attend(Role.AGGREGATOR, false)));
+        accepted(project.ask(task, new ProjectCommand.Decided(reference(), result(seats, Optional.empty()))));
+        assertThat(project.sent(AggregatorCommand.Aggregate.class)
+                        .get(0)
+                        .terms()
+                        .aggregators())
+                .containsExactly(AGGREGATOR);
+    }
+
+    @Test
+    void proj21AnOutsiderSeesByAProofWhoIsOnTheFrozenRoster() {
+        found(Bench.terms());
+        gather();
+        join(Role.SOLVER, BOB);
+        assertThat(isShown("frozen", SOLVER)).isTrue();
+        assertThat(isShown("frozen", BOB)).isFalse();
+        assertThat(isShown("roster", BOB)).isTrue();
+    }
+
+    /** Whether the proof of a solver's row in a table of the project has one, under the root of the project's state. */
+    private boolean isShown(String table, Identity solver) {
+        var state = new ProcessState<>(
+                project.id,
+                Law.FIRST,
+                1,
+                1,
+                1,
+                project.id.hash(),
+                Nonces.NONE,
+                Receipts.NONE,
+                Tables.empty(),
+                Tables.empty(),
+                project.state);
+        StateProof.Shown shown = StateProof.of(
+                        state, "domain.founded." + table, Tables.keyBytes(new MemberKey(Role.SOLVER, solver)))
+                .orElseThrow()
+                .check();
+        assertThat(shown.root()).isEqualTo(StateCodec.root(state));
+        return shown.there();
     }
 
     @Test
