@@ -73,23 +73,30 @@ final class ProjectReport {
                 + " for what an update improves; that falls as the model converges, and the rest returns to the escrow";
     }
 
-    /** Whether committees can repeat what solvers did. */
     private static String data(ProjectState.Founded state) {
-        int samples = state.terms().samples();
-        if (state.terms().privateData()) {
-            return "private, so nobody checks the training: it counts and earns "
-                    + Unit.SHARE.write(state.terms().privateWeight());
+        ProjectTerms terms = state.terms();
+        return data(terms.privateData(), terms.weight(), terms.samples());
+    }
+
+    /** Whether committees can repeat what solvers did. */
+    static String data(boolean isPrivate, long weight, int samples) {
+        if (isPrivate) {
+            return "private, so nobody checks the training: it counts and earns " + Unit.SHARE.write(weight);
         }
         return samples == 0
                 ? "public to committees, which repeat each training"
                 : "public to committees, which repeat " + Report.count(samples, "segment") + " of each training";
     }
 
-    /** Who says what a good model is. */
     static String truth(ProjectTerms terms) {
-        return terms.truths() == 1
+        return truth(terms.truths());
+    }
+
+    /** Who says what a good model is. */
+    static String truth(int truths) {
+        return truths == 1
                 ? "one party's held-out set judges each round"
-                : "held-out sets of " + terms.truths() + " proposers judge each round";
+                : "held-out sets of " + truths + " proposers judge each round";
     }
 
     static Report round(RoundSummary summary) {

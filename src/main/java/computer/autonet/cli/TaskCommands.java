@@ -73,6 +73,8 @@ final class TaskCommands implements Runnable {
                         deadline.isPresent()
                                 ? Optional.of(Instant.ofEpochMilli(deadline.getAsLong()))
                                 : Optional.empty())
+                .with("data", ProjectReport.data(!terms.isPublic(), terms.weight(), terms.samples()))
+                .with("truth", ProjectReport.truth(terms.truths().size()))
                 .with(
                         "truths",
                         String.join(

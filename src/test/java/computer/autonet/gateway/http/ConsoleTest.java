@@ -123,11 +123,11 @@ class ConsoleTest {
             assertThat(views(
                             address,
                             "#/projects",
-                            "2 of 2",
+                            "2 of 2|which repeat each training|proposers judge",
                             "#/process/" + project,
-                            "On all 1797 digits|its update|it was silent",
+                            "On all 1797 digits|its update|it was silent|which repeat each training|proposers judge",
                             "#/process/" + task(address, project),
-                            "By solver and coordinator"))
+                            "By solver and coordinator|which repeat each training|proposers judge"))
                     .isEqualTo("passed: 9\n");
         }
     }

@@ -24,11 +24,20 @@ async function listed(all, kind, tableOf) {
 
 const stage = state => words(Object.keys(state.stage ?? { unfounded: {} })[0]);
 
+/** In the words of project show. The weight is in millionths. */
+const data = (isPrivate, weight, samples) => isPrivate
+  ? `private, so nobody checks the training: it counts and earns ${Number(weight) / 1e4}%`
+  : `public to committees, which repeat ${samples ? `${samples} segment${samples === 1 ? '' : 's'} of ` : ''}each training`;
+
+const projectData = terms => data(terms.privateData, terms.privateWeight, terms.samples);
+
+const truth = sets => sets === 1 ? "one party's held-out set judges each round" : `held-out sets of ${sets} proposers judge each round`;
+
 const projectRow = ({ id, state }) => [
   link(id, state.terms?.name || brief(id)), `${Math.min(state.round, state.terms.rounds)} of ${state.terms.rounds}`,
-  String(state.models.length), stage(state), atn(state.terms.reward)];
+  String(state.models.length), stage(state), atn(state.terms.reward), projectData(state.terms), truth(state.terms.truths)];
 
-const projectTable = found => table('Projects', ['name', 'round', '#published', 'stage', '#reward in ATN'],
+const projectTable = found => table('Projects', ['name', 'round', '#published', 'stage', '#reward in ATN', 'data', 'truth'],
   found.filter(each => each.state.terms).map(projectRow));
 
 const organisationTable = found => table('Organisations', ['name', '#members', '#proposals', '#open', 'purpose'],
@@ -228,7 +237,8 @@ function project(id, state, entries) {
   const rounds = state.summaries ?? [];
   return [
     facts([['stage', stage(state)], ['owner', person(state.owner)], ['reward', `${atn(state.terms.reward)} ATN a round`],
-      ['model', `${state.terms.recipe.model} ${state.terms.recipe.rows}x${state.terms.recipe.cols}, ${state.terms.recipe.classes} classes`]]),
+      ['model', `${state.terms.recipe.model} ${state.terms.recipe.rows}x${state.terms.recipe.cols}, ${state.terms.recipe.classes} classes`],
+      ['data', projectData(state.terms)], ['truth', truth(state.terms.truths)]]),
     measured(id, state),
     section('Rounds', table('Attempts', ['#round', '#attempt', 'accepted', 'rejected', 'silent', 'outcome', '#earned in ATN', 'task'],
       rounds.map(each => [String(each.round), String(each.attempt), each.accepted.flatMap(who => [person(who), ' ']), each.rejected.flatMap(who => [person(who), ' ']),
@@ -252,7 +262,8 @@ function task(entries) {
     return ['forged', 'rejected', 'unreadable'].find(list => vote[list].includes(solver)) ?? 'no update';
   };
   return [
-    facts([['project', link(processId(terms.project))], ['round', `${terms.round}, attempt ${terms.attempt}`]]),
+    facts([['project', link(processId(terms.project))], ['round', `${terms.round}, attempt ${terms.attempt}`],
+      ['data', data(!terms.data.length, terms.weight, terms.samples)], ['truth', truth(terms.truths.length)]]),
     section('Scores', votes.length
       ? table('By solver and coordinator, from 0 to 1', ['solver', ...votes.map(({ coordinator }) => `#by ${hex(coordinator).slice(0, 8)}`)],
         terms.solvers.map(solver => [person(solver), ...votes.map(({ vote }) => measure(vote, solver))]))
