@@ -119,8 +119,8 @@ final class AdversaryMatrix {
                 .map(adversaries -> machine.submit(() -> demo(adversaries)))
                 .toList();
         DemoResult honest = result(alone);
-        line("adversary", "net ATN", "lowest honest", "accuracy", "without", "caught by");
-        line("none", "", "", percent(honest.finalAccuracy()), "", "");
+        line("adversary", "net ATN", "lowest honest", "accuracy", "without", "accuracy lost", "caught by");
+        line("none", "", "", percent(honest.finalAccuracy()), "", "", "");
         List<Run> runs = new ArrayList<>();
         for (int i = 0; i < groups.size(); i++) {
             Run run = judged(groups.get(i), result(beside.get(i)), honest);
@@ -131,6 +131,7 @@ final class AdversaryMatrix {
                     atn(run.lowestHonestNet()),
                     percent(run.finalAccuracy()),
                     percent(run.honestAccuracy()),
+                    String.format(Locale.ROOT, "%.2f", 100 * (run.honestAccuracy() - run.finalAccuracy())),
                     run.caughtBy());
         }
         return new Result(runs);
@@ -215,8 +216,9 @@ final class AdversaryMatrix {
         return results.get(0);
     }
 
-    private void line(String adversary, String net, String honest, String accuracy, String without, String caught) {
-        screen.line("%-23s %8s %14s %9s %8s  %s", adversary, net, honest, accuracy, without, caught);
+    private void line(
+            String adversary, String net, String honest, String accuracy, String without, String lost, String caught) {
+        screen.line("%-23s %8s %14s %9s %8s %14s  %s", adversary, net, honest, accuracy, without, lost, caught);
     }
 
     private static String percent(double share) {

@@ -80,7 +80,8 @@ class AdversaryMatrixFilesTest {
                         assertThat(run.netAdversary()).as("of the best of them").isEqualByComparingTo("-1"));
         assertThat(bytes.toString(StandardCharsets.UTF_8))
                 .contains("3 solver:silent")
-                .contains("90.00%");
+                .containsPattern("accuracy +without +accuracy lost +caught by")
+                .containsPattern("90[.]00% +98[.]00% +8[.]00 +silence");
         assertThat(bytes.toString(StandardCharsets.UTF_8).contains("solvers' data is private"))
                 .isEqualTo(privateData);
     }
