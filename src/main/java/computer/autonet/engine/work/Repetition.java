@@ -7,6 +7,7 @@ import computer.autonet.base.ProcessId;
 import computer.autonet.base.Tables;
 import computer.autonet.port.Examples;
 import computer.autonet.port.Trace;
+import computer.autonet.port.Trainer;
 import computer.autonet.port.TrainingException;
 import computer.autonet.port.TrainingPlan;
 import computer.autonet.protocol.learning.Parameters;
@@ -20,11 +21,12 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
 
 /** Trains again what a solver says that it trained (WORK-18). */
-final class Repetition {
+public final class Repetition {
     /** What came of it. */
-    enum Finding {
+    public enum Finding {
         /** The same bits, or data is private and nobody can tell. */
         STANDS,
         /** Not all seats can read the solver's data, or it shows other things than it committed to. */
@@ -36,6 +38,21 @@ final class Repetition {
          * training needless (TRAIN-12), or too large to train from (WORK-21).
          */
         WORTHLESS
+    }
+
+    /** What a solver has revealed in a task, and what it had committed to before. */
+    public record Claim(ProcessId task, Update update, Hash committed) {
+        boolean isOf(float[] trained, Trace trace) {
+            return Parameters.of(trained).id().equals(update.plaintext())
+                    && Commitments.update(
+                                    task,
+                                    update.solver(),
+                                    update.ciphertext(),
+                                    update.plaintext(),
+                                    update.salt(),
+                                    trace.root())
+                            .equals(committed);
+        }
     }
 
     private final ParticipantContext context;
@@ -77,22 +94,14 @@ final class Repetition {
             return CompletableFuture.completedFuture(Finding.UNREADABLE);
         }
         TrainingPlan plan = Recipes.toTrainer(terms, solver);
-        Hash committed = Tables.at(evidence.commitments(), solver);
+        var claim = new Claim(task, update, Tables.at(evidence.commitments(), solver));
         Optional<Sample> sample = evidence.sample(solver);
         if (sample.isPresent()) {
             int segments = terms.recipe().segments();
             List<Integer> places = sample.get().segments();
             return data.run(evidence, solver, read.salt(), ShownRun.size(segments, places.size(), base.count()))
-                    .thenCompose(bytes -> bytes.flatMap(found -> ShownRun.parse(found, segments, places, base.count()))
-                            .map(run -> run.agrees(base.toArray(), plan.steps(), plan.segmentSteps())
-                                            && opens(
-                                                    committed,
-                                                    task,
-                                                    update,
-                                                    run.last().parameters(),
-                                                    run.trace())
-                                    ? sampled(plan, examples.canonical(), run, places)
-                                    : CompletableFuture.completedFuture(Finding.UNREADABLE))
+                    .thenCompose(bytes -> bytes.map(shown -> ofSample(
+                                    claim, plan, base, examples, places, shown, context.trainer(), context.executor()))
                             .orElseGet(() -> CompletableFuture.completedFuture(Finding.UNREADABLE)));
         }
         return finding(context.trainer()
@@ -101,23 +110,47 @@ final class Repetition {
                         base.toArray(),
                         examples.canonical(),
                         (point, steps, loss) -> context.working().getAsBoolean())
-                .thenApplyAsync(
-                        trained -> opens(committed, task, update, trained.parameters(), trained.trace()),
-                        context.executor()));
+                .thenApplyAsync(trained -> claim.isOf(trained.parameters(), trained.trace()), context.executor()));
     }
 
-    /** WORK-19: whether each of these segments leads to the point that follows it. */
-    private CompletionStage<Finding> sampled(TrainingPlan plan, Examples examples, ShownRun run, List<Integer> places) {
+    /**
+     * WORK-19: all that a seat does with the bytes of a shown run (TRAIN-12).
+     *
+     * @param places of the segments that were drawn, ascending
+     */
+    public static CompletionStage<Finding> ofSample(
+            Claim claim,
+            TrainingPlan plan,
+            Parameters base,
+            Examples examples,
+            List<Integer> places,
+            byte[] shown,
+            Trainer trainer,
+            Executor executor) {
+        return ShownRun.parse(shown, Recipes.toProject(plan).segments(), places, base.count())
+                .filter(run -> run.agrees(base.toArray(), plan.steps(), plan.segmentSteps())
+                        && claim.isOf(run.last().parameters(), run.trace()))
+                .map(run -> sampled(plan, examples.canonical(), run, places, trainer, executor))
+                .orElseGet(() -> CompletableFuture.completedFuture(Finding.UNREADABLE));
+    }
+
+    /** Whether each of these segments leads to the point that follows it. */
+    private static CompletionStage<Finding> sampled(
+            TrainingPlan plan,
+            Examples examples,
+            ShownRun run,
+            List<Integer> places,
+            Trainer trainer,
+            Executor executor) {
         return finding(Sequentially.each(
                                 places,
-                                place -> context.trainer()
-                                        .advance(plan, Tables.at(run.shown(), place), examples)
+                                place -> trainer.advance(plan, Tables.at(run.shown(), place), examples)
                                         .thenApplyAsync(
                                                 next -> next.root()
                                                         .equals(run.trace()
                                                                 .points()
                                                                 .get(place + 1)),
-                                                context.executor()))
+                                                executor))
                         .thenApply(stand -> stand.stream().allMatch(Boolean::booleanValue)))
                 .thenApply(found -> found == Finding.STANDS && !run.hasOrdinaryMoments() ? Finding.WORTHLESS : found);
     }
@@ -132,18 +165,6 @@ final class Repetition {
             }
             throw new CompletionException(failure);
         });
-    }
-
-    private static boolean opens(Hash committed, ProcessId task, Update update, float[] trained, Trace trace) {
-        return Parameters.of(trained).id().equals(update.plaintext())
-                && Commitments.update(
-                                task,
-                                update.solver(),
-                                update.ciphertext(),
-                                update.plaintext(),
-                                update.salt(),
-                                trace.root())
-                        .equals(committed);
     }
 
     /** Whether every machine of the class would fail so, because these data with this recipe give no update. */

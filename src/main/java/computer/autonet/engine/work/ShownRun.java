@@ -22,17 +22,17 @@ import java.util.function.UnaryOperator;
  * @param trace of all points
  * @param shown by their place those from which segments are repeated, and the last
  */
-record ShownRun(Trace trace, SortedMap<Integer, TrainingPoint> shown) {
+public record ShownRun(Trace trace, SortedMap<Integer, TrainingPoint> shown) {
     /** Bytes of points that a solver keeps in memory: a node can have dozens of solvers. */
     private static final long MOST_KEPT = 16 << 20;
 
     /** From one point of a training to the next. */
-    interface Step {
+    public interface Step {
         CompletionStage<TrainingPoint> from(TrainingPoint point);
     }
 
     /** Goes through the whole training, which has so many segments. */
-    static CompletionStage<ShownRun> of(
+    public static CompletionStage<ShownRun> of(
             TrainingPoint start, int segments, Collection<Integer> places, Step step, Executor executor) {
         var roots = new ArrayList<Hash>();
         var shown = new TreeMap<Integer, TrainingPoint>();
@@ -51,18 +51,18 @@ record ShownRun(Trace trace, SortedMap<Integer, TrainingPoint> shown) {
     }
 
     /** The same run, of which only these points and the last are shown. */
-    ShownRun only(Collection<Integer> places) {
+    public ShownRun only(Collection<Integer> places) {
         var some = new TreeMap<>(shown);
         some.keySet().removeIf(place -> !places.contains(place) && !place.equals(shown.lastKey()));
         return new ShownRun(trace, some);
     }
 
-    TrainingPoint last() {
+    public TrainingPoint last() {
         return Tables.at(shown, shown.lastKey());
     }
 
     /** The point's root for each place, then what is shown, in the order of places. */
-    byte[] toBytes(int parameters) {
+    public byte[] toBytes(int parameters) {
         ByteBuffer bytes =
                 ByteBuffer.allocate(Math.toIntExact(size(trace.points().size() - 1, shown.size() - 1, parameters)));
         trace.points().forEach(root -> bytes.put(root.toArray()));
