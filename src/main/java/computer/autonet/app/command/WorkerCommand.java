@@ -163,7 +163,7 @@ public final class WorkerCommand implements Callable<Integer> {
     }
 
     /** CERT-12: who works for a node that shows another past earns nothing, and may sign what it is charged for. */
-    private final class Findings implements CertifiedPast.Findings {
+    final class Findings implements CertifiedPast.Findings {
         private static final String ASK_FOR_NEWER =
                 "ask somebody you trust for a newer certificate (committee show) and pass --certificate";
 

@@ -40,4 +40,27 @@ class WorkReporterTest {
         told(reporter, "no stake");
         assertThat(text.toString().lines()).hasSize(4).last().asString().contains("tries again: no stake");
     }
+
+    @Test
+    void aHaltIsSaidWithItsBeginningAndSoIsItsEnd() {
+        new CommandLine(printing).setOut(new PrintWriter(text)).parseArgs();
+        var reporter = new WorkReporter(new Console(printing.output), false);
+
+        reporter.on(WHO, Role.SOLVER, new WorkEvent.Halted(60_000));
+        assertThat(text.toString().lines())
+                .singleElement()
+                .asString()
+                .contains(
+                        "halted",
+                        "solver " + WHO.brief() + " takes no turn",
+                        "since 1970-01-01T00:01:00Z",
+                        "goes on by itself");
+
+        reporter.on(WHO, Role.SOLVER, new WorkEvent.Committed(1));
+        assertThat(text.toString().lines())
+                .hasSize(2)
+                .last()
+                .asString()
+                .contains("resolved", "solver " + WHO.brief() + " continues");
+    }
 }
