@@ -2,6 +2,7 @@ package computer.autonet.protocol.committee;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import computer.autonet.base.Amount;
 import computer.autonet.base.Hash;
@@ -105,10 +106,7 @@ class BeaconTest {
     @Test
     void draw05SeatsAreCapturedAsOftenAsTheSharedFiguresSay() throws Exception {
         Path file = Path.of("../shared/vectors/sortition_results.txt");
-        if (Files.notExists(file)) {
-            System.out.println(file + " is absent: the capture of seats is not compared");
-            return;
-        }
+        assumeTrue(Files.exists(file), file + " is absent: the capture of seats is not compared");
         var draw = new SeededDraw();
         int compared = 0;
         for (String line : Files.readAllLines(file)) {
