@@ -25,6 +25,7 @@ import computer.autonet.engine.awareness.ChainHead;
 import computer.autonet.engine.governance.Certifier;
 import computer.autonet.engine.work.WorkEngine;
 import computer.autonet.port.Trainer;
+import computer.autonet.protocol.crypto.NativeBulk;
 import computer.autonet.protocol.genesis.Genesis;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
@@ -78,6 +79,7 @@ final class RunningNode {
             thread.setDaemon(true);
             return thread;
         });
+        NativeBulk.useForSealing();
         var engine = new WorkEngine(
                 node.client(),
                 node.trainer(),

@@ -25,6 +25,7 @@ import computer.autonet.engine.governance.Certifier;
 import computer.autonet.engine.work.Stake;
 import computer.autonet.engine.work.WorkEngine;
 import computer.autonet.port.KeyFiles;
+import computer.autonet.protocol.crypto.NativeBulk;
 import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.project.Member;
 import computer.autonet.protocol.project.MemberKey;
@@ -125,6 +126,7 @@ public final class WorkerCommand implements Callable<Integer> {
         try (var outside = RemoteNode.connect(gateway, past.witness());
                 past) {
             var client = outside.client();
+            NativeBulk.useForSealing();
             var engine = new WorkEngine(client, trainer, new WorkFolder(workDir), threads, outside::serving, doings);
             past.follow(client);
             try (var certifier = new Certifier(client, engine::members, outside::serving).start();

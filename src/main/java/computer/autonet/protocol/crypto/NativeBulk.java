@@ -23,12 +23,26 @@ public final class NativeBulk {
      * @return whether it does
      */
     public static boolean use() {
+        return use(true);
+    }
+
+    /**
+     * The same for sealing alone, which pays with the optimising compiler, too: that takes up Java's AES-GCM only after thousands of
+     * calls, and a blob is one. Until then a seat needs longer to open a shown run than for all else beside training.
+     */
+    public static boolean useForSealing() {
+        return use(false);
+    }
+
+    private static boolean use(boolean hashes) {
         try {
             AmazonCorrettoCryptoProvider library = AmazonCorrettoCryptoProvider.INSTANCE;
             if (library.getLoadingError() != null || !agreesWithJava(library)) {
                 return false;
             }
-            Hash.computeBy(MessageDigest.getInstance("SHA-256", library));
+            if (hashes) {
+                Hash.computeBy(MessageDigest.getInstance("SHA-256", library));
+            }
             Sealing.computeBy(library);
             return true;
         } catch (LinkageError | GeneralSecurityException | SecurityException unusable) {
