@@ -101,6 +101,20 @@ class BenchCommandTest {
     }
 
     @Test
+    @Tag("slow")
+    void aCheckOfSomeSegmentsStandsBesideTheTrainingAndItsShareOfThem() throws IOException {
+        JsonNode replay = figures("replay", 1);
+        assertThat(replay.get("standardSampledPercent").doubleValue()).isEqualTo(25);
+        assertThat(replay.get("longSampledPercent").doubleValue()).isEqualTo(10);
+        for (String name : List.of("standard", "long")) {
+            double training = replay.get(name + "TrainingCpuMillis").doubleValue();
+            double check = replay.get(name + "CheckCpuMillis").doubleValue();
+            assertThat(check).isPositive();
+            assertThat(replay.get(name + "CheckPercent").doubleValue()).isCloseTo(100 * check / training, within(0.01));
+        }
+    }
+
+    @Test
     void trainingIsStretchedToFillThePhaseAndNeverShortened() {
         assertThat(Overhead.stretch(Duration.ofSeconds(10), 250)).isEqualTo(40);
         assertThat(Overhead.stretch(Duration.ofMillis(50), 250)).isEqualTo(1);

@@ -1,0 +1,185 @@
+package computer.autonet.app.bench;
+
+import com.sun.management.OperatingSystemMXBean;
+import computer.autonet.adapter.data.DataSets;
+import computer.autonet.adapter.data.Partition;
+import computer.autonet.adapter.data.Split;
+import computer.autonet.adapter.training.PyTorchTrainer;
+import computer.autonet.base.BlobId;
+import computer.autonet.base.Hash;
+import computer.autonet.base.Identity;
+import computer.autonet.base.Kind;
+import computer.autonet.base.ProcessId;
+import computer.autonet.engine.work.Recipes;
+import computer.autonet.engine.work.Repetition;
+import computer.autonet.engine.work.ShownRun;
+import computer.autonet.port.Examples;
+import computer.autonet.port.ModelSpec;
+import computer.autonet.port.Trainer;
+import computer.autonet.port.TrainingPlan;
+import computer.autonet.port.TrainingPoint;
+import computer.autonet.protocol.crypto.NativeBulk;
+import computer.autonet.protocol.crypto.Salt;
+import computer.autonet.protocol.crypto.Sealing;
+import computer.autonet.protocol.learning.Parameters;
+import computer.autonet.protocol.task.Commitments;
+import computer.autonet.protocol.task.Update;
+import java.lang.management.ManagementFactory;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ForkJoinPool;
+import java.util.stream.IntStream;
+
+/**
+ * Processor time of a solver's training with its trace, and of a seat's check of some of its segments (WORK-19), from the sealed data
+ * and the sealed run to the finding. The samples take turns and together have each segment once, so that their mean is that of drawn
+ * ones.
+ */
+final class Replaying implements Benchmark {
+    private static final int SOLVERS = 3;
+    private static final int LONG_STEPS = 1_280;
+    private static final int LONG_SAMPLES = 4;
+
+    @Override
+    public String name() {
+        return "replay";
+    }
+
+    @Override
+    public SortedMap<String, Object> measure(Path scratch, int seconds) {
+        // As nodes and workers do.
+        NativeBulk.useForSealing();
+        var trainer = new PyTorchTrainer(PyTorchTrainer.defaultCache());
+        Examples data = Partition.of(DataSets.digits(), 1)
+                .shares(SOLVERS, Split.parse("iid"))
+                .get(0)
+                .canonical();
+        var plan = TrainingPlan.standard(
+                new ModelSpec(ModelSpec.Architecture.MLP, data.rows(), data.cols(), data.classes()), 1);
+        var figures = new TreeMap<String, Object>();
+        new Work(trainer, plan.withSteps(LONG_STEPS), data, LONG_SAMPLES).measure("long", seconds, figures);
+        new Work(trainer, plan, data, 1).measure("standard", seconds, figures);
+        return figures;
+    }
+
+    private static <T> T await(CompletionStage<T> stage) {
+        return stage.toCompletableFuture().join();
+    }
+
+    /** Of all threads: the engine has its own. */
+    private static double cpuMillis(Runnable work) {
+        var system = (OperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean();
+        long from = system.getProcessCpuTime();
+        work.run();
+        return (system.getProcessCpuTime() - from) / 1e6;
+    }
+
+    /** A blob as a seat gets it. */
+    private record Sealed(Salt salt, byte[] ciphertext, BlobId id) {
+        static Sealed of(byte[] plaintext) {
+            Salt salt = Salt.of(Hash.digest(plaintext).toArray());
+            byte[] ciphertext = Sealing.seal(salt, plaintext);
+            return new Sealed(salt, ciphertext, BlobId.of(ciphertext));
+        }
+
+        byte[] open() {
+            if (BlobId.of(ciphertext).equals(id)
+                    && Sealing.open(salt, ciphertext) instanceof Sealing.Opened.Plaintext plaintext) {
+                return plaintext.bytes();
+            }
+            throw new IllegalStateException("what was sealed does not open");
+        }
+    }
+
+    private record Shown(List<Integer> places, Sealed run) {}
+
+    /** One training, and what its solver shows for each sample. */
+    private static final class Work {
+        private final Trainer trainer;
+        private final TrainingPlan plan;
+        private final Examples data;
+        private final int samples;
+        private final int segments;
+        private final Parameters base;
+        private final Sealed shared;
+        private final Repetition.Claim claim;
+        private final List<Shown> shown = new ArrayList<>();
+
+        /** @param samples a divisor of the number of segments */
+        Work(Trainer trainer, TrainingPlan plan, Examples data, int samples) {
+            this.trainer = trainer;
+            this.plan = plan;
+            this.data = data;
+            this.samples = samples;
+            this.segments = Recipes.toProject(plan).segments();
+            this.base = Parameters.of(trainer.initial(plan.model(), 1));
+            this.shared = Sealed.of(data.toBytes());
+            ShownRun run = await(ShownRun.of(
+                    TrainingPoint.start(base.toArray()),
+                    segments,
+                    IntStream.range(0, segments).boxed().toList(),
+                    point -> trainer.advance(plan, point, data),
+                    ForkJoinPool.commonPool()));
+            Hash any = Hash.digest("bench");
+            var task = new ProcessId(Kind.TASK, any);
+            var update = new Update(
+                    new Identity(any),
+                    new BlobId(any),
+                    Parameters.of(run.last().parameters()).id(),
+                    any);
+            this.claim = new Repetition.Claim(
+                    task,
+                    update,
+                    Commitments.update(
+                            task,
+                            update.solver(),
+                            update.ciphertext(),
+                            update.plaintext(),
+                            update.salt(),
+                            run.trace().root()));
+            int apart = segments / samples;
+            for (int first = 0; first < apart; first++) {
+                List<Integer> places = IntStream.iterate(first, place -> place + apart)
+                        .limit(samples)
+                        .boxed()
+                        .toList();
+                shown.add(new Shown(places, Sealed.of(run.only(places).toBytes(base.count()))));
+            }
+        }
+
+        /** Trains and checks in turn, so that whatever else the machine does weighs on both alike. */
+        void measure(String name, int seconds, SortedMap<String, Object> figures) {
+            shown.forEach(this::check);
+            long end = System.nanoTime() + Duration.ofSeconds(seconds).toNanos() / 2;
+            double training = 0;
+            double checking = 0;
+            int turns = 0;
+            do {
+                training += cpuMillis(() ->
+                        await(trainer.train(plan, base.toArray(), data)).trace().root());
+                checking += cpuMillis(() -> shown.forEach(this::check)) / shown.size();
+                turns++;
+            } while (System.nanoTime() - end < 0);
+            figures.put(name + "Segments", segments);
+            figures.put(name + "Samples", samples);
+            figures.put(name + "SampledPercent", 100.0 * samples / segments);
+            figures.put(name + "TrainingCpuMillis", training / turns);
+            figures.put(name + "CheckCpuMillis", checking / turns);
+            figures.put(name + "CheckPercent", 100 * checking / training);
+        }
+
+        private void check(Shown sample) {
+            Examples read = Examples.parse(shared.open());
+            Repetition.Finding found = await(Repetition.ofSample(
+                    claim, plan, base, read, sample.places(), sample.run().open(), trainer, ForkJoinPool.commonPool()));
+            if (!read.root().equals(data.root()) || found != Repetition.Finding.STANDS) {
+                throw new IllegalStateException("honest work does not stand: " + found);
+            }
+        }
+    }
+}
