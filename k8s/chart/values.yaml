@@ -61,6 +61,8 @@ nodes:
     minReplicas: 3
     maxReplicas: 9
     entitiesPerNode: 5000
+    # Also by autonet_submissions_in_flight, of which a node takes 1,024; 0: not. Only without gateways, which count them otherwise.
+    submissionsPerNode: 0
 
 gateways:
   # Nodes that host nothing and keep nothing: they check and route calls, and may come and go. With 0, the nodes answer clients.

@@ -106,5 +106,11 @@ spec:
       pods:
         metric: {name: autonet_entities}
         target: {type: AverageValue, averageValue: {{ .entitiesPerNode | quote }}}
+    {{- if .submissionsPerNode }}
+    - type: Pods
+      pods:
+        metric: {name: autonet_submissions_in_flight}
+        target: {type: AverageValue, averageValue: {{ .submissionsPerNode | quote }}}
+    {{- end }}
 {{- end }}
 {{- end }}

@@ -108,6 +108,42 @@ class ChartTest {
     }
 
     @Test
+    void anAutoscalerGoesByEntitiesAndWhereAskedBySubmissions() throws Exception {
+        assertThat(scaledBy("nodes.autoscaling.enabled=true")).containsExactly("autonet_entities");
+        assertThat(scaledBy("nodes.autoscaling.enabled=true,nodes.autoscaling.submissionsPerNode=256"))
+                .containsExactly("autonet_entities", "autonet_submissions_in_flight");
+    }
+
+    private static List<String> scaledBy(String values) throws Exception {
+        return named(rendered(values), "HorizontalPodAutoscaler", "autonet")
+                .at("/spec/metrics")
+                .findValuesAsText("name");
+    }
+
+    @Test
+    void onlyMembersReachTheClustersPortAndNodesAreSpreadAndStopAfterTheirLastCaller() throws Exception {
+        List<JsonNode> objects = rendered("http.enabled=true");
+        JsonNode policy = named(objects, "NetworkPolicy", "autonet").path("spec");
+        JsonNode pod = named(objects, "StatefulSet", "autonet").at("/spec/template");
+        policy.at("/podSelector/matchLabels")
+                .properties()
+                .forEach(label -> assertThat(pod.at("/metadata/labels").path(label.getKey()))
+                        .isEqualTo(label.getValue()));
+        List<String> open = new ArrayList<>();
+        for (JsonNode rule : policy.path("ingress")) {
+            if (rule.has("from")) {
+                assertThat(rule.path("from").findValues("podSelector")).containsExactly(policy.path("podSelector"));
+            } else {
+                open.addAll(rule.path("ports").findValuesAsText("port"));
+            }
+        }
+        assertThat(open).containsExactly("grpc", "http", "metrics");
+        assertThat(pod.findValuesAsText("topologyKey")).contains("topology.kubernetes.io/zone");
+        assertThat(pod.at("/spec/containers/0/lifecycle/preStop/sleep/seconds").asInt())
+                .isPositive();
+    }
+
+    @Test
     void podsHaveKeysOfTheirOwnWhereSomebodyMakesThem() throws Exception {
         String driver = "network.tlsVolume.csi.driver=csi.cert-manager.io";
         JsonNode pod = named(rendered(driver), "StatefulSet", "autonet").at("/spec/template/spec");

@@ -138,7 +138,7 @@ class ConsoleTest {
             String address = demo.await("watch it at ", 60).replace("/console/", "");
             String project = demo.await("project ", 60);
             demo.await("serving at", 180);
-            assertThat(views(address, "#/process/" + project, "accuracy by round|On the 100 examples"))
+            assertThat(views(address, "#/process/" + project, "accuracy by round|loss by round|On the 100 examples"))
                     .isEqualTo("passed: 3\n");
         }
     }
