@@ -158,6 +158,12 @@ public record ParticipantContext(
 
     /** A published model; more bytes than its recipe asks for are refused. */
     CompletionStage<Parameters> model(BlobId id, Recipe recipe) {
+        return model(network, trainer, executor, id, recipe);
+    }
+
+    /** The same for somebody who takes no part. */
+    static CompletionStage<Parameters> model(
+            NetworkClient network, Trainer trainer, Executor executor, BlobId id, Recipe recipe) {
         int parameters = trainer.parameterCount(Recipes.model(recipe));
         return network.readBlob(id, Parameters.size(parameters), executor, Parameters::decode);
     }

@@ -42,6 +42,11 @@ public final class Repetition {
 
     /** What a solver has revealed in a task, and what it had committed to before. */
     public record Claim(ProcessId task, Update update, Hash committed) {
+        /** Whether a {@link #whole} training gave what its solver committed to. */
+        boolean isOf(Optional<Trainer.Trained> trained) {
+            return trained.filter(made -> isOf(made.parameters(), made.trace())).isPresent();
+        }
+
         boolean isOf(float[] trained, Trace trace) {
             return Parameters.of(trained).id().equals(update.plaintext())
                     && Commitments.update(
@@ -93,10 +98,10 @@ public final class Repetition {
             // convicts it.
             return CompletableFuture.completedFuture(Finding.UNREADABLE);
         }
-        TrainingPlan plan = Recipes.toTrainer(terms, solver);
         var claim = new Claim(task, update, Tables.at(evidence.commitments(), solver));
         Optional<Sample> sample = evidence.sample(solver);
         if (sample.isPresent()) {
+            TrainingPlan plan = Recipes.toTrainer(terms, solver);
             int segments = terms.recipe().segments();
             List<Integer> places = sample.get().segments();
             return data.run(evidence, solver, read.salt(), ShownRun.size(segments, places.size(), base.count()))
@@ -104,13 +109,27 @@ public final class Repetition {
                                     claim, plan, base, examples, places, shown, context.trainer(), context.executor()))
                             .orElseGet(() -> CompletableFuture.completedFuture(Finding.UNREADABLE)));
         }
-        return finding(context.trainer()
-                .train(
-                        plan,
-                        base.toArray(),
-                        examples.canonical(),
+        return whole(
+                        context.trainer(),
+                        terms,
+                        solver,
+                        base,
+                        examples,
                         (point, steps, loss) -> context.working().getAsBoolean())
-                .thenApplyAsync(trained -> claim.isOf(trained.parameters(), trained.trace()), context.executor()));
+                .thenApplyAsync(
+                        trained -> claim.isOf(trained) ? Finding.STANDS : Finding.FORGED,
+                        context.executor());
+    }
+
+    /** All steps of a solver's training; nothing if they give no update on any machine. */
+    static CompletionStage<Optional<Trainer.Trained>> whole(
+            Trainer trainer,
+            TaskTerms terms,
+            Identity solver,
+            Parameters base,
+            Examples examples,
+            Trainer.Watcher watcher) {
+        return outcome(trainer.train(Recipes.toTrainer(terms, solver), base.toArray(), examples.canonical(), watcher));
     }
 
     /**
@@ -156,12 +175,16 @@ public final class Repetition {
     }
 
     private static CompletionStage<Finding> finding(CompletionStage<Boolean> stands) {
-        return stands.handle((same, failure) -> {
+        return outcome(stands).thenApply(same -> same.orElse(false) ? Finding.STANDS : Finding.FORGED);
+    }
+
+    private static <T> CompletionStage<Optional<T>> outcome(CompletionStage<T> training) {
+        return training.handle((made, failure) -> {
             if (failure == null) {
-                return same ? Finding.STANDS : Finding.FORGED;
+                return Optional.of(made);
             }
             if (isOutcome(failure)) {
-                return Finding.FORGED;
+                return Optional.empty();
             }
             throw new CompletionException(failure);
         });
