@@ -17,6 +17,7 @@ import computer.autonet.app.command.NetworkCommand;
 import computer.autonet.app.command.NodeCommand;
 import computer.autonet.app.command.OperatorCommand;
 import computer.autonet.app.command.ProvideCommand;
+import computer.autonet.app.command.RepeatCommand;
 import computer.autonet.app.command.RestoreCommand;
 import computer.autonet.app.command.ResurrectCommand;
 import computer.autonet.app.command.SoakCommand;
@@ -157,6 +158,9 @@ public final class Main implements Runnable {
         commands.computeIfPresent(
                 "spore",
                 (group, client) -> () -> ClientCommands.line(client.get(), next).addSubcommand(new GrowCommand()));
+        commands.computeIfPresent(
+                "task",
+                (group, client) -> () -> ClientCommands.line(client.get(), next).addSubcommand(new RepeatCommand()));
         var line = new CommandLine(new Main());
         if (commands.containsKey(name) || VERSION.contains(name)) {
             commands.keySet().retainAll(Set.of(name));

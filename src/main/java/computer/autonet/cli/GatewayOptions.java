@@ -33,7 +33,7 @@ public final class GatewayOptions {
         return connector.connect(gateway, Duration.ofSeconds(MOST_SECONDS));
     }
 
-    Session open(Connector connector) {
+    public Session open(Connector connector) {
         if (timeoutSeconds < 1 || timeoutSeconds > MOST_SECONDS) {
             throw CliException.users(
                     "TIMEOUT_INVALID", "--timeout is " + timeoutSeconds, "give --timeout 1 to " + MOST_SECONDS);

@@ -72,11 +72,11 @@ public final class Session implements AutoCloseable {
         return gateway;
     }
 
-    NetworkClient client() {
+    public NetworkClient client() {
         return client;
     }
 
-    <T> T await(CompletionStage<T> answer) {
+    public <T> T await(CompletionStage<T> answer) {
         try {
             return answer.toCompletableFuture().get(timeout.toMillis(), TimeUnit.MILLISECONDS);
         } catch (ExecutionException e) {
@@ -206,7 +206,7 @@ public final class Session implements AutoCloseable {
     }
 
     /** {@code KIND:HEX} or the digits alone, all or the first ones. */
-    ProcessId process(Kind kind, String text) {
+    public ProcessId process(Kind kind, String text) {
         String named = text.contains(":") ? text : kind.label() + ":" + text;
         return SHORT.matcher(named).matches() && named.startsWith(kind.label() + ":")
                 ? process(named)

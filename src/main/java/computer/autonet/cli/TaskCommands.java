@@ -21,7 +21,10 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 /** {@code autonet task}: one round of a project. */
-@Command(name = "task", mixinStandardHelpOptions = true, description = "Show one round of a project.")
+@Command(
+        name = "task",
+        mixinStandardHelpOptions = true,
+        description = "Show one round of a project, or repeat a training of it.")
 final class TaskCommands implements Runnable {
     private final Equipment equipment;
 
@@ -35,7 +38,7 @@ final class TaskCommands implements Runnable {
 
     @Override
     public void run() {
-        throw new ParameterException(spec.commandLine(), "give a command: show");
+        throw new ParameterException(spec.commandLine(), "give a command: show or repeat");
     }
 
     @Command(

@@ -35,7 +35,8 @@ public record Job(Role role, String identity, Stake stake, Optional<Data> data) 
             }
         }
 
-        Examples examples() {
+        /** @throws UserError if the share cannot be had */
+        public Examples examples() {
             requireShare();
             try {
                 return partition().shares(shares, Split.parse(split)).get(share);

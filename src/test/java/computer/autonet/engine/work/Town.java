@@ -61,7 +61,7 @@ public final class Town implements AutoCloseable {
 
     final ActorSystem system = ActorSystem.create(
             "town",
-            ConfigFactory.parseString("pekko.fail-mixed-versions = off")
+            ConfigFactory.parseString("pekko.fail-mixed-versions = off\npekko.http.server.enable-http2 = on")
                     .withFallback(ConfigFactory.defaultReference()));
     final Materializer materializer = Materializer.createMaterializer(system);
     final ExecutorService executor = Executors.newFixedThreadPool(2);

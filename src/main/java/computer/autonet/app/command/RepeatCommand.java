@@ -1,0 +1,179 @@
+package computer.autonet.app.command;
+
+import computer.autonet.adapter.training.PyTorchTrainer;
+import computer.autonet.app.settings.UserError;
+import computer.autonet.base.Identity;
+import computer.autonet.base.Kind;
+import computer.autonet.base.ProcessId;
+import computer.autonet.cli.GatewayOptions;
+import computer.autonet.cli.GrpcConnector;
+import computer.autonet.cli.OutputOptions;
+import computer.autonet.cli.Report;
+import computer.autonet.cli.Session;
+import computer.autonet.engine.work.OwnRepetition;
+import computer.autonet.engine.work.RevealedWork;
+import computer.autonet.engine.work.TaskHistory;
+import computer.autonet.port.Examples;
+import computer.autonet.port.Trainer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ForkJoinPool;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code ./autonet task repeat}: anybody who has a solver's data checks its work, and the committees that judged it (CLI-06). */
+@Command(
+        name = "repeat",
+        mixinStandardHelpOptions = true,
+        description = {
+            "Repeat a solver's whole training, and compare it with what the solver committed to.",
+            "You need its data: the --data, --seed, --share and --split that it worked with.",
+            "Nothing changes in the network: a slash is not undone."
+        },
+        footer = {
+            "Example: autonet task repeat HEX --solver 34fec43c --data digits --share 6/7",
+            "Exit 0 if the work repeats, 1 if it does not."
+        })
+public final class RepeatCommand implements Callable<Integer> {
+    /** As many as tables show. */
+    private static final int LEAST_DIGITS = 8;
+
+    /** How often the progress of the training is told. */
+    private static final int PARTS = 20;
+
+    private final Supplier<Trainer> trainer;
+
+    @Mixin
+    OutputOptions output = new OutputOptions();
+
+    @Mixin
+    GatewayOptions gateway = new GatewayOptions();
+
+    @Mixin
+    DataOptions data = new DataOptions();
+
+    @Parameters(paramLabel = "ID", description = "The task, as project show lists it.")
+    String task = "";
+
+    @Option(
+            names = "--solver",
+            required = true,
+            paramLabel = "ADDRESS",
+            description = "Whose training; the digits that task show prints are enough.")
+    String solver = "";
+
+    public RepeatCommand() {
+        this(() -> new PyTorchTrainer(PyTorchTrainer.defaultCache()));
+    }
+
+    public RepeatCommand(Supplier<Trainer> trainer) {
+        this.trainer = trainer;
+    }
+
+    @Override
+    public Integer call() {
+        Examples examples = data.data()
+                .orElseThrow(() -> new UserError(
+                        "DATA_MISSING", "a training cannot be repeated without its data", "name it with --data"))
+                .examples();
+        try (Session session = gateway.open(new GrpcConnector())) {
+            ProcessId id = session.process(Kind.TASK, task);
+            TaskHistory history = session.await(TaskHistory.read(session.client(), id));
+            RevealedWork work = history.workOf(named(history.solvers()));
+            output.progress("repeating " + Report.count(work.terms().recipe().steps(), "step") + " on "
+                    + Report.count(examples.count(), "image"));
+            // Not by the session: a training may take longer than an answer.
+            OwnRepetition.Result result = new OwnRepetition(session.client(), trainer.get(), ForkJoinPool.commonPool())
+                    .of(work, examples, progress())
+                    .toCompletableFuture()
+                    .join();
+            return conclude(work, result);
+        }
+    }
+
+    private int conclude(RevealedWork work, OwnRepetition.Result result) {
+        output.print(report(work, result));
+        if (result.repeats()) {
+            return 0;
+        }
+        output.progress("DOES_NOT_REPEAT: the pledged data does not give what "
+                + work.update().solver().brief() + " committed to; do not rely on its update");
+        return 1;
+    }
+
+    private Identity named(List<Identity> drawn) {
+        String digits = solver.toLowerCase(Locale.ROOT);
+        List<Identity> found =
+                drawn.stream().filter(who -> who.toString().startsWith(digits)).toList();
+        if (digits.length() < LEAST_DIGITS || found.size() != 1) {
+            throw new UserError(
+                    "SOLVER_UNKNOWN",
+                    "'" + solver + "' does not name one of this task's solvers",
+                    "write at least " + LEAST_DIGITS + " digits of one of "
+                            + drawn.stream().map(Identity::toString).collect(Collectors.joining(", ")));
+        }
+        return found.get(0);
+    }
+
+    private Trainer.Watcher progress() {
+        var told = new AtomicInteger();
+        return (point, steps, loss) -> {
+            int part = point.step() * PARTS / steps;
+            if (told.getAndSet(part) < part) {
+                output.progress("step " + point.step() + " of " + steps);
+            }
+            return true;
+        };
+    }
+
+    private static Report report(RevealedWork work, OwnRepetition.Result result) {
+        return new Report()
+                .with("task", work.task())
+                .with("solver", work.update().solver())
+                .with("data", work.pledge())
+                .with("revealed update", work.update().plaintext())
+                .with("repeated update", result.made().map(OwnRepetition.Made::update))
+                .with("revealed trace", work.trace())
+                .with("repeated trace", result.made().map(OwnRepetition.Made::trace))
+                .with(
+                        "update repeats",
+                        result.made()
+                                .filter(made ->
+                                        made.update().equals(work.update().plaintext()))
+                                .isPresent())
+                .with(
+                        "trace repeats",
+                        result.made()
+                                .filter(made -> made.trace().equals(work.trace()))
+                                .isPresent())
+                .with("repeats", result.repeats())
+                .with(
+                        "verdict",
+                        work.verdict()
+                                .map(verdict -> verdict.name().toLowerCase(Locale.ROOT))
+                                .orElse("none"))
+                .with("by samples", work.terms().isSampled())
+                .with("agrees", result.agreesWith(work))
+                .with("committees", committees(work));
+    }
+
+    private static List<Report> committees(RevealedWork work) {
+        List<Report> rows = new ArrayList<>();
+        for (RevealedWork.Committee committee : work.committees()) {
+            rows.add(new Report()
+                    .with("committee", rows.size() + 1)
+                    .with("seats", committee.seats())
+                    .with("stands", committee.stands())
+                    .with("forged", committee.forged())
+                    .with("unreadable", committee.unreadable()));
+        }
+        return rows;
+    }
+}
