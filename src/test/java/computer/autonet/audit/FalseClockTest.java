@@ -7,6 +7,7 @@ import computer.autonet.base.Bytes;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
+import computer.autonet.base.Tables;
 import computer.autonet.codec.EntryCodec;
 import computer.autonet.codec.SealedEntry;
 import computer.autonet.protocol.account.AccountCommand;
@@ -84,7 +85,7 @@ class FalseClockTest {
         LogSource source = naming(last, mark);
         assertThat(problem(source))
                 .hasValueSatisfying(found -> assertThat(found.toString()).contains(account.toString(), why));
-        assertThat(proposed(source).logs().get(account).entries())
+        assertThat(Tables.at(proposed(source).logs(), account).entries())
                 .as("certified up to that entry")
                 .isEqualTo(last.draft().slot());
     }

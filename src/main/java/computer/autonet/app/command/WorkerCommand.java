@@ -201,7 +201,7 @@ public final class WorkerCommand implements Callable<Integer> {
         public void lostTrack(String why) {
             over.completeExceptionally(new UserError(
                     "NODE_UNRELIABLE",
-                    "the node at " + gateway.address() + " may have invented the committee that it shows: " + why,
+                    "the node at " + gateway.address() + " may have invented the network that it shows: " + why,
                     ASK_FOR_NEWER));
         }
 

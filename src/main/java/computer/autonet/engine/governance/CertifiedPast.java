@@ -50,7 +50,7 @@ public final class CertifiedPast implements AutoCloseable {
         /** The node is not to be relied on. */
         void differs(String why);
 
-        /** The committee that the node shows cannot be told from an invented one without a newer certificate from elsewhere. */
+        /** What the node shows does not go on from what is known, and cannot be told from an invention without a certificate from elsewhere. */
         void lostTrack(String why);
 
         /**
@@ -167,6 +167,11 @@ public final class CertifiedPast implements AutoCloseable {
         }
 
         private void take(SealedEntry entry) {
+            if (entry.draft().slot() == committee.nextSlot()
+                    && !entry.previous().equals(committee.process().head())) {
+                continuity.forked(entry.draft().slot());
+                return;
+            }
             if (!committee.take(entry)) {
                 return;
             }

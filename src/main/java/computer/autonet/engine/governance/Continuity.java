@@ -131,7 +131,7 @@ final class Continuity {
                 return Standing.TRUSTED;
             }
             return recent
-                    ? fail("its past has no certificate " + known.orElseThrow() + ", which is known from before", false)
+                    ? fail("its past has no certificate " + known.orElseThrow() + ", which is known from before", true)
                     : Standing.USELESS;
         }
         if (!recent && before.equals(Stakes.of(state.members(), state.epoch()))) {
@@ -140,10 +140,8 @@ final class Continuity {
         if (before.vouchFor(made)) {
             return Standing.TRUSTED;
         }
-        // Members that are away come back and vouch for a later one; those who have left do not.
-        if (state.members().values().stream().map(Member::chain).noneMatch(before.coming()::containsKey)) {
-            return fail("at " + name + " nobody is left of the committee that is known from before", true);
-        }
+        // Also where nobody is left of the known committee: a forger would keep them listed, so a stop would hit only
+        // the honest.
         return recent ? Standing.UNPROVEN : Standing.USELESS;
     }
 
@@ -172,6 +170,11 @@ final class Continuity {
             fail("certificate " + last + " does not tell who was on the committee", true);
         }
         return false;
+    }
+
+    /** The committee's log goes on from another entry than the one that was shown, as it does after a restore. */
+    void forked(long slot) {
+        fail("entry " + slot + " of the committee does not follow the one that it has shown before", true);
     }
 
     /** Whether the network is known to have had a certificate. */

@@ -116,9 +116,7 @@ public final class Repetition {
                         base,
                         examples,
                         (point, steps, loss) -> context.working().getAsBoolean())
-                .thenApplyAsync(
-                        trained -> claim.isOf(trained) ? Finding.STANDS : Finding.FORGED,
-                        context.executor());
+                .thenApplyAsync(trained -> claim.isOf(trained) ? Finding.STANDS : Finding.FORGED, context.executor());
     }
 
     /** All steps of a solver's training; nothing if they give no update on any machine. */

@@ -354,8 +354,16 @@ class CertifierTest {
         pay();
         Hash second = certifyByAll().id();
         assertThat(honest.findsAfter(0)).containsExactly("knows " + second);
-        assertThat(stranger.findsAfter(0)).singleElement().asString().contains("differs", "known from before");
+        assertThat(stranger.findsAfter(0)).singleElement().asString().contains("lost track", "known from before");
         assertThat(liar.findsAfter(0)).singleElement().asString().contains("another one than was certified");
+    }
+
+    @Test
+    void cert15AnOutsiderStopsWhereTheCommitteesLogForks() {
+        var worker = new Outsider(
+                Optional.empty(),
+                lying(committee, draft -> changed(draft, draft.timestampMillis() + 1, draft.events())));
+        assertThat(worker.findsAfter(0)).singleElement().asString().contains("lost track", "does not follow");
     }
 
     /** A node with two of the three members restarts, and then these two go on without the third. */
@@ -378,21 +386,25 @@ class CertifierTest {
     }
 
     @Test
-    void cert15AnOutsiderStopsAtACommitteeOfStrangersAndGoesOnFromANewerCertificate() {
+    void cert15AnOutsiderWarnsOfACommitteeOfStrangersUnlessItKnowsANewerCertificate() {
         Hash first = certifyByAll().id();
         members.forEach(member -> get(client.submit(member, committee, new CommitteeCommand.Leave())));
         SigningKey[] strangers = {key("x"), key("y")};
         for (int i = 0; i < strangers.length; i++) {
             var funds = new AccountCommand.Transfer(strangers[i].identity().address(), Amount.ofTokens(500));
-            get(client.submit(members.get(i), account(members.get(i)), funds));
+            get(client.submit(members.get(i + 1), account(members.get(i + 1)), funds));
             enrol(strangers[i]);
         }
         Hash second = certifyByHand(strangers).id();
-        assertThat(outsider(Optional.of(first)).findsAfter(0))
-                .singleElement()
-                .asString()
-                .contains("lost track", "nobody is left");
-        assertThat(outsider(Optional.of(second)).findsAfter(0)).isEmpty();
+        var behind = outsider(Optional.of(first));
+        var told = outsider(Optional.of(second));
+        later();
+        pay();
+        Hash third = certifyByHand(strangers).id();
+        assertThat(behind.findsAfter(0)).isEmpty();
+        assertThat(behind.findsAfter(TOO_LONG)).singleElement().asString().contains("unconfirmed", "signed by too few");
+        assertThat(told.findsAfter(0)).containsExactly("knows " + third);
+        assertThat(told.findsAfter(TOO_LONG)).isEmpty();
     }
 
     @Test

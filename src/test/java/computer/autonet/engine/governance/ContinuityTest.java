@@ -141,12 +141,13 @@ class ContinuityTest {
     }
 
     @Test
-    void cert15ACommitteeOfTheNodesOwnKeysStopsTheWorker() {
+    void cert15ACommitteeOfTheNodesOwnKeysIsNeverTrusted() {
         begin("abc");
         leave("abc");
         count("xyz");
-        assertThat(certify("xyz")).isEqualTo(USELESS);
-        assertStops("nobody is left", true);
+        assertThat(certify("xyz")).isEqualTo(UNPROVEN);
+        assertThat(certify("xyz")).isEqualTo(UNPROVEN);
+        assertThat(worker.problem()).as("honest committees change so, too").isEmpty();
     }
 
     @Test
