@@ -128,7 +128,8 @@ class CertifiedLogsTest {
         pay(3);
         network.settle();
         Batch second = next(mine, 2).batch();
-        assertThat(second.logs()).containsOnlyKeys(owner, other);
+        ProcessId marksTheTime = ExportedCertificates.committee(network.genesis);
+        assertThat(second.logs()).containsOnlyKeys(owner, other, marksTheTime);
         assertThat(theirs.check(second, any -> true).broken()).isEmpty();
     }
 
