@@ -1,8 +1,8 @@
 package computer.autonet.app.demo;
 
+import computer.autonet.app.node.Blame;
 import computer.autonet.base.Amount;
 import computer.autonet.base.BlobId;
-import computer.autonet.base.Identity;
 import computer.autonet.port.Trainer;
 import computer.autonet.protocol.learning.Parameters;
 import computer.autonet.protocol.project.Earning;
@@ -71,20 +71,7 @@ final class RoundTable {
                 "%5d  void, repeated: %s%s",
                 summary.round(),
                 summary.voided().orElseThrow().meaning(),
-                names("silent", summary.silent()) + forged(summary));
-    }
-
-    private String names(String what, List<Identity> solvers) {
-        return solvers.isEmpty()
-                ? ""
-                : " (" + what + ": "
-                        + String.join(", ", solvers.stream().map(cast::nameOf).toList()) + ")";
-    }
-
-    private String forged(RoundSummary summary) {
-        return names(
-                "forged, slashed",
-                summary.wrong().stream().map(MemberKey::identity).toList());
+                Blame.in(summary).text(cast::nameOf));
     }
 
     private DemoResult.Round published(Attempts.Attempt attempt) {
@@ -92,7 +79,7 @@ final class RoundTable {
         BlobId model = summary.model().orElseThrow();
         Trainer.Measured measured = test.measure(Parameters.decode(models.get(model)));
         screen.line(
-                "%5d  %7.2f%%  %6.3f  %8d  %8d  %6d  %6s  %s%s%s",
+                "%5d  %7.2f%%  %6.3f  %8d  %8d  %6d  %6s  %s%s",
                 summary.round(),
                 100 * measured.accuracy(),
                 measured.loss(),
@@ -101,8 +88,7 @@ final class RoundTable {
                 summary.silent().size(),
                 brief(summary.earned()),
                 model.hash().brief(),
-                names("rejected", summary.rejected()),
-                names("silent", summary.silent()) + forged(summary));
+                Blame.in(summary).text(cast::nameOf));
         return new DemoResult.Round(
                 summary.round(),
                 summary.attempt(),

@@ -1,6 +1,7 @@
 package computer.autonet.app.node;
 
 import computer.autonet.base.Amount;
+import computer.autonet.base.Identity;
 import computer.autonet.base.ProcessId;
 import computer.autonet.cli.OutputOptions;
 import computer.autonet.cli.Report;
@@ -32,15 +33,19 @@ public record Console(OutputOptions output) implements ProjectWork.Listener {
                 ? round.voided().get().outcome() + "; the round is repeated"
                 : round.accepted().size() + " accepted, " + round.rejected().size() + " rejected, model "
                         + round.model().orElseThrow();
+        Blame blame = Blame.in(round);
         say(
                 "round " + round.round(),
-                project.hash().brief() + " " + outcome,
+                project.hash().brief() + " " + outcome + blame.text(Identity::brief),
                 "round",
                 event -> event.with("project", project)
                         .with("round", round.round())
                         .with("accepted", round.accepted().size())
                         .with("rejected", round.rejected().size())
                         .with("silent", round.silent().size())
+                        .with("who was rejected", blame.rejected())
+                        .with("who was silent", blame.silent())
+                        .with("who forged", blame.forged())
                         .with("void", round.voided())
                         .with("model", round.model()));
     }

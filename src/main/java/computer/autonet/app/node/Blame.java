@@ -1,0 +1,37 @@
+package computer.autonet.app.node;
+
+import computer.autonet.base.Identity;
+import computer.autonet.protocol.project.MemberKey;
+import computer.autonet.protocol.project.RoundSummary;
+import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/** Who fell short in an attempt at a round, as the lines of a node and of the demo name them (NODE-09). */
+public record Blame(List<Identity> rejected, List<Identity> silent, List<Identity> forged) {
+    public Blame {
+        rejected = List.copyOf(rejected);
+        silent = List.copyOf(silent);
+        forged = List.copyOf(forged);
+    }
+
+    public static Blame in(RoundSummary round) {
+        return new Blame(
+                round.rejected(),
+                round.silent(),
+                round.wrong().stream().map(MemberKey::identity).toList());
+    }
+
+    /** The end of a line, such as {@code " (rejected: a, b) (silent: c)"}; empty where nobody fell short. */
+    public String text(Function<Identity, String> name) {
+        return group("rejected", rejected, name)
+                + group("silent", silent, name)
+                + group("forged, slashed", forged, name);
+    }
+
+    private static String group(String what, List<Identity> members, Function<Identity, String> name) {
+        return members.isEmpty()
+                ? ""
+                : members.stream().map(name).collect(Collectors.joining(", ", " (" + what + ": ", ")"));
+    }
+}
