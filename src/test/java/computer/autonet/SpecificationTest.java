@@ -84,6 +84,16 @@ class SpecificationTest {
         assertThat(codes(Files.readString(Path.of("docs/spec/program.md")))).containsAll(refusals);
     }
 
+    @Test
+    void theGuideToTroubleExplainsOnlyCodesThatTheProgramHas() throws IOException {
+        String cells = String.join("\n", found(FIRST_COLUMN, Files.readString(Path.of("docs/trouble.md"))));
+        String program = text(".java", "src/main/java") + Files.readString(Path.of("autonet"));
+        assertThat(found(Pattern.compile("`([A-Z]{2,}(?:_[A-Z]+)*)[`:]"), cells))
+                .contains("UNAVAILABLE", "PASSWORD_WRONG", "NETWORK_DIFFERS")
+                .filteredOn(code -> !program.contains(code))
+                .isEmpty();
+    }
+
     /** The codes in the first column of a page's tables. */
     private static List<String> codes(String page) {
         return found(Pattern.compile("\\b([A-Z]{2,}(?:_[A-Z]+)*)\\b"), String.join("\n", found(FIRST_COLUMN, page)));

@@ -89,6 +89,16 @@ class Pkcs12KeysTest {
     }
 
     @Test
+    void aKeystoreThatIsALinkStaysOneAndTheFileBehindItGetsTheNewKey() throws IOException {
+        Pkcs12Keys.create(file(), PASSWORD).add("alice", ed("alice"));
+        Path link = Files.createSymbolicLink(
+                Files.createDirectory(folder.resolve("home")).resolve("link.p12"), file());
+        Pkcs12Keys.open(link, PASSWORD).add("bob", ed("bob"));
+        assertThat(link).isSymbolicLink();
+        assertThat(Pkcs12Keys.open(file(), PASSWORD).names()).containsExactly("alice", "bob");
+    }
+
+    @Test
     void keytoolListsEveryScheme() throws IOException, InterruptedException {
         var store = Pkcs12Keys.create(file(), PASSWORD);
         store.add("alice", ed("alice"));

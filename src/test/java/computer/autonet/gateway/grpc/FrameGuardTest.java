@@ -99,6 +99,15 @@ class FrameGuardTest {
     }
 
     @Test
+    void gate03ARequestThatEndsWithinAMessageOrItsPrefixIsTheCallersFault() {
+        var room = new PartialMessages(20, LONG);
+        assertThat(refusal(new Sending(room).send(0, 0, 0, 0, 10, 1, 2).complete())
+                        .status())
+                .isEqualTo(Status.Code.INVALID_ARGUMENT);
+        assertThat(refusal(new Sending(room).send(0, 0).complete()).status()).isEqualTo(Status.Code.INVALID_ARGUMENT);
+    }
+
+    @Test
     void gate17WhatIsRefusedLeavesTheRoom() {
         var room = new PartialMessages(12, LONG);
         var no = refusal(new Sending(room).send(0, 0, 0, 0, 10, 1, 2).send(3, 4, 5, 6, 7, 8).ended);
