@@ -7,6 +7,8 @@ import computer.autonet.testkit.Patience;
 import java.io.BufferedReader;
 import java.io.File;
 import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -26,6 +28,9 @@ import org.junit.jupiter.api.io.TempDir;
 /** The script {@code autonet} in a checkout whose Maven and Java are scripts, too: which build runs, and which stay. */
 @Timeout(120)
 class LauncherTest {
+    /** In place of the command sleep, so that a script's seconds pass quickly. */
+    private static final String QUICK_SLEEP = "PATH=${PATH#*:} exec sleep 0.05";
+
     @TempDir
     private Path checkout;
 
@@ -123,6 +128,25 @@ class LauncherTest {
     }
 
     @Test
+    void aCommandStartsFromTheArchiveOfClassesThatWasMadeForItsBuild() throws Exception {
+        script(
+                "jdk/bin/java",
+                "for word; do",
+                "  case $word in",
+                "    -XX:DumpLoadedClassList=*) echo java/lang/Object >\"${word#*=}\" ;;",
+                "    -XX:SharedArchiveFile=*) archive=${word#*=} ;;",
+                "  esac",
+                "done",
+                "case \"$*\" in",
+                "  *-Xshare:dump*) echo archived >\"$archive\" ;;",
+                "  *app.Main*) cat \"${archive:-/dev/null}\" ;;",
+                "esac");
+        Process status = launch("status");
+        assertThat(status.inputReader().lines()).containsExactly("archived");
+        assertThat(status.waitFor()).isZero();
+    }
+
+    @Test
     void oraclesJdkKeepsBouncyCastleOnTheClassPath() throws Exception {
         assertThat(bootPathsUnder("Oracle Corporation")).containsExactly("none", "none", "none");
     }
@@ -133,6 +157,56 @@ class LauncherTest {
         assertThat(launch("demo").waitFor(Patience.seconds(30), TimeUnit.SECONDS))
                 .isTrue();
         assertThat(checkout.resolve("told-before")).content().startsWith("building (once; later starts do not); log: ");
+    }
+
+    /** This Maven takes its next step only when the launcher has told the last one. */
+    @Test
+    void eachPhaseOfABuildIsToldWhileMavenIsInIt() throws Exception {
+        script("bin/sleep", QUICK_SLEEP);
+        script("bin/mvn", "exec cat \"${0%/*}/steps\"");
+        Path steps = checkout.resolve("bin/steps");
+        assertThat(new ProcessBuilder("mkfifo", steps.toString()).start().waitFor())
+                .isZero();
+        Process launcher = launch("status");
+        // Opened for reading, too, so that it waits for no reader.
+        try (var log = new RandomAccessFile(steps.toFile(), "rw")) {
+            log.writeBytes("[INFO] Scanning for projects...\n");
+            awaitPhase("reading the project");
+            log.writeBytes("Downloaded from central: a.pom\nDownloaded from central: a.jar\n");
+            awaitPhase("fetching what Maven needs, 2 files so far");
+            log.writeBytes("[INFO] --- pekko-grpc:1.2.0:generate (default) @ autonet ---\n");
+            awaitPhase("generating messages and contracts' classes");
+            log.writeBytes("[INFO] --- compiler:3.14.0:compile (default-compile) @ autonet ---\n[INFO] Compiling\n");
+            awaitPhase("compiling");
+            log.writeBytes("[INFO] --- jar:3.4.2:jar (default-jar) @ autonet ---\n");
+            awaitPhase("packing");
+            assertThat(checkout.resolve("target/build.log")).content().contains("Scanning", "default-jar");
+        } finally {
+            launcher.destroy();
+            launcher.waitFor();
+        }
+        assertThat(told().get(0)).startsWith("building (once; ");
+    }
+
+    private List<String> told() {
+        try {
+            return Files.readAllLines(checkout.resolve("err"));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private void awaitPhase(String phase) {
+        Patience.await(phase, 15, () -> told().stream().anyMatch(line -> line.matches("building, \\d+ s: " + phase)));
+    }
+
+    @Test
+    void aBuildCompilesNoTests() throws Exception {
+        script("bin/mvn", "printf '%s\\n' \"$@\" >\"${0%/*}/asked\"", "exit 1");
+        assertThat(launch("status").waitFor(Patience.seconds(30), TimeUnit.SECONDS))
+                .isTrue();
+        // With -DskipTests Maven would compile them.
+        assertThat(Files.readAllLines(checkout.resolve("bin/asked"))).contains("package", "-Dmaven.test.skip=true");
     }
 
     @Test
@@ -241,6 +315,32 @@ class LauncherTest {
                 "script -q -e -c 'stty cols 60; ./autonet demo' /dev/null </dev/null");
         assumeTrue(!flags.isEmpty(), "there is no command script, which would make a terminal");
         assertThat(flags).contains("-Dautonet.terminal=true", "-Dautonet.columns=60");
+    }
+
+    private void checkOutTheTestScripts() throws IOException {
+        Files.createDirectories(checkout.resolve("src/test/java"));
+        for (String name : List.of("src/test/test", "src/test/progress", "src/test/check-protos")) {
+            Files.copy(Path.of(name), checkout.resolve(name), StandardCopyOption.COPY_ATTRIBUTES);
+        }
+    }
+
+    /** This Maven ends when the run has told its phase and logged its line, or after 15 s. */
+    @Test
+    void aRunOfTheTestsTellsAndLogsWhatMavenDoesBeforeItEnds() throws Exception {
+        checkOutTheTestScripts();
+        script("bin/sleep", QUICK_SLEEP);
+        script(
+                "bin/mvn",
+                "echo '[INFO] --- compiler:3.14.0:testCompile (default-testCompile) @ autonet ---'",
+                "for try in $(seq 300); do",
+                "  grep -q 'compiling the tests' out && grep -q testCompile target/test-logs/java.log && exit",
+                "  sleep 1",
+                "done",
+                "exit 1");
+        assertThat(shell("JAVA_HOME=\"$PWD/jdk\" PATH=\"$PWD/bin:$PATH\" ./autonet test -Dtest=Some >out", "cat out"))
+                .last()
+                .asString()
+                .endsWith("all passed");
     }
 
     @Test
