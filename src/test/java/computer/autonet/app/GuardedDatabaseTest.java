@@ -1,6 +1,7 @@
 package computer.autonet.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.datastax.oss.driver.api.core.CqlSession;
 import com.datastax.oss.driver.api.core.config.DefaultDriverOption;
@@ -25,8 +26,8 @@ import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -41,13 +42,13 @@ class GuardedDatabaseTest {
     private static final String STORE_PASSWORD = "store";
 
     @TempDir
-    private Path folder;
+    private static Path folder;
 
-    private Process database;
-    private int port;
+    private static Process database;
+    private static int port;
 
-    @BeforeEach
-    void start() throws Exception {
+    @BeforeAll
+    static void start() throws Exception {
         var authority = TlsAuthority.create(folder.resolve("authority"), "databases");
         Path own = folder.resolve("database.tls");
         authority.issue(own, "database", List.of("127.0.0.1"), Duration.ofDays(1));
@@ -85,14 +86,14 @@ class GuardedDatabaseTest {
         }
     }
 
-    @AfterEach
-    void stop() throws InterruptedException {
+    @AfterAll
+    static void stop() throws InterruptedException {
         if (database != null) {
             database.destroyForcibly().waitFor();
         }
     }
 
-    private String[] node(String user, String password, Path authorities) throws IOException {
+    private static String[] node(String user, String password, Path authorities) throws IOException {
         Path config = SingleNode.config(folder, "one", 0, 0);
         Path file = Files.writeString(folder.resolve("database.password"), password + "\n");
         Files.writeString(config, """
@@ -112,13 +113,11 @@ class GuardedDatabaseTest {
     }
 
     /** Somebody on the same network who has the genesis file and the authority's certificate, but no password. */
-    private void strangersStayOut(Path authorities) throws Exception {
-        if (!Namespaces.permitted()) {
-            System.out.println("left out: this machine does not permit network namespaces (ip netns add)");
-            return;
-        }
+    @Test
+    void node08AStrangerOnTheSameNetworkStaysOut() throws Exception {
+        assumeTrue(Namespaces.permitted(), "left out: this machine does not permit network namespaces (ip netns add)");
         try (Namespaces lan = Namespaces.make()) {
-            String[] stranger = node("", "", authorities);
+            String[] stranger = node("", "", folder.resolve("authority/ca.crt"));
             Files.writeString(
                     Path.of(stranger[2]),
                     "autonet.cassandra { contact-points = [\"" + lan.relay(port) + "\"], verify-hosts = false }\n",
@@ -137,7 +136,6 @@ class GuardedDatabaseTest {
                 .contains("DATABASE_REFUSED: ", "autonet.cassandra.username is empty");
         assertThat(SingleNode.refused(node(FIRST, "wrong", authorities)))
                 .contains("DATABASE_REFUSED: ", "password are incorrect");
-        strangersStayOut(authorities);
         TlsAuthority.create(folder.resolve("other"), "other");
         assertThat(SingleNode.refused(node(FIRST, FIRST, folder.resolve("other/ca.crt"))))
                 .contains("DATABASE_REFUSED: ", "unable to find valid certification path");

@@ -35,6 +35,7 @@ import java.util.Arrays;
 import java.util.IntSummaryStatistics;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -43,13 +44,17 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
-/** k8s/chart on a real Kubernetes: what a network outlives there (docs/operate.md). */
+/** k8s/chart on a real Kubernetes: what a network outlives there (docs/operate.md). Each test goes on with the network of the one before. */
 @Tag("slow")
 @Tag("alone")
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class KubernetesTest {
     private static final String SPACE = "live";
     private static final int NODES = 3;
@@ -88,6 +93,11 @@ class KubernetesTest {
     private static Guide guide;
     private static Process forward;
     private static Process image;
+
+    /** What the first test leaves: the state of a sender's account, and the version of the image. */
+    private record Trained(AccountState account, String version) {}
+
+    private static Optional<Trained> trained = Optional.empty();
 
     private static Path network(String file) {
         return folder.resolve("network").resolve(file);
@@ -256,14 +266,44 @@ class KubernetesTest {
         }
     }
 
-    @Test
-    void aProjectTrainsWhileNodesAreReplacedAddedRemovedAndKilled() throws Exception {
+    private static void withLogs(Change change) throws Exception {
         try {
-            outlive();
+            change.make();
         } catch (Exception | AssertionError e) {
             logs();
             throw e;
         }
+    }
+
+    private static Trained assumeTrained() {
+        assumeTrue(
+                trained.isPresent(),
+                "what goes on with the network on Kubernetes, because no project was trained there");
+        return trained.orElseThrow();
+    }
+
+    @Test
+    @Order(1)
+    void aProjectTrainsWhileNodesAreReplacedAddedRemovedAndKilled() throws Exception {
+        withLogs(KubernetesTest::outlive);
+    }
+
+    @Test
+    @Order(2)
+    void onlyMembersReachThePortForMembersAndAllReachTheGateway() throws Exception {
+        assumeTrained();
+        assumeTrue(kubernetes.enforcePolicies(), "left out: network policies, which nobody enforces here");
+        withLogs(KubernetesTest::strangersStayOut);
+    }
+
+    @Test
+    @Order(3)
+    void theNetworkGoesOnAfterItsChartWasRemovedAndAllOfTheGuideHasRun() throws Exception {
+        Trained before = assumeTrained();
+        withLogs(() -> {
+            again(before.account(), before.version());
+            restOfTheGuide();
+        });
     }
 
     private static void outlive() throws Exception {
@@ -352,10 +392,11 @@ class KubernetesTest {
             before = state(client);
         }
         step("all payments found", begun);
-        strangersStayOut();
-        step("strangers stay out", begun);
-        again(before, version);
-        // What needs a database that asks who calls, and an image of it.
+        trained = Optional.of(new Trained(before, version));
+    }
+
+    /** What needs a database that asks who calls, and an image of it. */
+    private static void restOfTheGuide() throws Exception {
         Files.writeString(folder.resolve("password"), "secret");
         Files.copy(network("authority/ca.crt"), folder.resolve("ca.crt"));
         guide.does("secret generic autonet-database");
@@ -403,12 +444,7 @@ class KubernetesTest {
         return kubernetes.does("kubectl", "-n", SPACE, "get", "pod", pod, "-o", "jsonpath={.status.podIP}");
     }
 
-    /** Only members reach a member's port for members; all reach its gateway. */
     private static void strangersStayOut() throws Exception {
-        if (!kubernetes.enforcePolicies()) {
-            System.out.println("left out: network policies, which nobody enforces here");
-            return;
-        }
         Path pod = folder.resolve("stranger.yaml");
         Files.writeString(pod, """
                 apiVersion: v1

@@ -24,6 +24,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.opentest4j.TestAbortedException;
 
 /** The script {@code autonet} in a checkout whose Maven and Java are scripts, too: which build runs, and which stay. */
 @Timeout(120)
@@ -322,6 +323,37 @@ class LauncherTest {
         for (String name : List.of("src/test/test", "src/test/progress", "src/test/check-protos")) {
             Files.copy(Path.of(name), checkout.resolve(name), StandardCopyOption.COPY_ATTRIBUTES);
         }
+    }
+
+    @Test
+    void aRunOfTheTestsEndsWithWhatAnyPartOfItLeftOut() throws Exception {
+        checkOutTheTestScripts();
+        Files.writeString(checkout.resolve("TEST-Some.xml"), """
+                <testsuite name="computer.autonet.Some" time="1" tests="4" errors="0" skipped="3" failures="0">
+                <skipped message="a condition"/>
+                <skipped type="%1$s"><![CDATA[%1$s: Assumption failed: left out: an assumption
+                <skipped type="%1$s"><![CDATA[%1$s: left out: an abort
+                """.formatted(TestAbortedException.class.getName()));
+        script("bin/mvn", "mkdir -p target/surefire-reports && cp TEST-Some.xml target/surefire-reports");
+        script("bin/npm");
+        script("bin/sleep", QUICK_SLEEP);
+        script(
+                "contracts/check",
+                "echo 'contracts: fuzzed for long with these sources before; all lines'",
+                "echo '[SKIP: no vectors] test_vectors() (gas: 0)'",
+                "echo 'contracts: all checks passed'");
+        List<String> said = shell("JAVA_HOME=\"$PWD/jdk\" PATH=\"$PWD/bin:$PATH\" ./autonet test");
+        assertThat(said.stream().dropWhile(line -> !line.equals("seconds by package:")))
+                .as(String.join("\n", said))
+                .contains(
+                        "left out: 1 tests: a condition",
+                        "left out: 1 tests: an assumption",
+                        "left out: 1 tests: an abort",
+                        "left out: test_vectors of the contracts: no vectors",
+                        "1 passed, 0 failed, 3 skipped")
+                .anyMatch(line -> line.startsWith("left out: long fuzzing and coverage of the contracts"))
+                .anyMatch(line -> line.startsWith("left out: the lint of the gRPC API"))
+                .anyMatch(line -> line.startsWith("left out: what --all runs"));
     }
 
     /** This Maven ends when the run has told its phase and logged its line, or after 15 s. */

@@ -2,6 +2,7 @@ package computer.autonet.protocol.overlay;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import computer.autonet.base.Hash;
 import computer.autonet.base.Tables;
@@ -191,10 +192,7 @@ class OverlayTest {
     @Test
     void over07RoutesAreAsLongAsTheSharedFiguresSay() throws Exception {
         Path file = Path.of("../shared/vectors/pastry_sim_results.txt");
-        if (Files.notExists(file)) {
-            System.out.println(file + " is absent: lengths of routes are not compared");
-            return;
-        }
+        assumeTrue(Files.exists(file), file + " is absent: lengths of routes are not compared");
         int compared = 0;
         for (String line : Files.readAllLines(file)) {
             // 1000 mean 2.477 log16N 2.491 ceil 3 {0: 0.0009, 1: 0.0441, 2: 0.4319, 3: 0.523, 4: 0.0} correct 1.0
