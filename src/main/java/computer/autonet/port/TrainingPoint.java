@@ -19,6 +19,11 @@ import java.util.List;
 public record TrainingPoint(int step, float[] parameters, float[] first, float[] second) {
     private static final int LEAF_SIZE = 4_096;
 
+    /** Two thirds of the first point are such leaves, and every check of a training hashes that point. */
+    private static final byte[] ZEROS = new byte[LEAF_SIZE];
+
+    private static final Hash OF_ZEROS = MerkleTree.leaf(ZEROS);
+
     /** Of a gradient. One of a model that is of any use is smaller by orders of magnitude. */
     private static final float LARGEST_MOMENT = 1e4f;
 
@@ -88,7 +93,9 @@ public record TrainingPoint(int step, float[] parameters, float[] first, float[]
         byte[] bytes = toBytes();
         var leaves = new ArrayList<Hash>();
         for (int from = 0; from < bytes.length; from += LEAF_SIZE) {
-            leaves.add(MerkleTree.leaf(Arrays.copyOfRange(bytes, from, Math.min(bytes.length, from + LEAF_SIZE))));
+            int to = Math.min(bytes.length, from + LEAF_SIZE);
+            leaves.add(
+                    Arrays.equals(bytes, from, to, ZEROS, 0, LEAF_SIZE) ? OF_ZEROS : MerkleTree.leaf(bytes, from, to));
         }
         return MerkleTree.of(leaves).root();
     }
