@@ -103,7 +103,7 @@ final class ProjectReport {
         return new Report()
                 .with("round", summary.round())
                 .with("attempt", summary.attempt())
-                .with("result", summary.voided().map(VoidReason::outcome).orElse("published"))
+                .with("result", summary.voided().map(VoidReason::outcome).orElse(published(summary)))
                 .withCode("void", summary.voided())
                 .with("accepted", summary.accepted().size())
                 .with("rejected", summary.rejected().size())
@@ -112,6 +112,13 @@ final class ProjectReport {
                 .with("earned", summary.earned())
                 .with("task", summary.task())
                 .with("model", summary.model());
+    }
+
+    /** SCORE-10. */
+    private static String published(RoundSummary summary) {
+        return summary.unaveraged().isEmpty()
+                ? "published"
+                : "published; " + summary.unaveraged().size() + " not averaged";
     }
 
     private static String stage(ProjectState.Founded state, Law law) {

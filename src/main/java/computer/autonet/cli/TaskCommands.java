@@ -106,12 +106,13 @@ final class TaskCommands implements Runnable {
         return rows;
     }
 
-    /** TASK-21. */
+    /** SCORE-10, TASK-21. */
     private static String accepted(TaskResult result, Identity solver) {
+        String accepted = result.unaveraged().contains(solver) ? "accepted, not averaged" : "accepted";
         Long copied = result.copied().get(solver);
         return copied == null
-                ? "accepted"
-                : "accepted; " + Unit.SHARE.write(copied) + " of its images count for others";
+                ? accepted
+                : accepted + "; " + Unit.SHARE.write(copied) + " of its images count for others";
     }
 
     private static Report row(Identity identity, String role, String outcome) {

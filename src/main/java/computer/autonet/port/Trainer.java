@@ -1,5 +1,6 @@
 package computer.autonet.port;
 
+import java.time.Duration;
 import java.util.concurrent.CompletionStage;
 
 /**
@@ -48,6 +49,12 @@ public interface Trainer {
      * give the bits that it gives elsewhere (TRAIN-08).
      */
     CompletionStage<Void> warmUp();
+
+    /**
+     * The processor time of one step of this recipe on this machine, with its part of the trace: the shortest of a few. Unlike all
+     * else here, it is measured, and differs from one call to the next.
+     */
+    CompletionStage<Duration> stepTime(TrainingPlan recipe);
 
     /** The most inputs of one {@link #predict}: more are split by the caller, so that training is not held up. */
     int MAX_INPUTS = 4_096;

@@ -38,8 +38,8 @@ class CommittedLogsTest {
 
     /** The SHA-256 of each manifest, which has the heads and state roots of all logs and so stands for all of them. */
     private static final Map<String, String> MANIFESTS = Map.of(
-            "v1/round", "bc9ccc440dec739bfc3303b970ab6ffc763caf37067e23bfb3959982b4c617ce",
-            "v1/acts", "5e4ad27cc3cfd665af7a8f8dbed70f5b3d365512dfaad168b76a160313f7268f");
+            "v1/round", "8891df6f9be00d22f354deaac6e81459ce867eabb50ba751486beb7cd487502f",
+            "v1/acts", "fbf24d883526a09368114c77c060f160a9c57625738893996dec0beeb872c562");
 
     @ParameterizedTest
     @ValueSource(strings = {"v1/round", "v1/acts"})

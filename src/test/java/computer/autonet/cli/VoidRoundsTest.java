@@ -38,6 +38,7 @@ class VoidRoundsTest {
                 List.of(),
                 List.of(),
                 List.of(),
+                List.of(),
                 Amount.ZERO);
     }
 

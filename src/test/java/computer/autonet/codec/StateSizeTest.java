@@ -94,6 +94,7 @@ class StateSizeTest {
         var result = new TaskResult(
                 List.copyOf(truths.keySet()),
                 updates,
+                solvers,
                 List.of(),
                 List.of(),
                 List.of(),
@@ -104,8 +105,7 @@ class StateSizeTest {
                 seats,
                 seats,
                 Optional.empty());
-        List<Identity> silent = new ArrayList<>(solvers);
-        silent.addAll(coordinators);
+        // A solver stands twice in a summary at most: accepted, and not averaged.
         ProjectState state = new ProjectState.Founded(
                 solvers.get(0),
                 terms,
@@ -129,8 +129,9 @@ class StateSizeTest {
                     Optional.empty(),
                     Optional.of(BLOB),
                     solvers,
+                    solvers,
                     List.of(),
-                    silent,
+                    coordinators,
                     List.of(),
                     Amount.ofTokens(100));
             state = new ProjectEvent.AttemptEnded(summary, List.of()).evolve(state);

@@ -6,6 +6,7 @@ import computer.autonet.port.Trainer;
 import computer.autonet.port.TrainingPlan;
 import computer.autonet.port.TrainingPoint;
 import io.micrometer.core.instrument.Timer;
+import java.time.Duration;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 
@@ -44,6 +45,11 @@ record MeteredTrainer(Trainer trainer, Timer training, Timer measuring) implemen
     @Override
     public CompletionStage<Predicted> predict(ModelSpec model, float[] parameters, float[][] inputs) {
         return trainer.predict(model, parameters, inputs);
+    }
+
+    @Override
+    public CompletionStage<Duration> stepTime(TrainingPlan recipe) {
+        return trainer.stepTime(recipe);
     }
 
     @Override

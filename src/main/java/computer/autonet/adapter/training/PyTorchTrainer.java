@@ -7,6 +7,7 @@ import computer.autonet.port.TrainingException;
 import computer.autonet.port.TrainingPlan;
 import computer.autonet.port.TrainingPoint;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -113,6 +114,12 @@ public final class PyTorchTrainer implements Trainer {
             usable(model, inputs);
             return engine.predict(network, model.classes(), parameters, inputs);
         });
+    }
+
+    @Override
+    public CompletionStage<Duration> stepTime(TrainingPlan recipe) {
+        var network = new Network(recipe.model());
+        return submit(engine -> engine.stepTime(network, recipe));
     }
 
     @Override

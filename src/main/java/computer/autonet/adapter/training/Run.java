@@ -76,7 +76,7 @@ final class Run {
     }
 
     /** One step on fresh tensors, all closed at its end: nothing native outlives it. */
-    private double step(NDManager manager) {
+    double step(NDManager manager) {
         draw();
         try (NDManager temporary = manager.newSubManager()) {
             NDArray weights = temporary.create(optimizer.parameters());

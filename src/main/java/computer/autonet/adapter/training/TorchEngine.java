@@ -5,6 +5,7 @@ import ai.djl.ndarray.NDArray;
 import ai.djl.ndarray.NDManager;
 import computer.autonet.base.Hash;
 import computer.autonet.port.Examples;
+import computer.autonet.port.ModelSpec;
 import computer.autonet.port.Trace;
 import computer.autonet.port.Trainer.Measured;
 import computer.autonet.port.Trainer.Predicted;
@@ -14,17 +15,24 @@ import computer.autonet.port.TrainingException;
 import computer.autonet.port.TrainingPlan;
 import computer.autonet.port.TrainingPoint;
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.lang.management.ThreadMXBean;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.concurrent.TimeUnit;
 
 /** The loaded PyTorch engine. It runs only on the training thread. */
 final class TorchEngine {
     /** Images per forward pass: bounds the memory of one measurement. */
     private static final int FORWARD_BATCH = 256;
+
+    /** The first ones are slow: the engine meets their shapes for the first time. */
+    private static final int TIMED_STEPS = 6;
 
     private final Engine engine;
 
@@ -87,6 +95,28 @@ final class TorchEngine {
             run.toNextPoint(manager);
         }
         return run.point();
+    }
+
+    /** On blank images, for at most {@value #TIMED_STEPS} steps, or as many as begin within a second. */
+    Duration stepTime(Network network, TrainingPlan recipe) {
+        ModelSpec model = recipe.model();
+        var blank = Examples.of(model.rows(), model.cols(), model.classes(), 1, new byte[1], new byte[model.pixels()]);
+        var run = new Run(engine, network, recipe, TrainingPoint.start(network.initial(0)), blank);
+        ThreadMXBean threads = ManagementFactory.getThreadMXBean();
+        long began = threads.getCurrentThreadCpuTime();
+        long shortest = Long.MAX_VALUE;
+        try (NDManager manager = engine.newBaseManager()) {
+            long now = began;
+            for (int i = 0; i < TIMED_STEPS && now - began < TimeUnit.SECONDS.toNanos(1); i++) {
+                long before = now;
+                run.step(manager);
+                long stepped = threads.getCurrentThreadCpuTime();
+                var unused = run.point().root();
+                now = threads.getCurrentThreadCpuTime();
+                shortest = Math.min(shortest, stepped - before + (now - stepped) / recipe.segmentSteps());
+            }
+        }
+        return Duration.ofNanos(shortest);
     }
 
     Measured measure(Network network, int classes, float[] parameters, Examples examples) {

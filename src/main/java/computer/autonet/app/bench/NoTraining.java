@@ -7,6 +7,7 @@ import computer.autonet.port.Trace;
 import computer.autonet.port.Trainer;
 import computer.autonet.port.TrainingPlan;
 import computer.autonet.port.TrainingPoint;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -71,6 +72,11 @@ final class NoTraining implements Trainer {
         float[][] all = new float[inputs.length][];
         Arrays.setAll(all, i -> even.clone());
         return CompletableFuture.completedFuture(new Predicted(all, new int[inputs.length]));
+    }
+
+    @Override
+    public CompletionStage<Duration> stepTime(TrainingPlan recipe) {
+        return CompletableFuture.completedFuture(Duration.ZERO);
     }
 
     @Override

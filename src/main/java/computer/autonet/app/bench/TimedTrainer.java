@@ -5,6 +5,7 @@ import computer.autonet.port.ModelSpec;
 import computer.autonet.port.Trainer;
 import computer.autonet.port.TrainingPlan;
 import computer.autonet.port.TrainingPoint;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashSet;
@@ -107,6 +108,11 @@ final class TimedTrainer implements Trainer {
     @Override
     public CompletionStage<Predicted> predict(ModelSpec model, float[] parameters, float[][] inputs) {
         return trainer.predict(model, parameters, inputs);
+    }
+
+    @Override
+    public CompletionStage<Duration> stepTime(TrainingPlan recipe) {
+        return trainer.stepTime(recipe);
     }
 
     @Override

@@ -255,9 +255,26 @@ final class Demo {
         screen.status("founding and funding the project");
         // A crash between founding and noting the project leaves one without members, and a second one is founded.
         PhaseTimes phases = options.parsedAdversaries().isEmpty() ? PHASES : SHORT_PHASES;
-        ProcessId project = lesson.found(node, cast, phases, options.privateData);
+        ProcessId project = lesson.found(node, cast, withTimeToTrain(phases, lesson, cast), options.privateData);
         Files.writeString(file, project + "\n", StandardCharsets.UTF_8);
         return project;
+    }
+
+    /** WORK-25: with many solvers or steps the usual phases are too short. Twice what a seat asks for, since speeds vary. */
+    private PhaseTimes withTimeToTrain(PhaseTimes usual, Lesson lesson, Cast cast) {
+        long steps = (long) cast.ready(Role.SOLVER) * lesson.recipe().steps();
+        long millis = trainer.stepTime(lesson.recipe())
+                .toCompletableFuture()
+                .join()
+                .multipliedBy(4 * steps)
+                .toMillis();
+        return new PhaseTimes(
+                usual.proposeMillis(),
+                Math.max(usual.commitMillis(), millis),
+                usual.revealMillis(),
+                Math.max(usual.sealMillis(), millis),
+                usual.openMillis(),
+                usual.aggregateMillis());
     }
 
     private DemoResult finish(

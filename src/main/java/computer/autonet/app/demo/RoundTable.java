@@ -1,6 +1,6 @@
 package computer.autonet.app.demo;
 
-import computer.autonet.app.node.Blame;
+import computer.autonet.app.node.RoundRemarks;
 import computer.autonet.base.Amount;
 import computer.autonet.base.BlobId;
 import computer.autonet.port.Trainer;
@@ -71,7 +71,7 @@ final class RoundTable {
                 "%5d  void, repeated: %s%s",
                 summary.round(),
                 summary.voided().orElseThrow().meaning(),
-                Blame.in(summary).text(cast::nameOf));
+                RoundRemarks.in(summary).text(cast::nameOf));
     }
 
     private DemoResult.Round published(Attempts.Attempt attempt) {
@@ -88,7 +88,7 @@ final class RoundTable {
                 summary.silent().size(),
                 brief(summary.earned()),
                 model.hash().brief(),
-                Blame.in(summary).text(cast::nameOf));
+                RoundRemarks.in(summary).text(cast::nameOf));
         return new DemoResult.Round(
                 summary.round(),
                 summary.attempt(),

@@ -33,19 +33,20 @@ public record Console(OutputOptions output) implements ProjectWork.Listener {
                 ? round.voided().get().outcome() + "; the round is repeated"
                 : round.accepted().size() + " accepted, " + round.rejected().size() + " rejected, model "
                         + round.model().orElseThrow();
-        Blame blame = Blame.in(round);
+        RoundRemarks remarks = RoundRemarks.in(round);
         say(
                 "round " + round.round(),
-                project.hash().brief() + " " + outcome + blame.text(Identity::brief),
+                project.hash().brief() + " " + outcome + remarks.text(Identity::brief),
                 "round",
                 event -> event.with("project", project)
                         .with("round", round.round())
                         .with("accepted", round.accepted().size())
                         .with("rejected", round.rejected().size())
                         .with("silent", round.silent().size())
-                        .with("who was rejected", blame.rejected())
-                        .with("who was silent", blame.silent())
-                        .with("who forged", blame.forged())
+                        .with("who was not averaged", remarks.unaveraged())
+                        .with("who was rejected", remarks.rejected())
+                        .with("who was silent", remarks.silent())
+                        .with("who forged", remarks.forged())
                         .with("void", round.voided())
                         .with("model", round.model()));
     }

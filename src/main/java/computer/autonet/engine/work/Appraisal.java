@@ -29,16 +29,23 @@ public final class Appraisal {
     /**
      * What it found.
      *
-     * @param scores of the updates that are to be averaged, in millionths (SCORE-09, SCORE-10)
+     * @param scores of the accepted updates, in millionths (SCORE-09, SCORE-10)
+     * @param unaveraged solvers of those of them that are left out of the average, ascending
      * @param evidence digest of all that was predicted
      * @param baseAccuracy share of the truth that the base classifies rightly
      * @param accuracy the same of the average
-     * @param odd places of the truths that did not count, because the base does far worse on them (SCORE-01)
+     * @param odd places of the truths on which the base or the average does far worse than on the others (SCORE-11)
      */
     public record Result(
-            SortedMap<Identity, Long> scores, Hash evidence, double baseAccuracy, double accuracy, List<Integer> odd) {
+            SortedMap<Identity, Long> scores,
+            List<Identity> unaveraged,
+            Hash evidence,
+            double baseAccuracy,
+            double accuracy,
+            List<Integer> odd) {
         public Result {
             scores = Tables.copyOf(scores);
+            unaveraged = List.copyOf(unaveraged);
             odd = List.copyOf(odd);
         }
     }
@@ -52,8 +59,8 @@ public final class Appraisal {
     /** What one model made of all held-out sets. */
     private record Seen(List<double[]> losses, double accuracy) {}
 
-    /** Whose updates are averaged, and what the average gains. */
-    private record Chosen(List<Identity> accepted, double gain, double accuracy) {}
+    /** Whose updates are averaged, and what their average made of the held-out sets. */
+    private record Chosen(List<Identity> averaged, Seen seen) {}
 
     private final Law law;
     private final Trainer trainer;
@@ -112,19 +119,21 @@ public final class Appraisal {
             next += 2;
         }
         Usefulness usefulness = Usefulness.of(law, gains, shown);
-        var unchanged = new Chosen(List.of(), 0, seen.get(0).accuracy());
+        var unchanged = new Chosen(List.of(), seen.get(0));
         return average(base, updates, gains, usefulness.candidates(), unchanged)
                 .thenCompose(chosen -> orAll(base, updates, gains, chosen))
                 .thenApplyAsync(
                         chosen -> {
-                            var scores = new TreeMap<>(usefulness.shares());
-                            scores.keySet().retainAll(chosen.accepted());
+                            SortedMap<Identity, Long> scores = usefulness.accepted(chosen.averaged());
                             return new Result(
                                     scores,
+                                    scores.keySet().stream()
+                                            .filter(solver -> !chosen.averaged().contains(solver))
+                                            .toList(),
                                     EvidenceDigest.of(updates.keySet(), predicted),
-                                    unchanged.accuracy(),
-                                    chosen.accuracy(),
-                                    gains.odd());
+                                    unchanged.seen().accuracy(),
+                                    chosen.seen().accuracy(),
+                                    gains.odd(chosen.seen().losses()));
                         },
                         executor);
     }
@@ -143,21 +152,21 @@ public final class Appraisal {
         averaged.keySet().retainAll(candidates.get(0));
         return measure(() -> rule.aggregate(base, averaged))
                 .thenCompose(seen -> gains.isHarmless(seen.losses())
-                        ? CompletableFuture.completedFuture(
-                                new Chosen(candidates.get(0), gains.of(seen.losses()), seen.accuracy()))
+                        ? CompletableFuture.completedFuture(new Chosen(candidates.get(0), seen))
                         : average(base, updates, gains, candidates.subList(1, candidates.size()), otherwise));
     }
 
     /** SCORE-10: an update that harms alone may help beside others, above all where solvers have different data. */
     private CompletionStage<Chosen> orAll(
             Parameters base, SortedMap<Identity, Parameters> updates, Gains gains, Chosen chosen) {
-        if (chosen.accepted().size() == updates.size()) {
+        if (chosen.averaged().size() == updates.size()) {
             return CompletableFuture.completedFuture(chosen);
         }
-        return measure(() -> rule.aggregate(base, updates)).thenApply(seen -> {
-            double gain = gains.of(seen.losses());
-            return gain > chosen.gain() ? new Chosen(List.copyOf(updates.keySet()), gain, seen.accuracy()) : chosen;
-        });
+        return measure(() -> rule.aggregate(base, updates))
+                .thenApply(
+                        seen -> gains.of(seen.losses()) > gains.of(chosen.seen().losses())
+                                ? new Chosen(List.copyOf(updates.keySet()), seen)
+                                : chosen);
     }
 
     private CompletionStage<Seen> measure(Supplier<Parameters> parameters) {

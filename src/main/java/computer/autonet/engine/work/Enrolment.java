@@ -248,7 +248,7 @@ final class Enrolment {
     /** WORK-21: whoever stakes is charged for what it cannot do, so it has the model first that the next round starts from. */
     private CompletionStage<Void> able(ProjectState.Founded project) {
         Recipe recipe = project.terms().recipe();
-        return context.model(project.base(), recipe).thenAccept(base -> {
+        return context.model(project.base(), recipe).thenCompose(base -> {
             int expected = context.trainer().parameterCount(Recipes.model(recipe));
             refuseUnless(
                     base.count() == expected,
@@ -258,6 +258,34 @@ final class Enrolment {
                     base.isTrainable(),
                     "the project's model " + project.base() + " has parameters so large that a training may overflow");
             refuseUnlessShowable(project.terms(), expected);
+            return fastEnough(project.terms());
+        });
+    }
+
+    /** WORK-25: the law refuses only terms that no machine meets. */
+    private CompletionStage<Void> fastEnough(ProjectTerms terms) {
+        return switch (context.role()) {
+            case SOLVER ->
+                fastEnough(
+                        terms.recipe(), terms.recipe().steps(), terms.phases().commitMillis(), "commit");
+            case COORDINATOR ->
+                fastEnough(terms.recipe(), terms.repeatedSteps(), terms.phases().sealMillis(), "seal a vote");
+            case PROPOSER, AGGREGATOR -> Duty.NOTHING;
+        };
+    }
+
+    /** The other half of the time is for fetching, measuring, and whatever else the machine does. */
+    private CompletionStage<Void> fastEnough(Recipe recipe, long steps, long phaseMillis, String act) {
+        if (steps == 0) {
+            return Duty.NOTHING;
+        }
+        return context.trainer().stepTime(Recipes.toTrainer(recipe)).thenAccept(step -> {
+            long millis = step.multipliedBy(steps).toMillis();
+            refuseUnless(
+                    2 * millis <= phaseMillis,
+                    "this machine needs " + millis + " ms for the " + steps
+                            + " steps of a round, which is more than half of the " + phaseMillis
+                            + " ms that the project gives to " + act);
         });
     }
 

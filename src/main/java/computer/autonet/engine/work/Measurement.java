@@ -174,6 +174,7 @@ final class Measurement {
                             unreadable(evidence, truths),
                             found.odd().stream().map(proposers::get).toList(),
                             found.scores(),
+                            found.unaveraged(),
                             List.copyOf(rejected),
                             unreadable,
                             forged,

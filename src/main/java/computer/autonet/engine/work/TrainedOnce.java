@@ -8,6 +8,7 @@ import computer.autonet.port.Trainer;
 import computer.autonet.port.TrainingPlan;
 import computer.autonet.port.TrainingPoint;
 import computer.autonet.protocol.learning.Parameters;
+import java.time.Duration;
 import java.util.concurrent.CompletionStage;
 
 /**
@@ -17,6 +18,9 @@ import java.util.concurrent.CompletionStage;
 final class TrainedOnce implements Trainer {
     /** Parameters that are kept, 64 MiB of them: more than a round of ordinary models has. */
     private static final long MOST_KEPT = 1 << 24;
+
+    /** Participants of one project join at the same time, and most projects have a standard recipe. */
+    private static final long RECIPES_KEPT = 16;
 
     private record Run(TrainingPlan plan, BlobId base, BlobId examples) {}
 
@@ -28,6 +32,8 @@ final class TrainedOnce implements Trainer {
             new Once<>(MOST_KEPT, point -> 3L * point.parameters().length);
 
     private final Once<Run, Trained> runs = new Once<>(MOST_KEPT, trained -> trained.parameters().length);
+
+    private final Once<TrainingPlan, Duration> stepTimes = new Once<>(RECIPES_KEPT, time -> 1);
 
     TrainedOnce(Trainer trainer) {
         this.trainer = trainer;
@@ -66,6 +72,11 @@ final class TrainedOnce implements Trainer {
     @Override
     public CompletionStage<Predicted> predict(ModelSpec model, float[] parameters, float[][] inputs) {
         return trainer.predict(model, parameters, inputs);
+    }
+
+    @Override
+    public CompletionStage<Duration> stepTime(TrainingPlan recipe) {
+        return stepTimes.get(recipe.withSeed(0), () -> trainer.stepTime(recipe));
     }
 
     @Override

@@ -14,7 +14,7 @@ import java.util.SortedMap;
 /**
  * What is to be averaged, by whom, and who certifies it.
  *
- * @param updates the accepted ones; they weigh equally, in this order
+ * @param updates those to average (SCORE-10); they weigh equally, in this order
  * @param certifiers the committee
  * @param reserves other coordinators, which join it if its model is disputed (AGG-07)
  * @param weights of each seat and each reserve in a dispute; empty if all weigh the same

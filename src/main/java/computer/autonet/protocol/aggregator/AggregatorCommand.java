@@ -9,7 +9,7 @@ import computer.autonet.protocol.process.Command;
 public sealed interface AggregatorCommand extends Command {
     <R> R accept(Visitor<R> visitor);
 
-    /** From the project: a round's accepted updates, who may average them and who certifies. */
+    /** From the project: the updates of a round that are to be averaged, who may do that and who certifies. */
     record Aggregate(AggregationTerms terms) implements AggregatorCommand {
         @Override
         public <R> R accept(Visitor<R> visitor) {

@@ -64,10 +64,6 @@ final class Ending {
         Proposal proposal = running.proposal();
         dismiss(running, Optional.empty(), silent);
         chargeSilence(proposal.law(), silent, compensated);
-        if (reason == VoidReason.NO_COMMITMENT) {
-            // PROJ-13: what nobody can do was asked of them.
-            chargeSilence(proposal.law(), List.of(new MemberKey(Role.PROPOSER, proposal.proposer())), List.of());
-        }
         slash(proposal.law(), wrong, appellant);
         endVoid(proposal, Optional.of(running.task()), reason, silent, wrong);
         progress.retry(reason.name());
@@ -115,6 +111,7 @@ final class Ending {
                         Optional.empty(),
                         Optional.of(published.model()),
                         result.accepted().stream().map(Update::solver).toList(),
+                        result.unaveraged(),
                         result.rejected(),
                         named(silent),
                         wrong,
@@ -218,6 +215,7 @@ final class Ending {
                         task,
                         Optional.of(reason),
                         Optional.empty(),
+                        List.of(),
                         List.of(),
                         List.of(),
                         named(silent),

@@ -414,7 +414,7 @@ record FoundedProject(ProjectState.Founded state, Context context)
                         proposal.reference(),
                         proposal.round(),
                         proposal.recipe(),
-                        command.result().accepted(),
+                        command.result().averaged(),
                         command.result().certifiers(),
                         weights.keySet().stream()
                                 .filter(who -> !seated.contains(who))

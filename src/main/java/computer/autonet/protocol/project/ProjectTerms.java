@@ -224,15 +224,15 @@ public record ProjectTerms(
         return unjudgeable(law, speed);
     }
 
+    /** How many steps a seat trains again in one round, if all solvers reveal an update (TASK-16, TASK-18). */
+    public long repeatedSteps() {
+        long ofOne = samples == 0 ? recipe.steps() : Math.min(recipe.steps(), (long) samples * recipe.segmentSteps());
+        return privateData ? 0 : solvers * ofOne;
+    }
+
     /** PROJ-29: so would coordinators, who repeat each training and measure what came of it. */
     private Optional<Refusal> unjudgeable(Law law, long speed) {
-        long segments = samples == 0 ? Long.MAX_VALUE : samples;
-        long repeated = privateData
-                ? 0
-                : solvers
-                        * (segments < recipe.steps()
-                                ? Math.min(recipe.steps(), segments * recipe.segmentSteps())
-                                : recipe.steps());
+        long repeated = repeatedSteps();
         long fastestMillis = (repeated * 1_000L + speed - 1) / speed;
         if (phases.sealMillis() < fastestMillis) {
             return no(

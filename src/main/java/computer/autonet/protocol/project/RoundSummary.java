@@ -15,6 +15,7 @@ import java.util.Optional;
  * @param task absent if none was created
  * @param voided why it came to nothing, if it did
  * @param model what it published, if it did
+ * @param unaveraged accepted solvers whose update was left out of the average (SCORE-10)
  * @param wrong members that signed something false, and were slashed for it
  * @param earned how much of its reward was paid; the rest is in the escrow again
  */
@@ -26,12 +27,14 @@ public record RoundSummary(
         Optional<VoidReason> voided,
         Optional<BlobId> model,
         List<Identity> accepted,
+        List<Identity> unaveraged,
         List<Identity> rejected,
         List<Identity> silent,
         List<MemberKey> wrong,
         Amount earned) {
     public RoundSummary {
         accepted = List.copyOf(accepted);
+        unaveraged = List.copyOf(unaveraged);
         rejected = List.copyOf(rejected);
         silent = List.copyOf(silent);
         wrong = List.copyOf(wrong);

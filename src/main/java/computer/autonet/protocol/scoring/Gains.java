@@ -2,9 +2,10 @@ package computer.autonet.protocol.scoring;
 
 import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.law.Parameter;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * What models gain over a round's base, in nats: the base's loss less the model's, measured example by example on each of the
@@ -17,9 +18,7 @@ public final class Gains {
     private final List<double[]> base;
 
     /** The sets that count, by their places. */
-    private final List<Integer> sets = new ArrayList<>();
-
-    private final List<Integer> odd = new ArrayList<>();
+    private final List<Integer> sets;
 
     /**
      * Begins with the base.
@@ -29,17 +28,25 @@ public final class Gains {
     public Gains(Law law, List<double[]> base) {
         this.law = law;
         this.base = List.copyOf(base);
-        double[] means = base.stream().mapToDouble(Gains::mean).toArray();
-        double most = lowerMedian(means) * law.get(Parameter.ODD_TRUTH) / Law.WHOLE;
-        for (int set = 0; set < means.length; set++) {
-            // Of two, nobody can say which is unlike the other.
-            (means.length > 2 && means[set] > most ? odd : sets).add(set);
-        }
+        this.sets = places().filter(set -> !isOdd(base, set)).toList();
     }
 
-    /** The places of the sets on which the base loses far more than on most: they do not count. */
-    public List<Integer> odd() {
-        return List.copyOf(odd);
+    /**
+     * SCORE-11: the places of the sets on which the base or the round's average loses far more than on most. A base that has learned
+     * nothing tells no set from another.
+     */
+    public List<Integer> odd(List<double[]> average) {
+        return places().filter(set -> isOdd(base, set) || isOdd(average, set)).toList();
+    }
+
+    private Stream<Integer> places() {
+        return IntStream.range(0, base.size()).boxed();
+    }
+
+    private boolean isOdd(List<double[]> model, int set) {
+        double[] means = model.stream().mapToDouble(Gains::mean).toArray();
+        // Of two, nobody can say which is unlike the other.
+        return means.length > 2 && means[set] > lowerMedian(means) * law.get(Parameter.ODD_TRUTH) / Law.WHOLE;
     }
 
     /** The lower median over the sets: of two the worse. */

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
  * What a round's updates are worth.
  *
  * @param shares per solver, how much of the pay for one update it has earned, in millionths (SCORE-09)
- * @param harmless solvers whose update may be averaged (SCORE-02), ascending
+ * @param harmless solvers whose update does no harm by itself (SCORE-02), ascending
  */
 public record Usefulness(SortedMap<Identity, Long> shares, List<Identity> harmless) {
     /**
@@ -64,6 +64,17 @@ public record Usefulness(SortedMap<Identity, Long> shares, List<Identity> harmle
                 .filter(solvers -> !solvers.isEmpty())
                 .distinct()
                 .toList();
+    }
+
+    /**
+     * SCORE-10: the scores of the accepted updates. Whether an average does harm depends on what others hand in, and late in training
+     * on chance, so a harmless update that is left out is still accepted, and its work paid for.
+     */
+    public SortedMap<Identity, Long> accepted(List<Identity> averaged) {
+        var scores = new TreeMap<Identity, Long>();
+        harmless.forEach(solver -> scores.put(solver, 0L));
+        averaged.forEach(solver -> scores.put(solver, Tables.at(shares, solver)));
+        return Tables.copyOf(scores);
     }
 
     private static double upperMedian(SortedMap<Identity, Double> scores) {

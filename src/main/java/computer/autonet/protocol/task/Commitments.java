@@ -63,6 +63,7 @@ public final class Commitments {
                 .with(task.hash())
                 .with(coordinator.address())
                 .withAll(numbers("autonet/score/1", vote.scores()))
+                .withAll(addresses(vote.unaveraged()))
                 .withAll(addresses(vote.rejected()))
                 .withAll(addresses(vote.unreadable()))
                 .withAll(addresses(vote.forged()))

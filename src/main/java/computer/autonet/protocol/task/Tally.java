@@ -50,6 +50,8 @@ sealed interface Tally {
                 || !isAscending(vote.oddTruths())
                 || truths.stream().distinct().count() < truths.size()
                 || !evidence.truths().keySet().containsAll(truths)
+                || !isAscending(vote.unaveraged())
+                || !vote.scores().keySet().containsAll(vote.unaveraged())
                 || !copiesFit(evidence, vote)) {
             return false;
         }
@@ -86,7 +88,7 @@ sealed interface Tally {
     }
 
     private static boolean isAscending(List<Identity> solvers) {
-        return solvers.stream().sorted().toList().equals(solvers);
+        return solvers.stream().sorted().distinct().toList().equals(solvers);
     }
 
     static Tally of(TaskState.Opening opening) {
@@ -123,6 +125,7 @@ sealed interface Tally {
                 .with(vote.evidence())
                 .withAll(Commitments.addresses(vote.unreadableTruths()))
                 .withAll(Commitments.addresses(vote.oddTruths()))
+                .withAll(Commitments.addresses(vote.unaveraged()))
                 .withAll(Commitments.addresses(vote.rejected()))
                 .withAll(Commitments.addresses(vote.unreadable()))
                 .withAll(Commitments.addresses(vote.forged()))
@@ -210,6 +213,7 @@ sealed interface Tally {
         return new Decided(new TaskResult(
                 truths,
                 accepted,
+                agreed.unaveraged(),
                 agreed.rejected(),
                 MemberKey.together(silent, opening.silentCoordinators()),
                 wrong,

@@ -11,7 +11,8 @@ import java.util.SortedMap;
  * What a committee decided.
  *
  * @param truths proposers whose truth stands
- * @param accepted updates to average, in the order of their solvers
+ * @param accepted updates that are paid for, in the order of their solvers
+ * @param unaveraged solvers of those of them that are left out of the average (SCORE-10)
  * @param silent participants of any role that did not do their part in time, in order
  * @param wrong solvers whose work does not repeat, and proposers whose truth is unlike the others', in order
  * @param incentives of accepted solvers, as Q32.32 shares of the solvers' part
@@ -24,6 +25,7 @@ import java.util.SortedMap;
 public record TaskResult(
         List<Identity> truths,
         List<Update> accepted,
+        List<Identity> unaveraged,
         List<Identity> rejected,
         List<MemberKey> silent,
         List<MemberKey> wrong,
@@ -37,6 +39,7 @@ public record TaskResult(
     public TaskResult {
         truths = List.copyOf(truths);
         accepted = List.copyOf(accepted);
+        unaveraged = List.copyOf(unaveraged);
         rejected = List.copyOf(rejected);
         silent = List.copyOf(silent);
         wrong = List.copyOf(wrong);
@@ -48,10 +51,18 @@ public record TaskResult(
         certifiers = List.copyOf(certifiers);
     }
 
+    /** The updates of which the round's model is the average, in the order of their solvers. */
+    public List<Update> averaged() {
+        return accepted.stream()
+                .filter(update -> !unaveraged.contains(update.solver()))
+                .toList();
+    }
+
     TaskResult with(List<MemberKey> others, List<MemberKey> convicted, Optional<Identity> inVain) {
         return new TaskResult(
                 truths,
                 accepted,
+                unaveraged,
                 rejected,
                 others,
                 convicted,

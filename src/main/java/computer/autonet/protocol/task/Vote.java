@@ -11,9 +11,10 @@ import java.util.SortedMap;
  *
  * @param unreadableTruths proposers whose truth cannot be decrypted or is no labelled set for the model; if too few are left,
  *     everything else is empty
- * @param oddTruths proposers on whose truth the base does far worse than on the others (SCORE-01)
+ * @param oddTruths proposers on whose truth the base or the average does far worse than on the others (SCORE-01, SCORE-11)
  * @param scores of the accepted updates: how much of the pay for one each has earned, in millionths (SCORE-09)
- * @param rejected solvers whose update must not be averaged (SCORE-10)
+ * @param unaveraged accepted solvers whose update is left out, because the average with it does harm (SCORE-10)
+ * @param rejected solvers whose update is not accepted (SCORE-10)
  * @param unreadable solvers whose update cannot be decrypted or is no parameter vector of the model
  * @param forged solvers whose training does not repeat with what they committed to (TASK-16)
  * @param copied per solver with a score, the millionths of its images that count for others; left out where none do (TASK-21)
@@ -23,6 +24,7 @@ public record Vote(
         List<Identity> unreadableTruths,
         List<Identity> oddTruths,
         SortedMap<Identity, Long> scores,
+        List<Identity> unaveraged,
         List<Identity> rejected,
         List<Identity> unreadable,
         List<Identity> forged,
@@ -32,30 +34,40 @@ public record Vote(
         unreadableTruths = List.copyOf(unreadableTruths);
         oddTruths = List.copyOf(oddTruths);
         scores = Tables.copyOf(scores);
+        unaveraged = List.copyOf(unaveraged);
         rejected = List.copyOf(rejected);
         unreadable = List.copyOf(unreadable);
         forged = List.copyOf(forged);
         copied = Tables.copyOf(copied);
     }
 
-    /** By truths that all stand, of solvers that have no images in common. */
+    /** By truths that all stand, of solvers that have no images in common, with all accepted updates averaged. */
     public Vote(
             SortedMap<Identity, Long> scores,
             List<Identity> rejected,
             List<Identity> unreadable,
             List<Identity> forged,
             Hash evidence) {
-        this(List.of(), List.of(), scores, rejected, unreadable, forged, Tables.empty(), evidence);
+        this(List.of(), List.of(), scores, List.of(), rejected, unreadable, forged, Tables.empty(), evidence);
     }
 
     /** By a coordinator that could read too few truths. */
     public static Vote blind(List<Identity> unreadableTruths, Hash evidence) {
         return new Vote(
-                unreadableTruths, List.of(), Tables.empty(), List.of(), List.of(), List.of(), Tables.empty(), evidence);
+                unreadableTruths,
+                List.of(),
+                Tables.empty(),
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of(),
+                Tables.empty(),
+                evidence);
     }
 
     /** The same with other scores. */
     public Vote with(SortedMap<Identity, Long> others) {
-        return new Vote(unreadableTruths, oddTruths, others, rejected, unreadable, forged, copied, evidence);
+        return new Vote(
+                unreadableTruths, oddTruths, others, unaveraged, rejected, unreadable, forged, copied, evidence);
     }
 }

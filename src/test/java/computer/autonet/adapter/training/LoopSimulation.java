@@ -109,7 +109,7 @@ final class LoopSimulation {
     /**
      * What came of it.
      *
-     * @param honestRejected honest updates that were not averaged
+     * @param honestRejected honest updates that were not accepted
      * @param honestUnpaid honest updates that earned nothing for usefulness
      * @param adversaryAccepted updates of adversaries that were averaged
      * @param lowestHonestPay the least that an honest solver earned, where 1 is the solvers' pay of a round divided by its solvers
@@ -302,12 +302,12 @@ final class LoopSimulation {
             for (int j = 0; j < all; j++) {
                 bySolver.put(solver(j), updates.get(j));
             }
-            SortedMap<Identity, Long> scores = new Appraisal(
+            Appraisal.Result found = new Appraisal(
                             Law.FIRST, weight, trainer, recipe.model(), run.truths(round), Runnable::run)
                     .of(run.base, bySolver, run.known, (model, models) -> {})
                     .toCompletableFuture()
-                    .join()
-                    .scores();
+                    .join();
+            SortedMap<Identity, Long> scores = found.scores();
             for (int j = 0; j < all; j++) {
                 long score = scores.getOrDefault(solver(j), 0L);
                 usefulness[j] += (1 - WORK_PAY) * score / Law.WHOLE;
@@ -316,12 +316,14 @@ final class LoopSimulation {
                     honestRejected += scores.containsKey(solver(j)) ? 0 : 1;
                     honestUnpaid += score > 0 ? 0 : 1;
                 } else {
-                    adversaryAccepted += scores.containsKey(solver(j)) ? 1 : 0;
+                    adversaryAccepted +=
+                            scores.containsKey(solver(j)) && !found.unaveraged().contains(solver(j)) ? 1 : 0;
                 }
             }
             run.known = new ArrayList<>(List.of(run.base));
             run.known.addAll(bySolver.values());
             bySolver.keySet().retainAll(scores.keySet());
+            found.unaveraged().forEach(bySolver::remove);
             run.base = FedAvg.of(weight).aggregate(run.base, bySolver);
             perRound.add(accuracy(recipe.model(), run.base, partition.test()));
         }

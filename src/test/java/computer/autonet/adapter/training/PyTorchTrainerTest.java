@@ -21,6 +21,7 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -52,6 +53,15 @@ class PyTorchTrainerTest {
                 .getCause();
         assertThat(cause).isInstanceOf(TrainingException.class);
         return (TrainingException) Objects.requireNonNull(cause);
+    }
+
+    /** The larger step does some hundred times as much arithmetic, and the time is that of one thread's processor. */
+    @Test
+    void work25AStepTakesLongerWithALargerModelAndBatch() {
+        Duration small = await(trainer.stepTime(new TrainingPlan(MLP, 1, 100, 1, 1_000)));
+        Duration large = await(
+                trainer.stepTime(new TrainingPlan(new ModelSpec(Architecture.CNN, 16, 16, 10), 1, 100, 128, 1_000)));
+        assertThat(small).isPositive().isLessThan(large);
     }
 
     /** TRAIN-01: sizes that other programs rely on. */

@@ -7,7 +7,7 @@ import java.util.Locale;
 enum Exam {
     HONEST(0.95, 0.98, 10, "digits", "mlp", "iid"),
     UNEVEN(0.93, 0.80, 10, "digits", "mlp", "dirichlet:0.5"),
-    FASHION(0.85, 0, 20, "fashion", "cnn", "iid");
+    FASHION(0.85, 0.98, 20, "fashion", "cnn", "iid");
 
     private final double least;
     private final double leastPaid;

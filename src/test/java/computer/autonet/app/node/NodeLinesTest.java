@@ -55,6 +55,7 @@ class NodeLinesTest {
                 Optional.empty(),
                 Optional.of(MODEL),
                 List.of(HONEST),
+                rejected.isEmpty() ? List.of() : List.of(HONEST),
                 rejected,
                 silent,
                 wrong,
@@ -69,9 +70,10 @@ class NodeLinesTest {
                 .satisfiesExactly(
                         line -> assertThat(line)
                                 .endsWith(
-                                        "1 accepted, 2 rejected, model %s (rejected: %s, %s) (silent: %s) (forged, slashed: %s)"
+                                        "1 accepted, 2 rejected, model %s (not averaged: %s) (rejected: %s, %s) (silent: %s) (forged, slashed: %s)"
                                                 .formatted(
                                                         MODEL,
+                                                        HONEST.brief(),
                                                         NOISY.brief(),
                                                         LAZY.brief(),
                                                         SILENT.brief(),
@@ -91,6 +93,7 @@ class NodeLinesTest {
                                 Optional.empty(),
                                 Optional.of(VoidReason.NO_TRUTH),
                                 Optional.empty(),
+                                List.of(),
                                 List.of(),
                                 List.of(),
                                 List.of(SILENT),

@@ -16,6 +16,7 @@ import computer.autonet.protocol.project.ProjectState;
 import computer.autonet.protocol.project.RoundSummary;
 import computer.autonet.protocol.role.Role;
 import computer.autonet.protocol.task.TaskTerms;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -143,6 +144,36 @@ class HostileNumbersTest {
             var plan = new TrainingPlan(Town.MODEL, 7, 30_000, 64, 500_000, 1);
             Parameters model = Parameters.of(town.trainer.initial(Town.MODEL, 0));
             nobodyStakes(town, town.found(plan, model, 1, 2, 3, false, 1, 1), "train a second time");
+        }
+    }
+
+    /** Attack: terms that the law lets pass and no real machine meets, so that solvers are charged for silence, and the owner nothing. */
+    @Test
+    void work25NoSolverStakesThatCannotTrainInHalfOfTheTimeToCommit() {
+        try (var town = new Town(1, 2, 3)) {
+            town.trainer.stepTime = Duration.ofMillis(501);
+            nobodyStakes(town, town.project, "needs 30060 ms for the 60 steps of a round");
+        }
+    }
+
+    /** Attack: the same against seats, which repeat what all solvers of a round have trained. */
+    @Test
+    void work25NoCoordinatorStakesThatCannotRepeatAllSolversInHalfOfTheTimeToSeal() {
+        try (var town = new Town(1, 2, 3)) {
+            town.trainer.stepTime = Duration.ofMillis(251);
+            town.staff(town.engine(), 2, 3);
+            town.awaitEvent("needs 30120 ms for the 120 steps of a round");
+            town.await(state -> state.roster().size() == 4);
+            assertThat(town.state().roster().keySet()).noneMatch(member -> member.role() == Role.COORDINATOR);
+        }
+    }
+
+    @Test
+    void work25WhereDataIsPrivateSeatsRepeatNothingAndNeedNoSpeed() {
+        try (var town = new Town(1, 2, 3, true, 1, 0)) {
+            town.trainer.stepTime = Duration.ofMillis(500);
+            town.staff(town.engine(), 2, 3);
+            town.finishes();
         }
     }
 

@@ -8,6 +8,7 @@ import computer.autonet.port.Trainer;
 import computer.autonet.port.TrainingException;
 import computer.autonet.port.TrainingPlan;
 import computer.autonet.port.TrainingPoint;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -45,6 +46,9 @@ public final class SoftmaxTrainer implements Trainer {
 
     /** What its points have as each second moment. */
     volatile float moment;
+
+    /** What it says that a step takes. */
+    volatile Duration stepTime = Duration.ZERO;
 
     final AtomicInteger trainings = new AtomicInteger();
 
@@ -171,6 +175,11 @@ public final class SoftmaxTrainer implements Trainer {
     @Override
     public CompletionStage<Predicted> predict(ModelSpec model, float[] parameters, float[][] inputs) {
         throw new UnsupportedOperationException("no participant infers");
+    }
+
+    @Override
+    public CompletionStage<Duration> stepTime(TrainingPlan recipe) {
+        return CompletableFuture.completedFuture(stepTime);
     }
 
     @Override

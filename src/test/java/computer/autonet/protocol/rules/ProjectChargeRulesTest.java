@@ -202,7 +202,7 @@ class ProjectChargeRulesTest extends ProjectFixture {
     }
 
     @Test
-    void proj13WhereNoSolverCommitsWhoseRecipeItWasPaysToo() {
+    void proj13WhereNoSolverCommitsNoProposerPays() {
         gatherThree(5);
         Identity first = ((Stage.Proposing) stage()).proposers().get(0);
         ProcessId task = run();
@@ -214,8 +214,8 @@ class ProjectChargeRulesTest extends ProjectFixture {
                         List.of(),
                         MemberKey.all(Role.SOLVER, List.of(SOLVER)),
                         List.of())));
-        assertThat(charged()).containsExactly("1", "10");
+        assertThat(charged()).containsExactly("1");
         assertThat(now().roster().get(new MemberKey(Role.PROPOSER, first)).charged())
-                .isEqualTo(Amount.ofTokens(10));
+                .isEqualTo(Amount.ZERO);
     }
 }

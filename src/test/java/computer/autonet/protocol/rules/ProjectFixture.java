@@ -173,6 +173,7 @@ abstract class ProjectFixture {
                 List.of(PROPOSER),
                 List.of(new Update(SOLVER, blob("c"), blob("p"), Hash.digest("s"))),
                 List.of(),
+                List.of(),
                 List.of(new MemberKey(Role.COORDINATOR, COORDINATORS.get(1))),
                 MemberKey.all(Role.SOLVER, appellant.stream().toList()),
                 List.of(),

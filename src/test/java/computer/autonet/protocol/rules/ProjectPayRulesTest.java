@@ -19,6 +19,7 @@ import computer.autonet.base.Tables;
 import computer.autonet.protocol.account.AccountCommand;
 import computer.autonet.protocol.account.Backing;
 import computer.autonet.protocol.account.Payment;
+import computer.autonet.protocol.aggregator.AggregatorCommand;
 import computer.autonet.protocol.agreement.AgreementCommand;
 import computer.autonet.protocol.agreement.AgreementRules;
 import computer.autonet.protocol.agreement.AgreementTerms;
@@ -27,11 +28,13 @@ import computer.autonet.protocol.coordinator.CoordinatorCommand;
 import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.law.Parameter;
 import computer.autonet.protocol.process.Code;
+import computer.autonet.protocol.project.MemberKey;
 import computer.autonet.protocol.project.ProjectCommand;
 import computer.autonet.protocol.project.Stage;
 import computer.autonet.protocol.role.Role;
 import computer.autonet.protocol.role.Service;
 import computer.autonet.protocol.solver.SolverCommand;
+import computer.autonet.protocol.task.TaskResult;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -51,6 +54,41 @@ class ProjectPayRulesTest extends ProjectFixture {
         found(paying(privateData, workPay, privateWeight));
         gather();
         assertThat(paid(useful << 32, Tables.empty())).containsExactly(earned, "25", "10", "5");
+    }
+
+    @Test
+    void reward05Agg06AnAcceptedUpdateThatIsNotAveragedIsPaidForItsWork() {
+        found(paying(false, 750_000, 0));
+        gather();
+        ProcessId task = run();
+        TaskResult usual = result(seat(task, List.of(SOLVER, PROPOSER)), Optional.empty(), 0, Tables.empty());
+        var leftOut = new TaskResult(
+                usual.truths(),
+                usual.accepted(),
+                List.of(SOLVER),
+                usual.rejected(),
+                usual.silent(),
+                usual.wrong(),
+                usual.poorCoordinators(),
+                usual.incentives(),
+                usual.copied(),
+                usual.dividends(),
+                usual.bonds(),
+                usual.certifiers(),
+                usual.appellant());
+        accepted(project.ask(task, new ProjectCommand.Decided(reference(), leftOut)));
+        assertThat(project.sent(AggregatorCommand.Aggregate.class)
+                        .get(0)
+                        .terms()
+                        .updates())
+                .isEmpty();
+        accepted(project.ask(
+                aggregation,
+                new ProjectCommand.Published(
+                        reference(), blob("model"), Optional.of(AGGREGATOR), List.of(), List.of())));
+        assertThat(now().roster().get(new MemberKey(Role.SOLVER, SOLVER)).earned())
+                .isEqualTo(Amount.ofTokens(45));
+        assertThat(now().summaries().get(0).unaveraged()).containsExactly(SOLVER);
     }
 
     @Test

@@ -77,6 +77,7 @@ class TaskDataRulesTest extends TaskFixture {
                 List.of(),
                 List.of(),
                 vote.scores(),
+                List.of(),
                 vote.rejected(),
                 List.of(),
                 List.of(),

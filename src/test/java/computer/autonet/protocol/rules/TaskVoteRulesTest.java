@@ -21,6 +21,7 @@ import computer.autonet.protocol.task.VoidReason;
 import computer.autonet.protocol.task.Vote;
 import computer.autonet.protocol.yuma.Fixed;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** How a task's committee is seated and votes, and what its votes decide. */
@@ -28,7 +29,15 @@ class TaskVoteRulesTest extends TaskFixture {
     private static Vote about(List<Identity> unreadable, List<Identity> odd) {
         Vote usual = vote(10_000, 10_000);
         return new Vote(
-                unreadable, odd, usual.scores(), List.of(), List.of(), List.of(), Tables.empty(), usual.evidence());
+                unreadable,
+                odd,
+                usual.scores(),
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of(),
+                Tables.empty(),
+                usual.evidence());
     }
 
     private void untilVotes() {
@@ -166,6 +175,45 @@ class TaskVoteRulesTest extends TaskFixture {
         assertThat(result.accepted()).hasSize(2);
         assertThat(result.incentives().values()).containsOnly(0L);
         assertThat(result.dividends().values()).allMatch(share -> share > 0);
+    }
+
+    private static Vote leavingOut(Vote vote, List<Identity> solvers) {
+        return new Vote(
+                List.of(),
+                List.of(),
+                vote.scores(),
+                solvers,
+                vote.rejected(),
+                List.of(),
+                List.of(),
+                Tables.empty(),
+                vote.evidence());
+    }
+
+    @Test
+    void task12MostSeatsSayWhichAcceptedUpdatesAreNotAveraged() {
+        untilSeating();
+        seat();
+        vote(1, vote(0, 0), leavingOut(vote(0, 0), List.of(SOLVERS.get(1))));
+        var result = task.sent(ProjectCommand.Decided.class).get(0).result();
+        assertThat(result.accepted()).hasSize(2);
+        assertThat(result.averaged().stream().map(u -> u.solver())).containsExactly(SOLVERS.get(0));
+        assertThat(result.poorCoordinators()).containsExactly(COMMITTEE.get(0));
+    }
+
+    @Test
+    void task10OnlyAcceptedUpdatesAreLeftOutEachOnceAndAsItWasSealed() {
+        untilSeating();
+        seat();
+        var scores = Tables.with(Tables.<Identity, Long>empty(), SOLVERS.get(0), 0L);
+        var sealed = new Vote(scores, List.of(SOLVERS.get(1)), List.of(), List.of(), Hash.digest("evidence"));
+        COMMITTEE.forEach(seat -> seal(seat, sealed));
+        Map.of(
+                        List.of(SOLVERS.get(1)), Code.INVALID_ARGUMENT,
+                        List.of(SOLVERS.get(0), SOLVERS.get(0)), Code.INVALID_ARGUMENT,
+                        List.of(SOLVERS.get(0)), Code.COMMITMENT_MISMATCH)
+                .forEach((solvers, code) -> refused(
+                        task.ask(COMMITTEE.get(0), new TaskCommand.OpenVote(leavingOut(sealed, solvers), SALT)), code));
     }
 
     @Test

@@ -12,6 +12,7 @@ import computer.autonet.protocol.law.Parameter;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
@@ -53,15 +54,30 @@ class UsefulnessTest {
     @Test
     void score01ASetOnWhichTheBaseDoesFarWorseDoesNotCount() {
         var gains = new Gains(Law.FIRST, List.of(all(1), all(2.01), all(0.9)));
-        assertThat(gains.odd()).containsExactly(1);
+        assertThat(gains.odd(List.of(all(1), all(1), all(1)))).containsExactly(1);
         assertThat(gains.of(List.of(all(0.9), all(0), all(0.7)))).isBetween(0.0999, 0.1001);
         assertThat(gains.error(List.of(all(0.9), all(0), all(0.8)))).isLessThan(1e-9);
+    }
+
+    /** Attack: wrong labels in the first round only, in which the base loses the same on every set. */
+    @Test
+    void score11TheAverageTellsASetApartThatTheBaseCannot() {
+        var gains = new Gains(Law.FIRST, List.of(all(2.3), all(2.3), all(2.3)));
+        assertThat(gains.odd(List.of(all(0.8), all(0.7), all(1.61)))).containsExactly(2);
+        assertThat(gains.odd(List.of(all(0.8), all(0.7), all(1.59)))).isEmpty();
+    }
+
+    @Test
+    void score10AnAcceptedUpdateThatIsNotAveragedEarnsNothingForUsefulness() {
+        var usefulness = judged(gain(0.1, 0.1), gain(0.1, 0.1), gain(-0.1, 0));
+        assertThat(usefulness.accepted(List.of(SOLVERS.get(0))))
+                .isEqualTo(Map.of(SOLVERS.get(0), Law.WHOLE, SOLVERS.get(1), 0L));
     }
 
     @Test
     void score01OfTwoSetsNobodyCanSayWhichIsOdd() {
         var gains = new Gains(Law.FIRST, List.of(all(1), all(9)));
-        assertThat(gains.odd()).isEmpty();
+        assertThat(gains.odd(List.of(all(1), all(9)))).isEmpty();
         assertThat(gains.of(List.of(all(0.9), all(10)))).isLessThan(-0.9);
     }
 
@@ -76,7 +92,9 @@ class UsefulnessTest {
             double hostile = random.nextDouble(0.01, 10);
             var gains = new Gains(Law.FIRST, List.of(all(hostile), all(base), all(1.2 * base)));
             String at = "seed " + seed + ", round " + round;
-            assertThat(gains.odd()).as(at).doesNotContain(1, 2);
+            assertThat(gains.odd(List.of(all(hostile), all(base - gain), all(1.2 * base - gain))))
+                    .as(at)
+                    .doesNotContain(1, 2);
             assertThat(gains.of(List.of(
                             all(hostile + random.nextDouble(-5, 5)), all(base - gain), all(1.2 * base - gain - 0.01))))
                     .as(at)

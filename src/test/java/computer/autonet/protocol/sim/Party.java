@@ -458,22 +458,24 @@ final class Party {
         if (terms.isPublic() && scores.size() > 1) {
             copied.put(scores.lastKey(), 333_333L);
         }
+        List<Identity> unaveraged = day == 0 && !scores.isEmpty() ? List.of(scores.firstKey()) : List.of();
         Hash evidenceDigest = terms.reference();
         if (!lies("vote", terms.reference())) {
             return day == 1
                     ? Vote.blind(truths, evidenceDigest)
-                    : new Vote(unread, odd, scores, rejected, unreadable, forged, copied, evidenceDigest);
+                    : new Vote(unread, odd, scores, unaveraged, rejected, unreadable, forged, copied, evidenceDigest);
         }
         return switch (Math.floorMod(salt("lie", terms.reference()).hashCode(), 7)) {
-            case 0 -> new Vote(unread, odd, scores, rejected, unreadable, forged, copied, identity.address());
+            case 0 ->
+                new Vote(unread, odd, scores, unaveraged, rejected, unreadable, forged, copied, identity.address());
             case 1 -> Vote.blind(truths, evidenceDigest);
             case 2 -> {
                 scores.replaceAll((solver, score) -> score / 2 + 50_000);
-                yield new Vote(unread, odd, scores, rejected, unreadable, forged, copied, evidenceDigest);
+                yield new Vote(unread, odd, scores, unaveraged, rejected, unreadable, forged, copied, evidenceDigest);
             }
             case 3 -> {
                 scores.replaceAll((solver, score) -> -1L);
-                yield new Vote(unread, odd, scores, rejected, unreadable, forged, copied, evidenceDigest);
+                yield new Vote(unread, odd, scores, unaveraged, rejected, unreadable, forged, copied, evidenceDigest);
             }
             case 4 ->
                 new Vote(
@@ -484,9 +486,10 @@ final class Party {
                         evidenceDigest);
             case 5 -> {
                 scores.replaceAll((solver, score) -> Long.MAX_VALUE);
-                yield new Vote(unread, odd, scores, rejected, unreadable, forged, copied, evidenceDigest);
+                yield new Vote(unread, odd, scores, unaveraged, rejected, unreadable, forged, copied, evidenceDigest);
             }
-            default -> new Vote(truths, truths, scores, rejected, unreadable, forged, copied, evidenceDigest);
+            default ->
+                new Vote(truths, truths, scores, unaveraged, rejected, unreadable, forged, copied, evidenceDigest);
         };
     }
 

@@ -7,24 +7,26 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** Who fell short in an attempt at a round, as the lines of a node and of the demo name them (NODE-09). */
-public record Blame(List<Identity> rejected, List<Identity> silent, List<Identity> forged) {
-    public Blame {
+/** Who fell short in an attempt at a round, and whose update was left out, as the lines of a node and of the demo name them (NODE-09). */
+public record RoundRemarks(List<Identity> unaveraged, List<Identity> rejected, List<Identity> silent, List<Identity> forged) {
+    public RoundRemarks {
+        unaveraged = List.copyOf(unaveraged);
         rejected = List.copyOf(rejected);
         silent = List.copyOf(silent);
         forged = List.copyOf(forged);
     }
 
-    public static Blame in(RoundSummary round) {
-        return new Blame(
+    public static RoundRemarks in(RoundSummary round) {
+        return new RoundRemarks(
+                round.unaveraged(),
                 round.rejected(),
                 round.silent(),
                 round.wrong().stream().map(MemberKey::identity).toList());
     }
 
-    /** The end of a line, such as {@code " (rejected: a, b) (silent: c)"}; empty where nobody fell short. */
+    /** The end of a line, such as {@code " (rejected: a, b) (silent: c)"}; empty where there is nothing to say. */
     public String text(Function<Identity, String> name) {
-        return group("rejected", rejected, name)
+        return group("not averaged", unaveraged, name) + group("rejected", rejected, name)
                 + group("silent", silent, name)
                 + group("forged, slashed", forged, name);
     }
