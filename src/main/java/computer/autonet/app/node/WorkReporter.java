@@ -58,6 +58,11 @@ public final class WorkReporter implements WorkListener {
                             + " ATN; run project leave for it, then start this program again",
                     report ->
                             report.with("who", name).with("staked", low.stake()).with("least", low.least()));
+        } else if (event instanceof WorkEvent.Unfetched e) {
+            console.say(
+                    "unfetched",
+                    name + " counts blob " + e.blob().hash().brief() + " as unreadable: " + e.why(),
+                    report -> report.with("who", name).with("blob", e.blob()).with("why", e.why()));
         } else if (event instanceof WorkEvent.Staked && acts) {
             console.say("staked", "as " + role.label(), report -> report.with("role", role.label()));
         } else if (event instanceof WorkEvent.Proposed e) {
@@ -67,7 +72,7 @@ public final class WorkReporter implements WorkListener {
         } else if (event instanceof WorkEvent.Opened e) {
             act(e.round(), "measured and voted");
         } else if (event instanceof WorkEvent.Averaged e) {
-            act(e.round(), "averaged the accepted updates");
+            act(e.round(), "averaged the updates");
         }
     }
 

@@ -100,7 +100,7 @@ public record ParticipantContext(
                             if (Failures.isOfOthers(cause)) {
                                 return network.timer().millis() - beganMillis < SILENT_MILLIS
                                         ? fetch(id, most, read, look, beganMillis)
-                                        : CompletableFuture.completedFuture(Optional.empty());
+                                        : unfetched(id, cause);
                             }
                             // A node without room for the answer says nothing of the bytes.
                             if (!(cause instanceof RefusedException refused) || refused.is(Code.FULL)) {
@@ -108,7 +108,7 @@ public record ParticipantContext(
                             }
                             if (refused.is(Code.TOO_LARGE)
                                     || misses.givesUp(look, network.timer().millis())) {
-                                return CompletableFuture.completedFuture(Optional.empty());
+                                return unfetched(id, cause);
                             }
                             Executor later = network.timer().after(FIRST_PAUSE_MILLIS << (look - 1));
                             return CompletableFuture.supplyAsync(
@@ -117,6 +117,11 @@ public record ParticipantContext(
                         },
                         executor)
                 .thenCompose(next -> next);
+    }
+
+    private <T> CompletionStage<Optional<T>> unfetched(BlobId id, Throwable answer) {
+        tell(new WorkEvent.Unfetched(id, String.valueOf(answer.getMessage())));
+        return CompletableFuture.completedFuture(Optional.empty());
     }
 
     /** WORK-14: a process's own state, from its log as it stands now. */

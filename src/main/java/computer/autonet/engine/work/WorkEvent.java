@@ -35,7 +35,7 @@ public sealed interface WorkEvent {
      * The coordinator has measured.
      *
      * @param baseAccuracy share of the truth that the round's base classifies rightly; 0 if the truth is unreadable
-     * @param accuracy the same of the average of the accepted updates
+     * @param accuracy the same of the round's average
      * @param scores of the accepted updates, in millionths
      * @param forged solvers whose training does not repeat
      */
@@ -52,6 +52,13 @@ public sealed interface WorkEvent {
             unreadable = List.copyOf(unreadable);
         }
     }
+
+    /**
+     * It has given up on a blob, which counts as unreadable for it (WORK-09).
+     *
+     * @param why what its node answered last, which names the nodes that it asked
+     */
+    record Unfetched(BlobId blob, String why) implements WorkEvent {}
 
     record Opened(int round) implements WorkEvent {}
 

@@ -21,12 +21,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Flow;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import org.apache.pekko.actor.Address;
@@ -145,11 +146,13 @@ public final class PeerBlobs implements Blobs {
     }
 
     /** A node hears of a member before it hears where that keeps its blobs. */
-    private boolean lacksAKeeper() {
+    private List<Address> withoutKeeper() {
         List<Address> known =
                 keepers.stream().map(keeper -> keeper.path().address()).toList();
         return otherMembers()
-                .anyMatch(member -> member.status().equals(MemberStatus.up()) && !known.contains(member.address()));
+                .filter(member -> member.status().equals(MemberStatus.up()) && !known.contains(member.address()))
+                .map(Member::address)
+                .toList();
     }
 
     private Stream<Member> otherMembers() {
@@ -223,24 +226,39 @@ public final class PeerBlobs implements Blobs {
                     || (missing.reason() != Reason.ABSENT && missing.reason() != Reason.DAMAGED)) {
                 return CompletableFuture.failedFuture(cause);
             }
-            var silent = new AtomicBoolean(!unreachable().isEmpty() || lacksAKeeper());
+            Set<Address> silent = ConcurrentHashMap.newKeySet();
+            silent.addAll(unreachable());
+            silent.addAll(withoutKeeper());
+            List<ActorRef<KeeperRequest>> asked = peers(id);
             return firstOf(
-                            peers(id).iterator(),
+                            asked.iterator(),
                             peer -> transfer.pull(peer, id).whenComplete((fetched, gone) -> {
                                 if (gone != null) {
-                                    silent.set(true);
+                                    silent.add(peer.path().address());
                                 }
                             }))
-                    .thenCompose(fetched -> fetched
-                            ? read.get()
-                            : CompletableFuture.failedFuture(
-                                    silent.get()
-                                            ? new BlobException(
-                                                    Reason.UNANSWERED,
-                                                    "blob " + id + " is not here, and not all other nodes answer",
-                                                    cause)
-                                            : cause));
+                    .thenCompose(fetched ->
+                            fetched ? read.get() : CompletableFuture.failedFuture(nowhere(missing, asked, silent)));
         });
+    }
+
+    /** GATE-16: it names whom this node asked. */
+    private static BlobException nowhere(BlobException here, List<ActorRef<KeeperRequest>> asked, Set<Address> silent) {
+        String detail = here.detail()
+                + (asked.isEmpty()
+                        ? ""
+                        : "; asked in vain: "
+                                + names(asked.stream().map(peer -> peer.path().address())));
+        return silent.isEmpty()
+                ? new BlobException(here.reason(), detail, here)
+                : new BlobException(Reason.UNANSWERED, detail + "; no answer from " + names(silent.stream()), here);
+    }
+
+    private static String names(Stream<Address> nodes) {
+        return nodes.map(
+                        node -> node.getHost().orElse("") + ":" + node.getPort().orElse(0))
+                .sorted()
+                .collect(Collectors.joining(", "));
     }
 
     /** Of this node alone. */

@@ -2,6 +2,7 @@ package computer.autonet.app.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import computer.autonet.base.BlobId;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
 import computer.autonet.cli.OutputOptions;
@@ -39,6 +40,16 @@ class WorkReporterTest {
         reporter.on(WHO, Role.COORDINATOR, new WorkEvent.Committed(1));
         told(reporter, "no stake");
         assertThat(text.toString().lines()).hasSize(4).last().asString().contains("tries again: no stake");
+    }
+
+    @Test
+    void work09ABlobThatASeatGivesUpOnIsNamedWithTheNodesThatWereAsked() {
+        new CommandLine(printing).setOut(new PrintWriter(text)).parseArgs();
+        BlobId blob = BlobId.of(new byte[1]);
+        new WorkReporter(new Console(printing.output), false)
+                .on(WHO, Role.COORDINATOR, new WorkEvent.Unfetched(blob, "asked in vain: b:7355"));
+        assertThat(text.toString())
+                .contains("coordinator " + WHO.brief(), blob.hash().brief(), "unreadable: asked in vain: b:7355");
     }
 
     @Test

@@ -96,6 +96,7 @@ class UnreadableBlobsTest {
             town.finishes();
             assertThat(town.state().summaries().get(0).voided()).hasValue(VoidReason.NO_TRUTH);
             assertThat(town.state().models()).hasSize(1);
+            assertThat(town.event("coordinator", "Unfetched", "NO_SUCH_BLOB")).isPresent();
         }
     }
 

@@ -144,9 +144,15 @@ class PeerBlobsTest {
 
                 assertThatThrownBy(() -> await(two.blobs.get(BlobId.of(new byte[] {3}))))
                         .hasCauseInstanceOf(BlobException.class)
-                        .hasMessageContaining("ABSENT");
+                        .hasMessageContaining("ABSENT")
+                        .hasMessageEndingWith("asked in vain: " + address(one));
             }
         }
+    }
+
+    private static String address(Node node) {
+        return "127.0.0.1:"
+                + Cluster.get(node.system).selfMember().address().getPort().orElseThrow();
     }
 
     /** As soon as a node knows so many of them. */
@@ -248,10 +254,12 @@ class PeerBlobsTest {
         try (var one = new Node(directory.resolve("one"));
                 var two = new Node(directory.resolve("two"), one.system)) {
             BlobId id = await(two.disk.put(new ByteArrayInputStream(content(1, 1_000))));
+            String dead = address(two);
             two.kill();
             one.awaitUnreachable();
             assertThatThrownBy(() -> await(one.blobs.get(id)))
                     .cause()
+                    .hasMessageEndingWith("no answer from " + dead)
                     .isInstanceOfSatisfying(
                             BlobException.class,
                             refused -> assertThat(refused.reason()).isEqualTo(BlobException.Reason.UNANSWERED));
