@@ -68,7 +68,7 @@ public final class Backup {
                 .forEach(log -> entries.put(ProcessId.parse(log.getProcess()), log.getEntries()));
         Genesis genesis = backup.genesis();
         Optional<Finding> missing = ExportedCertificates.of(
-                        folder, genesis, entries.containsKey(ExportedCertificates.committee(genesis)))
+                        folder, genesis, entries.containsKey(ProcessId.committee(genesis.networkId())))
                 .missing(entries);
         if (missing.isPresent()) {
             throw new ExportException(root + " is too little for a network to go on from: " + missing.get()

@@ -1,7 +1,6 @@
 package computer.autonet.audit;
 
 import computer.autonet.base.Hash;
-import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
 import computer.autonet.base.Tables;
 import computer.autonet.codec.BatchCodec;
@@ -37,11 +36,7 @@ final class ExportedCertificates {
 
     private ExportedCertificates(ExportFolder folder, Genesis genesis) {
         this.folder = folder;
-        this.committee = committee(genesis);
-    }
-
-    static ProcessId committee(Genesis genesis) {
-        return ProcessId.owned(Kind.COMMITTEE, genesis.networkId(), genesis.networkId());
+        this.committee = ProcessId.committee(genesis.networkId());
     }
 
     static ExportedCertificates of(ExportFolder folder, Genesis genesis, boolean there) {

@@ -163,7 +163,7 @@ public final class Exporter {
 
     /** AUDIT-02: returns whether the committee's log was read on. What it does not have, a host has invented, as an audit will say. */
     private boolean readMarks(ExportFolder out, Genesis genesis) {
-        ProcessId committee = ExportedCertificates.committee(genesis);
+        ProcessId committee = ProcessId.committee(genesis.networkId());
         namedMarks.removeIf(marks::has);
         if (namedMarks.isEmpty()) {
             return false;
@@ -179,7 +179,7 @@ public final class Exporter {
      * may have checked it yet: what it names in vain is no error.
      */
     private void readProposed(ExportFolder out, Genesis genesis) {
-        Replay<?, ?, ?> committee = logs.get(ExportedCertificates.committee(genesis));
+        Replay<?, ?, ?> committee = logs.get(ProcessId.committee(genesis.networkId()));
         if (committee == null) {
             return;
         }
@@ -255,7 +255,7 @@ public final class Exporter {
         }
         Replay<?, ?, ?> log =
                 logs.computeIfAbsent(process, p -> Replay.of(genesis, LawSchedule.unchanged(genesis.law()), p));
-        ProcessId committee = ExportedCertificates.committee(genesis);
+        ProcessId committee = ProcessId.committee(genesis.networkId());
         for (int from = 0; from < stored.size(); from += DECODED) {
             stored.subList(from, Math.min(stored.size(), from + DECODED)).parallelStream()
                     .map(bytes -> EntryCodec.read(process, bytes))

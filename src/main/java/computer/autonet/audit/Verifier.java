@@ -109,7 +109,7 @@ public final class Verifier {
         var stated = new ManifestCheck(folder, manifest);
         Optional<Finding> problem = stated.network(genesis);
         var certificates =
-                ExportedCertificates.of(folder, genesis, processes.contains(ExportedCertificates.committee(genesis)));
+                ExportedCertificates.of(folder, genesis, processes.contains(ProcessId.committee(genesis.networkId())));
         SortedMap<ProcessId, AuditedLog> logs =
                 problem.isPresent() ? new TreeMap<>() : check(genesis, certificates, processes);
         SortedMap<Asset, Amount> underWay = new TreeMap<>();

@@ -16,6 +16,11 @@ public record ProcessId(Kind kind, Hash hash) implements Comparable<ProcessId>, 
                         .hash()));
     }
 
+    /** The one committee of a network, which the network itself owns. */
+    public static ProcessId committee(Hash network) {
+        return owned(Kind.COMMITTEE, network, network);
+    }
+
     /** The process that a parent's outbox creates: entry {@code slot}, outbox position {@code index}. */
     public static ProcessId created(Kind kind, ProcessId parent, long slot, int index) {
         return new ProcessId(

@@ -2,7 +2,6 @@ package computer.autonet.cli;
 
 import computer.autonet.base.Amount;
 import computer.autonet.base.Identity;
-import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
 import computer.autonet.protocol.committee.CommitteeCommand;
 import computer.autonet.protocol.committee.CommitteeState;
@@ -155,6 +154,6 @@ final class CommitteeCommands implements Runnable {
 
     private static ProcessId committee(Session session) {
         var network = session.await(session.client().network());
-        return network.owned(Kind.COMMITTEE, network.id());
+        return ProcessId.committee(network.id());
     }
 }

@@ -306,7 +306,7 @@ public final class NetworkClient {
 
     public CompletionStage<Observed<CommitteeState>> committee() {
         return network()
-                .thenCompose(info -> process(info.owned(Kind.COMMITTEE, info.id()), 0, 0))
+                .thenCompose(info -> process(ProcessId.committee(info.id()), 0, 0))
                 .thenApply(seen -> new Observed<>(
                         (CommitteeState) KindCodec.of(Kind.COMMITTEE).stateFromProto(seen.state()), seen.nextSlot()));
     }

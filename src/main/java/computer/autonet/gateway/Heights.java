@@ -1,7 +1,6 @@
 package computer.autonet.gateway;
 
 import computer.autonet.base.Hash;
-import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
 import computer.autonet.codec.EntryCodec;
 import computer.autonet.codec.KindCodec;
@@ -36,7 +35,7 @@ public final class Heights {
     Heights(ProcessAccess log, Materializer materializer, Hash network) {
         this.log = log;
         this.materializer = materializer;
-        this.committee = ProcessId.owned(Kind.COMMITTEE, network, network);
+        this.committee = ProcessId.committee(network);
     }
 
     /** 0 before the first certificate. */

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import computer.autonet.adapter.keystore.Pkcs12Keys;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Identity;
-import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
 import computer.autonet.cli.GatewayLogSource;
 import computer.autonet.client.NetworkClient;
@@ -129,7 +128,7 @@ class ClusterTest {
             case "certificate" -> {
                 var proposed = new CompletableFuture<Void>();
                 NetworkInfo network = Local.await(client.network(), 60);
-                try (var unused = client.watch(network.owned(Kind.COMMITTEE, network.id()), 0, entry -> {
+                try (var unused = client.watch(ProcessId.committee(network.id()), 0, entry -> {
                     if (entry.draft().events().stream().anyMatch(CommitteeEvent.Proposed.class::isInstance)) {
                         proposed.complete(null);
                     }
@@ -146,7 +145,7 @@ class ClusterTest {
     private static void certifiedSince(NetworkClient client, long killedMillis) {
         NetworkInfo network = Local.await(client.network(), 60);
         var certified = new CompletableFuture<SealedEntry>();
-        try (var watch = client.watch(network.owned(Kind.COMMITTEE, network.id()), 0, entry -> {
+        try (var watch = client.watch(ProcessId.committee(network.id()), 0, entry -> {
             if (entry.draft().timestampMillis() > killedMillis
                     && entry.draft().events().stream().anyMatch(CommitteeEvent.Certified.class::isInstance)) {
                 certified.complete(entry);

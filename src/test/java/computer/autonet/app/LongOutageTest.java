@@ -12,7 +12,7 @@ import computer.autonet.audit.LogSource;
 import computer.autonet.audit.Verifier;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Hash;
-import computer.autonet.base.Kind;
+import computer.autonet.base.ProcessId;
 import computer.autonet.cli.GatewayLogSource;
 import computer.autonet.codec.EntryCodec;
 import computer.autonet.protocol.account.AccountCommand;
@@ -49,7 +49,7 @@ class LongOutageTest {
 
     private Node restored() throws IOException {
         before.nowMillis = System.currentTimeMillis() - Duration.ofDays(3).toMillis();
-        before.submit(ALICE, before.owned(Kind.COMMITTEE, before.genesis.networkId()), new CommitteeCommand.MarkTime());
+        before.submit(ALICE, ProcessId.committee(before.genesis.networkId()), new CommitteeCommand.MarkTime());
         before.submit(ALICE, before.account(ALICE), PAYMENT);
         new Exporter(before, note -> {}).write(folder.resolve("backup"));
         Path settings =

@@ -92,10 +92,7 @@ class ProviderTest {
                 .prove(state.beacon().nextInput(network))
                 .proof();
         var unused = Local.await(
-                client.submit(
-                        OWNER,
-                        ProcessId.owned(Kind.COMMITTEE, network, network),
-                        new CommitteeCommand.HandIn(state.epoch(), proof)),
+                client.submit(OWNER, ProcessId.committee(network), new CommitteeCommand.HandIn(state.epoch(), proof)),
                 60);
     }
 

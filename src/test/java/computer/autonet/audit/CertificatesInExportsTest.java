@@ -35,7 +35,7 @@ class CertificatesInExportsTest {
 
     private final Scene scene = new Scene();
     private final KernelNetwork network = scene.network;
-    private final ProcessId committee = network.owned(Kind.COMMITTEE, network.genesis.networkId());
+    private final ProcessId committee = ProcessId.committee(network.genesis.networkId());
     private final Certifying members = new Certifying(scene);
 
     /** One who was paid and never did anything. */

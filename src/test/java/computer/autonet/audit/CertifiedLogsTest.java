@@ -128,7 +128,7 @@ class CertifiedLogsTest {
         pay(3);
         network.settle();
         Batch second = next(mine, 2).batch();
-        ProcessId marksTheTime = ExportedCertificates.committee(network.genesis);
+        ProcessId marksTheTime = ProcessId.committee(network.genesis.networkId());
         assertThat(second.logs()).containsOnlyKeys(owner, other, marksTheTime);
         assertThat(theirs.check(second, any -> true).broken()).isEmpty();
     }

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import computer.autonet.base.BlobId;
 import computer.autonet.base.Bytes;
-import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
 import computer.autonet.codec.BatchCodec;
 import computer.autonet.protocol.committee.Certificate;
@@ -25,7 +24,7 @@ final class Certifying {
 
     Certifying(Scene scene) {
         this.network = scene.network;
-        this.committee = network.owned(Kind.COMMITTEE, network.genesis.networkId());
+        this.committee = ProcessId.committee(network.genesis.networkId());
         this.members = scene.keys.subList(5, 8);
         this.logs = new CertifiedLogs(network.genesis, network, network.marks(), 1);
     }

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Bytes;
 import computer.autonet.base.Hash;
-import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
 import computer.autonet.base.Tables;
 import computer.autonet.codec.EntryCodec;
@@ -37,7 +36,7 @@ class FalseClockTest {
     private final Scene scene = new Scene();
     private final KernelNetwork network = scene.network;
     private final Certifying members = new Certifying(scene);
-    private final ProcessId committee = network.owned(Kind.COMMITTEE, network.genesis.networkId());
+    private final ProcessId committee = ProcessId.committee(network.genesis.networkId());
     private final SigningKey owner = scene.keys.get(0);
     private final ProcessId account = network.account(owner);
 

@@ -85,7 +85,7 @@ public final class KernelNetwork implements LogSource {
                 List.of(rich.get(0).identity()));
         timekeeper = new Timekeeper(
                 genesis.networkId(),
-                message -> host(owned(Kind.COMMITTEE, genesis.networkId())).take(message));
+                message -> host(ProcessId.committee(genesis.networkId())).take(message));
     }
 
     TimeMarks marks() {

@@ -120,7 +120,7 @@ final class Scene {
     }
 
     private ProcessId committee() {
-        return network.owned(Kind.COMMITTEE, network.genesis.networkId());
+        return ProcessId.committee(network.genesis.networkId());
     }
 
     private VrfKey vrf(SigningKey member) {

@@ -84,7 +84,7 @@ abstract class AtAShell {
             if (state.awaited().contains(key.identity())) {
                 client.submit(
                                 key,
-                                ProcessId.owned(Kind.COMMITTEE, shell.genesis.networkId(), shell.genesis.networkId()),
+                                ProcessId.committee(shell.genesis.networkId()),
                                 new CommitteeCommand.HandIn(
                                         state.epoch(),
                                         DerivedKeys.vrf(key, account, 0)

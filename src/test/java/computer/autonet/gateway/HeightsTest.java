@@ -35,7 +35,7 @@ import org.junit.jupiter.api.Test;
 /** A committee's log in which a certificate is proposed each 100 ms, and made 50 ms later; the second is first dropped. */
 class HeightsTest {
     private static final Hash NETWORK = Settlers.GENESIS.networkId();
-    private static final ProcessId COMMITTEE = ProcessId.owned(Kind.COMMITTEE, NETWORK, NETWORK);
+    private static final ProcessId COMMITTEE = ProcessId.committee(NETWORK);
 
     private final List<SealedEntry> log = new ArrayList<>();
     private ProcessState<?> state = initial(kernel());

@@ -2,7 +2,6 @@ package computer.autonet.testkit;
 
 import computer.autonet.base.BlobId;
 import computer.autonet.base.Bytes;
-import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
 import computer.autonet.codec.EntryCodec;
 import computer.autonet.codec.KindCodec;
@@ -49,7 +48,7 @@ public final class MemoryProcesses {
     MemoryProcesses(Genesis genesis, Evaluator.Shelf shelf) {
         this.genesis = genesis;
         this.shelf = shelf;
-        ProcessId committee = ProcessId.owned(Kind.COMMITTEE, genesis.networkId(), genesis.networkId());
+        ProcessId committee = ProcessId.committee(genesis.networkId());
         this.timekeeper = new Timekeeper(genesis.networkId(), message -> decide(host(committee), message));
     }
 

@@ -31,7 +31,7 @@ public final class Timekeeper {
     /** @param toCommittee has the committee record a message */
     public Timekeeper(Hash network, Consumer<Input.Signed> toCommittee) {
         this.network = network;
-        this.committee = ProcessId.owned(Kind.COMMITTEE, network, network);
+        this.committee = ProcessId.committee(network);
         this.toCommittee = toCommittee;
     }
 

@@ -2,7 +2,6 @@ package computer.autonet.app.demo;
 
 import computer.autonet.base.Amount;
 import computer.autonet.base.Bytes;
-import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
 import computer.autonet.protocol.account.AccountCommand;
 import computer.autonet.protocol.account.KeyUse;
@@ -20,7 +19,7 @@ final class BeaconMakers {
 
     BeaconMakers(Citizens people) {
         this.people = people;
-        this.committee = ProcessId.owned(Kind.COMMITTEE, people.network(), people.network());
+        this.committee = ProcessId.committee(people.network());
     }
 
     void enrol() {

@@ -10,7 +10,6 @@ import computer.autonet.adapter.lease.Leases;
 import computer.autonet.adapter.metrics.Metrics;
 import computer.autonet.app.settings.UserError;
 import computer.autonet.base.Hash;
-import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
 import computer.autonet.client.GatewayApi;
 import computer.autonet.client.NetworkClient;
@@ -144,7 +143,7 @@ public final class Node implements AutoCloseable {
         this.ended = SystemEnd.of(system);
         this.laws = FollowedLaws.start(
                 system, genesis, InstantSource.system(), lacking -> TurnedAway.lacks(system, lacking.why()));
-        ProcessId committee = ProcessId.owned(Kind.COMMITTEE, genesis.networkId(), genesis.networkId());
+        ProcessId committee = ProcessId.committee(genesis.networkId());
         this.horizon = new FollowedHorizon(system, committee, laws, InstantSource.system());
         this.regions = ProcessRegions.start(
                 system,

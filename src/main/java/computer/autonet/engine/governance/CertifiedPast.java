@@ -127,7 +127,7 @@ public final class CertifiedPast implements AutoCloseable {
 
         Reader(NetworkClient network, Genesis genesis, long beganMillis) {
             this.network = network;
-            this.id = FollowedCommittee.id(genesis);
+            this.id = ProcessId.committee(genesis.networkId());
             this.committee = Replica.of(id, genesis);
             this.beganMillis = beganMillis;
             this.law = firstContact ? genesis.law() : Law.FIRST;

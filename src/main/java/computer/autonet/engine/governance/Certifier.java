@@ -227,7 +227,7 @@ public final class Certifier implements AutoCloseable {
         }
         long number = state.certification().number();
         CertifiedLogs.Made made = read.logs().next(number, now, state.beacon(), judged(state));
-        ProcessId own = FollowedCommittee.id(genesis);
+        ProcessId own = ProcessId.committee(genesis.networkId());
         boolean nothing = made.batch().logs().keySet().stream().allMatch(own::equals);
         long beat = law.get(Parameter.HEARTBEAT);
         boolean old = state.certification()
@@ -288,7 +288,7 @@ public final class Certifier implements AutoCloseable {
      */
     private void submit(SigningKey member, Genesis genesis, CommitteeCommand act) {
         try {
-            NetworkLogs.await(network, network.submit(member, FollowedCommittee.id(genesis), act));
+            NetworkLogs.await(network, network.submit(member, ProcessId.committee(genesis.networkId()), act));
         } catch (CompletionException e) {
             if (!(e.getCause() instanceof RefusedException)) {
                 throw e;

@@ -1,7 +1,6 @@
 package computer.autonet.engine.governance;
 
 import computer.autonet.audit.TimeMarks;
-import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
 import computer.autonet.client.NetworkClient;
 import computer.autonet.client.Replica;
@@ -36,14 +35,10 @@ final class FollowedCommittee implements AutoCloseable {
     private final Deque<Beacon> beacons = new ArrayDeque<>();
 
     FollowedCommittee(NetworkClient network, Genesis genesis) {
-        ProcessId committee = id(genesis);
+        ProcessId committee = ProcessId.committee(genesis.networkId());
         this.replica = Replica.of(committee, genesis);
         beacons.add(((CommitteeState) replica.state()).beacon());
         this.watch = network.watch(committee, 0, this::take);
-    }
-
-    static ProcessId id(Genesis genesis) {
-        return ProcessId.owned(Kind.COMMITTEE, genesis.networkId(), genesis.networkId());
     }
 
     private synchronized void take(SealedEntry entry) {

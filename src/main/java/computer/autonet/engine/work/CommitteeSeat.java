@@ -113,7 +113,7 @@ final class CommitteeSeat implements AutoCloseable {
         return context.network()
                 .network()
                 .thenCompose(info -> committee
-                        .follow(info.owned(Kind.COMMITTEE, info.id()))
+                        .follow(ProcessId.committee(info.id()))
                         .thenComposeAsync(seen -> step(info, (CommitteeState) seen.state()), context.executor()));
     }
 
@@ -144,7 +144,7 @@ final class CommitteeSeat implements AutoCloseable {
     }
 
     private CompletionStage<Void> submit(NetworkInfo info, CommitteeCommand act) {
-        return Duty.done(context.submit(info.owned(Kind.COMMITTEE, info.id()), act));
+        return Duty.done(context.submit(ProcessId.committee(info.id()), act));
     }
 
     private CompletionStage<Void> handIn(NetworkInfo info, CommitteeState state, CommitteeState.Member member) {
@@ -178,7 +178,7 @@ final class CommitteeSeat implements AutoCloseable {
     }
 
     private CompletionStage<Void> enrol(NetworkInfo info, AccountState account) {
-        ProcessId committeeId = info.owned(Kind.COMMITTEE, info.id());
+        ProcessId committeeId = ProcessId.committee(info.id());
         boolean locked = account.locks().values().stream()
                 .anyMatch(lock -> lock.holder().equals(committeeId) && !lock.released());
         if (locked) {

@@ -1,6 +1,6 @@
 package computer.autonet.engine.work;
 
-import computer.autonet.base.Kind;
+import computer.autonet.base.ProcessId;
 import computer.autonet.client.Replica;
 import computer.autonet.protocol.committee.CommitteeState;
 import computer.autonet.protocol.committee.Heartbeat;
@@ -29,7 +29,7 @@ final class Pulse implements AutoCloseable {
         return context.network()
                 .network()
                 .thenCompose(info -> committee
-                        .follow(info.owned(Kind.COMMITTEE, info.id()))
+                        .follow(ProcessId.committee(info.id()))
                         .thenCombine(
                                 context.network().law(),
                                 (seen, law) -> look(

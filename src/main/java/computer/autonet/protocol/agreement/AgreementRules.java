@@ -136,7 +136,7 @@ public final class AgreementRules implements Rules<AgreementState, AgreementComm
             } else {
                 record(new AgreementEvent.Awaiting(state.lastCallMillis()));
                 acts.send(
-                        context.owned(Kind.COMMITTEE, context.genesis().networkId()),
+                        ProcessId.committee(context.genesis().networkId()),
                         new CommitteeCommand.Await(new AgreementCommand.Challenge(state.period())));
             }
         }

@@ -50,7 +50,7 @@ public final class CommitteeRules implements Rules<CommitteeState, CommitteeComm
     @Override
     public Decision<CommitteeEvent> decide(CommitteeState state, CommitteeCommand command, Context context) {
         // COMM-01: every id of this kind exists implicitly, and only one is the network's.
-        ProcessId one = context.owned(Kind.COMMITTEE, context.genesis().networkId());
+        ProcessId one = ProcessId.committee(context.genesis().networkId());
         if (!context.self().equals(one)) {
             return Decision.refuse(
                     Code.NO_SUCH_PROCESS, context.self() + " is no committee", "send to the network's, " + one);

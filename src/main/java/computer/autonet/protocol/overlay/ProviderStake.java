@@ -3,7 +3,6 @@ package computer.autonet.protocol.overlay;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Asset;
 import computer.autonet.base.Hash;
-import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
 import computer.autonet.protocol.account.AccountCommand;
 import computer.autonet.protocol.account.AccountState;
@@ -22,14 +21,10 @@ import java.util.stream.Stream;
 public final class ProviderStake {
     private ProviderStake() {}
 
-    private static ProcessId holder(Hash network) {
-        return ProcessId.owned(Kind.COMMITTEE, network, network);
-    }
-
     /** What the owner signs. */
     public static AccountCommand.Lock lock(Hash network, Amount amount, long untilMillis) {
         return new AccountCommand.Lock(
-                holder(network),
+                ProcessId.committee(network),
                 CommitteeCommand.Settle.PURPOSE,
                 Asset.ATN,
                 amount,
@@ -39,7 +34,7 @@ public final class ProviderStake {
 
     private static Stream<Lock> locks(AccountState account, Hash network, long millis) {
         return account.locks().values().stream()
-                .filter(lock -> lock.holder().equals(holder(network))
+                .filter(lock -> lock.holder().equals(ProcessId.committee(network))
                         && lock.purpose().equals(CommitteeCommand.Settle.PURPOSE)
                         && !lock.released()
                         && lock.untilMillis() > millis);

@@ -236,7 +236,7 @@ public final class ProblemRules implements Rules<ProblemState, ProblemCommand, P
                             .anyMatch(skill -> isEnough(free(skill)))) {
                 record(new ProblemEvent.Asked(context.timestampMillis()));
                 acts.send(
-                        context.owned(Kind.COMMITTEE, context.genesis().networkId()),
+                        ProcessId.committee(context.genesis().networkId()),
                         new CommitteeCommand.Await(new ProblemCommand.Draw(context.timestampMillis())));
             }
         }

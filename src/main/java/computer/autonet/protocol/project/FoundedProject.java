@@ -5,6 +5,7 @@ import computer.autonet.base.Asset;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
 import computer.autonet.base.Kind;
+import computer.autonet.base.ProcessId;
 import computer.autonet.base.Tables;
 import computer.autonet.protocol.account.AccountCommand;
 import computer.autonet.protocol.account.Backing;
@@ -361,7 +362,7 @@ record FoundedProject(ProjectState.Founded state, Context context)
     /** PROJ-07, PROJ-08, PROJ-09, PROJ-30. */
     @Override
     public Decision<ProjectEvent> on(ProjectCommand.Seed command) {
-        if (!context.sentBy(context.owned(Kind.COMMITTEE, context.genesis().networkId()))
+        if (!context.sentBy(ProcessId.committee(context.genesis().networkId()))
                 || command.beacon().isEmpty()
                 || state.stage().seeded().filter(command.reference()::equals).isEmpty()) {
             return wrongPhase();

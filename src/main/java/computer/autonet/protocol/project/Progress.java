@@ -234,7 +234,7 @@ final class Progress {
     /** PROJ-07, PROJ-08: a draw's seed must not be known before it is asked for. */
     void askBeacon(Hash reference) {
         send(
-                context.owned(Kind.COMMITTEE, context.genesis().networkId()),
+                ProcessId.committee(context.genesis().networkId()),
                 new CommitteeCommand.Await(new ProjectCommand.Seed(reference)));
     }
 

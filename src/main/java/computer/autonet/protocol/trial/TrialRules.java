@@ -143,7 +143,7 @@ public final class TrialRules implements Rules<TrialState, TrialCommand, TrialEv
         void askBeacon() {
             record(new TrialEvent.Asked(in(AGAIN_MILLIS)));
             acts.send(
-                    context.owned(Kind.COMMITTEE, context.genesis().networkId()),
+                    ProcessId.committee(context.genesis().networkId()),
                     new CommitteeCommand.Await(new TrialCommand.Draw(state.round())));
         }
 

@@ -76,7 +76,7 @@ class CertifierTest {
     private final Genesis genesis = genesis();
     private final InMemoryNetwork network = new InMemoryNetwork(genesis, materializer);
     private final NetworkClient client = new NetworkClient(new NodeGateway(network, materializer));
-    private final ProcessId committee = FollowedCommittee.id(genesis);
+    private final ProcessId committee = ProcessId.committee(genesis.networkId());
     private final List<Certifier> running = new ArrayList<>();
     private final List<CertifiedPast> outside = new ArrayList<>();
 

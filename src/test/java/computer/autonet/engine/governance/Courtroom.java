@@ -143,7 +143,7 @@ abstract class Courtroom {
     }
 
     ProcessId committee() {
-        return ProcessId.owned(Kind.COMMITTEE, genesis.networkId(), genesis.networkId());
+        return ProcessId.committee(genesis.networkId());
     }
 
     long now() {

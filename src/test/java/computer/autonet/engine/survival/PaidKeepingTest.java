@@ -10,7 +10,6 @@ import computer.autonet.base.Asset;
 import computer.autonet.base.BlobId;
 import computer.autonet.base.Bytes;
 import computer.autonet.base.Hash;
-import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
 import computer.autonet.client.NetworkClient;
 import computer.autonet.client.NodeGateway;
@@ -63,7 +62,7 @@ import org.junit.jupiter.api.io.TempDir;
 class PaidKeepingTest {
     private static final SigningKey KEEPER = Settlers.key("keeper");
     private static final Hash NETWORK = Settlers.GENESIS.networkId();
-    private static final ProcessId COMMITTEE = ProcessId.owned(Kind.COMMITTEE, NETWORK, NETWORK);
+    private static final ProcessId COMMITTEE = ProcessId.committee(NETWORK);
     private static final Amount PRICE = Amount.ofTokens(2);
     private static final Amount BOND = Amount.ofTokens(10);
 

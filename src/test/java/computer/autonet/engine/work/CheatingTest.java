@@ -373,7 +373,7 @@ class CheatingTest {
                 var register = AccountCommand.RegisterKey.derived(use, silent, town.genesis.networkId(), 0);
                 Town.get(town.client.submit(silent, account, register));
             }
-            ProcessId committee = ProcessId.owned(Kind.COMMITTEE, town.genesis.networkId(), town.genesis.networkId());
+            ProcessId committee = ProcessId.committee(town.genesis.networkId());
             long now = Town.get(town.client.network()).nowMillis();
             Town.get(town.client.submit(
                     silent, account, CommitteeCommand.Enrol.stake(committee, Amount.ofTokens(500), now)));

@@ -418,7 +418,7 @@ class AccountRulesTest {
     @Test
     void acc24Comm11ALockGetsOneBeaconFromTheCommitteeThatHoldsIt() {
         Hash network = Bench.GENESIS.networkId();
-        ProcessId committee = Bench.owned(Kind.COMMITTEE, network);
+        ProcessId committee = ProcessId.committee(network);
         long month = alice.nowMillis + Duration.ofDays(30).toMillis();
         refused(alice.ask(ALICE, ProviderStake.lock(network, tokens(99), month)), Code.STAKE_TOO_LOW);
         refused(alice.ask(ALICE, ProviderStake.lock(network, tokens(100), month - 1)), Code.INVALID_ARGUMENT);

@@ -51,7 +51,7 @@ class AgreementRulesTest {
     private static final Amount PRICE = Amount.ofTokens(2);
     private static final Amount BOND = Amount.ofTokens(100);
     private static final long PERIOD = 60_000;
-    private static final ProcessId COMMITTEE = Bench.owned(Kind.COMMITTEE, Bench.GENESIS.networkId());
+    private static final ProcessId COMMITTEE = ProcessId.committee(Bench.GENESIS.networkId());
 
     /** A blob whose shards are at hand. */
     private record Kept(Manifest manifest, List<ShardTree> trees, List<byte[][]> stripes) {

@@ -173,7 +173,7 @@ final class Bench<S, C extends Command, E extends Event> {
     @SuppressWarnings("unchecked") // a process is answered by a command of its own
     void beacon() {
         var asked = (Seeded) sent(CommitteeCommand.Await.class).get(0).answer();
-        accepted(ask(owned(Kind.COMMITTEE, GENESIS.networkId()), (C) asked.with(new Beacon(1, Hash.digest("beacon")))));
+        accepted(ask(ProcessId.committee(GENESIS.networkId()), (C) asked.with(new Beacon(1, Hash.digest("beacon")))));
     }
 
     void deadline() {

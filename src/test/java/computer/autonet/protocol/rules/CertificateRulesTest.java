@@ -45,7 +45,7 @@ class CertificateRulesTest {
     private static final ProcessId BROKEN = process(Kind.TASK, "broken");
 
     private final Bench<CommitteeState, CommitteeCommand, CommitteeEvent> committee =
-            new Bench<>(new CommitteeRules(), Bench.owned(Kind.COMMITTEE, Bench.GENESIS.networkId()));
+            new Bench<>(new CommitteeRules(), ProcessId.committee(Bench.GENESIS.networkId()));
 
     private static Secp256k1Key chain(String name) {
         return Secp256k1Key.ofSeed(Hash.digest("chain of " + name).toArray());

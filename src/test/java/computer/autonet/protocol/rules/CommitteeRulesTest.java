@@ -43,7 +43,7 @@ class CommitteeRulesTest {
     private static final Amount STAKE = Amount.ofTokens(500);
 
     private final Bench<CommitteeState, CommitteeCommand, CommitteeEvent> committee =
-            new Bench<>(new CommitteeRules(), Bench.owned(Kind.COMMITTEE, Bench.GENESIS.networkId()));
+            new Bench<>(new CommitteeRules(), ProcessId.committee(Bench.GENESIS.networkId()));
 
     CommitteeRulesTest() {
         committee.law = committee.law.with(Parameter.BEACON_MEMBERS, 3);

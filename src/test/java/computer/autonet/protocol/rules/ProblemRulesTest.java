@@ -11,7 +11,6 @@ import computer.autonet.base.Amount;
 import computer.autonet.base.Asset;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
-import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
 import computer.autonet.base.Tables;
 import computer.autonet.protocol.account.AccountCommand;
@@ -41,7 +40,7 @@ import org.junit.jupiter.api.Test;
 
 /** Problems as somebody sees them who looks for a way to be drawn more often, or to have work for nothing. */
 class ProblemRulesTest {
-    private static final ProcessId COMMITTEE = Bench.owned(Kind.COMMITTEE, Bench.GENESIS.networkId());
+    private static final ProcessId COMMITTEE = ProcessId.committee(Bench.GENESIS.networkId());
     private static final Hash SALT = Hash.digest("salt");
     private static final long WORK = 10_000;
     private static final long REVEAL = 1_000;

@@ -61,7 +61,7 @@ abstract class ProjectFixture {
     static final Identity AGGREGATOR = identity("aggregator");
     static final List<Identity> COORDINATORS = List.of(identity("c1"), identity("c2"), identity("c3"));
 
-    static final ProcessId COMMITTEE = owned(Kind.COMMITTEE, Bench.GENESIS.networkId());
+    static final ProcessId COMMITTEE = ProcessId.committee(Bench.GENESIS.networkId());
 
     static final List<Identity> PROPOSERS = List.of(PROPOSER, identity("p2"), identity("p3"));
 

@@ -133,7 +133,7 @@ final class World {
     }
 
     ProcessId committee() {
-        return owned(Kind.COMMITTEE, genesis.networkId());
+        return ProcessId.committee(genesis.networkId());
     }
 
     /** Every host has heard of what is enacted: LawScheduleTest plays those that have not. */
