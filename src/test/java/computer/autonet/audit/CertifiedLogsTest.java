@@ -247,7 +247,8 @@ class CertifiedLogsTest {
                 List.of(gift),
                 Optional.empty(),
                 0,
-                draft.outbox());
+                draft.outbox(),
+                draft.mark());
         return with(EntryCodec.seal(owner, changed, last.previous()));
     }
 
@@ -331,7 +332,8 @@ class CertifiedLogsTest {
                 List.of(new AccountEvent.Credited(Amount.ofTokens(1_000_000), Asset.ATN)),
                 Optional.empty(),
                 0,
-                List.of());
+                List.of(),
+                Optional.empty());
         LogSource invented = with(EntryCodec.seal(owner, draft, last.hash()));
         Batch batch = next(logs(invented), 1).batch();
         assertThat(Tables.at(batch.logs(), owner).entries()).isEqualTo(log.size());

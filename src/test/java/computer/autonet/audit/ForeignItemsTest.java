@@ -111,7 +111,16 @@ class ForeignItemsTest {
             var other = new Input.Signed(
                     Hash.digest("message " + slot), message.sender(), Optional.empty(), message.command(), Bytes.EMPTY);
             var entry = new Draft(
-                    slot, 1, network.nowMillis, Optional.empty(), other, List.of(), Optional.empty(), 0, List.of());
+                    slot,
+                    1,
+                    network.nowMillis,
+                    Optional.empty(),
+                    other,
+                    List.of(),
+                    Optional.empty(),
+                    0,
+                    List.of(),
+                    Optional.empty());
             state = kernel.evolve(state, entry, other.id());
         }
         return ((Outcome.Known) kernel.decide(state, message, network.nowMillis, 1))

@@ -151,7 +151,8 @@ class TamperedEntriesTest extends Exported {
                         List.of(sent),
                         Optional.empty(),
                         0,
-                        draft.outbox()));
+                        draft.outbox(),
+                        draft.mark()));
         assertThat(problem())
                 .isEqualTo(new Finding(account(0).toString(), last, problem().what()));
         assertThat(problem().what()).contains("decide otherwise");
@@ -214,7 +215,16 @@ class TamperedEntriesTest extends Exported {
         SealedEntry head = log.get(log.size() - 1);
         long now = head.draft().timestampMillis();
         var tick = new Draft(
-                log.size(), 1, now, Optional.empty(), new Input.Tick(now), List.of(), Optional.empty(), 0, List.of());
+                log.size(),
+                1,
+                now,
+                Optional.empty(),
+                new Input.Tick(now),
+                List.of(),
+                Optional.empty(),
+                0,
+                List.of(),
+                Optional.empty());
         List<Bytes> longer = stored(account(0));
         longer.add(EntryCodec.seal(account(0), tick, head.hash()).stored());
         write(account(0), longer);
@@ -272,7 +282,8 @@ class TamperedEntriesTest extends Exported {
                 draft.events(),
                 draft.bounced(),
                 draft.extendedMillis(),
-                draft.outbox());
+                draft.outbox(),
+                draft.mark());
     }
 
     @Test
@@ -341,7 +352,8 @@ class TamperedEntriesTest extends Exported {
                 draft.events(),
                 draft.bounced(),
                 draft.extendedMillis(),
-                draft.outbox());
+                draft.outbox(),
+                draft.mark());
     }
 
     private static Draft at(Draft draft, long epoch, long timestampMillis) {
@@ -354,7 +366,8 @@ class TamperedEntriesTest extends Exported {
                 draft.events(),
                 draft.bounced(),
                 draft.extendedMillis(),
-                draft.outbox());
+                draft.outbox(),
+                draft.mark());
     }
 
     private static Draft bounced(Draft draft, Optional<Refusal> bounced, List<Parcel> outbox) {
@@ -367,6 +380,7 @@ class TamperedEntriesTest extends Exported {
                 draft.events(),
                 bounced,
                 draft.extendedMillis(),
-                outbox);
+                outbox,
+                draft.mark());
     }
 }

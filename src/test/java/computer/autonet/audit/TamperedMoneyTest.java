@@ -105,7 +105,8 @@ class TamperedMoneyTest extends Exported {
                             List.of(new AccountEvent.Sent(to, lie.amount(), lie.asset())),
                             Optional.empty(),
                             0,
-                            List.of(new Parcel(sent.receiver(), sent.sequence(), new Payload.Ask(lie)))));
+                            List.of(new Parcel(sent.receiver(), sent.sequence(), new Payload.Ask(lie))),
+                            draft.mark()));
             assertThat(problem()).as("%s", lie).satisfies(p -> {
                 assertThat(p.process()).isEqualTo(account(0).toString());
                 assertThat(p.slot()).isEqualTo(last);

@@ -139,7 +139,8 @@ class GoldenJournalTest {
                         List.of(new AccountEvent.Sent(Hash.digest("bob"), credit.amount(), Asset.ATN)),
                         Optional.empty(),
                         0,
-                        List.of(new Parcel(other, 1, new Payload.Ask(credit)))),
+                        List.of(new Parcel(other, 1, new Payload.Ask(credit))),
+                        Optional.empty()),
                 new Draft(
                         1,
                         1,
@@ -149,7 +150,8 @@ class GoldenJournalTest {
                         List.of(),
                         Optional.of(refusal),
                         0,
-                        List.of(new Parcel(other, 2, new Payload.Bounce(credit, refusal)))),
+                        List.of(new Parcel(other, 2, new Payload.Bounce(credit, refusal))),
+                        Optional.empty()),
                 new Draft(
                         2,
                         2,
@@ -159,7 +161,8 @@ class GoldenJournalTest {
                         List.of(),
                         Optional.empty(),
                         6_000,
-                        List.of()));
+                        List.of(),
+                        Optional.empty()));
         Hash head = account.hash();
         Outbox outbox = Outbox.EMPTY;
         for (Draft draft : log) {

@@ -127,7 +127,8 @@ class HashesByHandTest {
                 List.of(new AccountEvent.Credited(Amount.ofTokens(2), Asset.ATN)),
                 Optional.empty(),
                 0,
-                List.of(new Parcel(OTHER, 1, new Payload.Ask(credit))));
+                List.of(new Parcel(OTHER, 1, new Payload.Ask(credit))),
+                Optional.empty());
         SealedEntry sealed = EntryCodec.seal(ACCOUNT, draft, ACCOUNT.hash());
 
         byte[] two = text("2" + "0".repeat(18));

@@ -177,7 +177,17 @@ class KindCodecTest {
         var project = ProcessId.created(Kind.PROJECT, ACCOUNT, 3, 0);
         var sweep = new Payload.Ask(new AccountCommand.Sweep(BOB.address()));
         var input = new Input.FromProcess(project, 9, 1, 1_700, Hash.digest("entry"), 4, sweep);
-        var draft = new Draft(7, 1, 1_700_000_000_000L, Optional.empty(), input, events, Optional.empty(), 0, parcels);
+        var draft = new Draft(
+                7,
+                1,
+                1_700_000_000_000L,
+                Optional.empty(),
+                input,
+                events,
+                Optional.empty(),
+                0,
+                parcels,
+                Optional.empty());
         SealedEntry sealed = EntryCodec.seal(ACCOUNT, draft, Hash.digest("previous"));
         assertThat(sealed.stored().size()).isLessThan(128 * 1024);
         assertThat(EntryCodec.read(ACCOUNT, sealed.stored())).isEqualTo(sealed);
@@ -215,7 +225,8 @@ class KindCodecTest {
                         new Parcel(project, 1, new Payload.Bounce(charge, refusal)),
                         new Parcel(
                                 project, 2, new Payload.Done(charge, List.of(new AccountEvent.Named(ALICE.address())))),
-                        new Parcel(project, 3, new Payload.Ask(charge, true))));
+                        new Parcel(project, 3, new Payload.Ask(charge, true))),
+                Optional.empty());
         SealedEntry sealed = EntryCodec.seal(ACCOUNT, draft, Hash.digest("previous"));
         assertThat(EntryCodec.read(ACCOUNT, sealed.stored())).isEqualTo(sealed);
 

@@ -45,8 +45,17 @@ class KnownVersionsTest {
     }
 
     private static Bytes firstEntry(ProcessId process, Law versions) {
-        var draft =
-                new Draft(0, 1, 1, Optional.of(versions), new Input.Tick(1), List.of(), Optional.empty(), 0, List.of());
+        var draft = new Draft(
+                0,
+                1,
+                1,
+                Optional.of(versions),
+                new Input.Tick(1),
+                List.of(),
+                Optional.empty(),
+                0,
+                List.of(),
+                Optional.empty());
         return EntryCodec.seal(process, draft, process.hash()).stored();
     }
 

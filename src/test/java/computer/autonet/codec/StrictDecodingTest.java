@@ -147,7 +147,16 @@ class StrictDecodingTest {
     @Test
     void anEntryOfNegativeNumbersIsCorrupt() throws InvalidProtocolBufferException {
         var draft = new Draft(
-                0, 0, 0, Optional.of(Law.FIRST), new Input.Tick(1), List.of(), Optional.empty(), 0, List.of());
+                0,
+                0,
+                0,
+                Optional.of(Law.FIRST),
+                new Input.Tick(1),
+                List.of(),
+                Optional.empty(),
+                0,
+                List.of(),
+                Optional.empty());
         Entry sound = Entry.parseFrom(
                 EntryCodec.seal(ACCOUNT, draft, ACCOUNT.hash()).stored().toArray());
         for (Entry entry : List.of(

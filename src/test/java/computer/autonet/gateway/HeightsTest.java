@@ -58,7 +58,8 @@ class HeightsTest {
                 List.of(event),
                 Optional.empty(),
                 0,
-                List.of());
+                List.of(),
+                Optional.empty());
         SealedEntry entry = EntryCodec.seal(COMMITTEE, draft, state.head());
         log.add(entry);
         state = evolved(kernel(), entry);

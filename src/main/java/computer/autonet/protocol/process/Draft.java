@@ -13,7 +13,7 @@ import java.util.stream.IntStream;
  * @param law by which this entry was decided (PROC-14); named by slot 0, and where it is not that of the entry before
  * @param bounced why the input, a message from a process, was not accepted
  * @param extendedMillis by how much open deadlines move, because the host was away when one fell due
- * @param mark what bounds its timestamp (PROC-30); absent where it needs none
+ * @param mark what bounds its timestamp (PROC-30); the host adds it to what the rules decide, where it needs one
  */
 public record Draft(
         long slot,
@@ -32,20 +32,6 @@ public record Draft(
         }
         events = List.copyOf(events);
         outbox = List.copyOf(outbox);
-    }
-
-    /** As the rules decide it; its host adds the mark. */
-    public Draft(
-            long slot,
-            long epoch,
-            long timestampMillis,
-            Optional<Law> law,
-            Input input,
-            List<Event> events,
-            Optional<Refusal> bounced,
-            long extendedMillis,
-            List<Parcel> outbox) {
-        this(slot, epoch, timestampMillis, law, input, events, bounced, extendedMillis, outbox, Optional.empty());
     }
 
     public Draft naming(Optional<TimeMark> other) {

@@ -430,7 +430,8 @@ public final class Kernel<S, C extends Command, E extends Event> {
                 List.copyOf(events),
                 bounced,
                 extension,
-                parcels);
+                parcels,
+                Optional.empty());
     }
 
     /**

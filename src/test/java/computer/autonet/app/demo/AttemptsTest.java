@@ -25,7 +25,16 @@ class AttemptsTest {
     private void logged(Event... events) {
         Hash any = Hash.digest("any");
         var draft = new Draft(
-                1, 1, 0, Optional.empty(), new Input.Tick(0), List.of(events), Optional.empty(), 0, List.of());
+                1,
+                1,
+                0,
+                Optional.empty(),
+                new Input.Tick(0),
+                List.of(events),
+                Optional.empty(),
+                0,
+                List.of(),
+                Optional.empty());
         attempts.follow(new SealedEntry(new ProcessId(Kind.PROJECT, any), draft, any, any, Bytes.EMPTY));
     }
 

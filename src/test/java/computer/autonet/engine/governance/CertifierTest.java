@@ -332,7 +332,8 @@ class CertifierTest {
                 events,
                 draft.bounced(),
                 draft.extendedMillis(),
-                draft.outbox());
+                draft.outbox(),
+                draft.mark());
     }
 
     private void pay() {

@@ -43,7 +43,8 @@ class ShownLogsTest {
                     List.of(),
                     Optional.empty(),
                     0,
-                    List.of());
+                    List.of(),
+                    Optional.empty());
             SealedEntry next = EntryCodec.seal(LOG, draft, previous);
             all.add(next);
             previous = next.hash();

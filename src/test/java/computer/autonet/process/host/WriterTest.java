@@ -178,8 +178,17 @@ class WriterTest {
 
     private static <S, C extends Command, E extends Event> void recover(KindCodec<S, C, E> codec, Law versions) {
         var judge = new StateMachine<>(account(ALICE), codec.kernel(People.GENESIS, new ConstitutionGuard()));
-        var first =
-                new Draft(0, 1, 1, Optional.of(versions), new Input.Tick(1), List.of(), Optional.empty(), 0, List.of());
+        var first = new Draft(
+                0,
+                1,
+                1,
+                Optional.of(versions),
+                new Input.Tick(1),
+                List.of(),
+                Optional.empty(),
+                0,
+                List.of(),
+                Optional.empty());
         Bytes stored =
                 EntryCodec.seal(account(ALICE), first, account(ALICE).hash()).stored();
         judge.after(judge.initial(), new JournalRecord.Entry(stored, null));

@@ -196,7 +196,16 @@ class VersionsTest {
         log.declare(1);
         Draft first = log.entries.get(0);
         assertThatThrownBy(() -> new Draft(
-                        0, 1, 1, Optional.empty(), first.input(), first.events(), first.bounced(), 0, first.outbox()))
+                        0,
+                        1,
+                        1,
+                        Optional.empty(),
+                        first.input(),
+                        first.events(),
+                        first.bounced(),
+                        0,
+                        first.outbox(),
+                        Optional.empty()))
                 .isInstanceOf(IllegalArgumentException.class);
     }
 }
