@@ -58,13 +58,15 @@ class ClusterTest {
      */
     private static final int VICTIM = ThreeNodes.NAMES.indexOf(System.getProperty("autonet.victim", "b"));
 
-    /**
-     * When it is killed: while solvers train; with {@code -Dautonet.moment=beacon}, replay or certificate while the committee
-     * makes a beacon, repeats the training or signs a certificate.
-     */
-    private static final String MOMENT = System.getProperty("autonet.moment", "training");
-
     private static final int OTHER = (VICTIM + 1) % ThreeNodes.NAMES.size();
+
+    /** What goes on when the node is killed; {@link MomentsSoak} has those of the committee. */
+    enum Moment {
+        TRAINING,
+        BEACON,
+        REPLAY,
+        CERTIFICATE
+    }
 
     @TempDir
     private Path folder;
@@ -72,8 +74,13 @@ class ClusterTest {
     @Test
     void aNodeKilledInTheMiddleOfARoundCostsNoAcknowledgedMessageAndNoRoundAndWorksAgainWhenItIsBack()
             throws Exception {
+        run(folder, "kill", Moment.TRAINING);
+    }
+
+    /** @return how long after the kill all answered again */
+    static Duration run(Path folder, String keyspace, Moment moment) throws Exception {
         assertThat(VICTIM).as("autonet.victim is one of %s", ThreeNodes.NAMES).isNotNegative();
-        try (ThreeNodes cluster = ThreeNodes.onLoopback(folder, TestCassandra.shared(), "kill", true);
+        try (ThreeNodes cluster = ThreeNodes.onLoopback(folder, TestCassandra.shared(), keyspace, true);
                 var stranger = new Local()) {
             var gateway = stranger.gateway("127.0.0.1", cluster.gateways.get(OTHER));
             NetworkClient client = stranger.client(gateway);
@@ -82,14 +89,15 @@ class ClusterTest {
 
             var payments = new Payments(client, owner);
             long killedMillis;
+            Duration answered;
             try (var course = new Course(client, project)) {
-                Local.await(moment(client, course), 60);
+                Local.await(reached(moment, client, course), 60);
                 killedMillis = Local.await(client.network(), 60).nowMillis();
 
                 long killed = System.nanoTime();
                 cluster.nodes.get(VICTIM).kill();
                 Instant down = Instant.now();
-                Duration answered = cluster.answerAgain(
+                answered = cluster.answerAgain(
                         stranger, VICTIM, killed, node -> questions(node, project, owner.identity()));
                 System.out.println("entities answered again after " + answered.toMillis() + " ms");
                 assertThat(answered).isLessThan(ANSWER_AGAIN);
@@ -117,15 +125,16 @@ class ClusterTest {
                     GatewayLogSource.of(new NodeGateway(gateway, stranger.materializer())),
                     folder.resolve("export"),
                     List.of(payments));
+            return answered;
         }
     }
 
-    private static CompletableFuture<?> moment(NetworkClient client, Course course) {
-        return switch (MOMENT) {
-            case "training" -> course.training;
-            case "beacon" -> course.beacon;
-            case "replay" -> course.replay;
-            case "certificate" -> {
+    private static CompletableFuture<?> reached(Moment moment, NetworkClient client, Course course) {
+        return switch (moment) {
+            case TRAINING -> course.training;
+            case BEACON -> course.beacon;
+            case REPLAY -> course.replay;
+            case CERTIFICATE -> {
                 var proposed = new CompletableFuture<Void>();
                 NetworkInfo network = Local.await(client.network(), 60);
                 try (var unused = client.watch(ProcessId.committee(network.id()), 0, entry -> {
@@ -137,7 +146,6 @@ class ClusterTest {
                 }
                 yield proposed;
             }
-            default -> throw new IllegalArgumentException("autonet.moment is " + MOMENT);
         };
     }
 
