@@ -502,6 +502,16 @@ class GatewayTest {
     }
 
     @Test
+    void blob07ABlobForWhichNobodyHasSignedIsRefusedAndNotStored() {
+        ByteString content = ByteString.copyFromUtf8("nobody has signed for this");
+        var unsigned = PutBlobRequest.newBuilder().setChunk(content).build();
+        var no = refusal(node.client.putBlob(Source.single(unsigned)));
+        assertThat(no.reason()).isEqualTo("BAD_SIGNATURE");
+        assertThat(no.detail()).contains("nobody has signed that this blob be kept");
+        assertThat(refusal(blob(BlobId.of(content.toByteArray()))).reason()).isEqualTo("NO_SUCH_BLOB");
+    }
+
+    @Test
     void gate08AChunkBeyondTheLimitIsRefusedBeforeItIsGathered() {
         byte[] content = new byte[BlobTransfer.MAX_CHUNK + 1];
         assertThat(refusal(node.client.putBlob(chunks(content, content.length))).reason())
