@@ -2,15 +2,19 @@ package computer.autonet.app.demo;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import computer.autonet.adapter.training.PyTorchTrainer;
 import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
 import java.io.PrintStream;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -40,17 +44,7 @@ class AdversaryMatrixFilesTest {
                 1);
     }
 
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void eachAdversaryStandsBesideTheHonestOneInItsRoleThatEarnedLeast(boolean privateData) throws Exception {
-        var options = new DemoOptions();
-        options.privateData = privateData;
-        options.adversaryMatrix = true;
-        options.dataDir = folder;
-        var bytes = new ByteArrayOutputStream();
-        var trainer = new PyTorchTrainer(PyTorchTrainer.defaultCache());
-        var matrix = new AdversaryMatrix(
-                options, trainer, new Screen(new PrintStream(bytes, true, StandardCharsets.UTF_8), false, () -> {}));
+    private static void endAllRuns(AdversaryMatrix matrix) throws IOException {
         var json = new ObjectMapper();
         json.writeValue(matrix.kept(List.of()).toFile(), result(0.98, List.of()));
         for (List<String> group : AdversaryMatrix.groups(false)) {
@@ -64,6 +58,42 @@ class AdversaryMatrixFilesTest {
             }
             json.writeValue(matrix.kept(group).toFile(), result(0.9, there));
         }
+    }
+
+    private static AdversaryMatrix matrix(DemoOptions options, OutputStream shown) {
+        var screen = new Screen(new PrintStream(shown, true, StandardCharsets.UTF_8), false, () -> {});
+        return new AdversaryMatrix(options, new PyTorchTrainer(PyTorchTrainer.defaultCache()), screen);
+    }
+
+    @Test
+    void withJsonTheCommandEndsWithOneObjectWhoseRunsHaveThesePartsAndNoOthers() throws Exception {
+        var options = new DemoOptions();
+        options.dataDir = folder;
+        options.seed = 7;
+        endAllRuns(matrix(options, OutputStream.nullOutputStream()));
+
+        JsonNode printed = Printed.byDemo(
+                        "--adversary-matrix", "--json", "--seed", "7", "--data-dir", folder.toString())
+                .object();
+
+        assertThat(printed.fieldNames()).toIterable().containsExactly("runs");
+        assertThat(printed.get("runs")).hasSameSizeAs(AdversaryMatrix.groups(false));
+        assertThat(printed.get("runs")).contains(new ObjectMapper().readTree("""
+                {"adversary": "3 solver:silent", "seed": 7, "netAdversary": -1, "lowestHonestNet": 69,
+                 "finalAccuracy": 0.9, "honestAccuracy": 0.98, "caughtBy": "silence"}
+                """));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void eachAdversaryStandsBesideTheHonestOneInItsRoleThatEarnedLeast(boolean privateData) throws Exception {
+        var options = new DemoOptions();
+        options.privateData = privateData;
+        options.adversaryMatrix = true;
+        options.dataDir = folder;
+        var bytes = new ByteArrayOutputStream();
+        AdversaryMatrix matrix = matrix(options, bytes);
+        endAllRuns(matrix);
 
         List<AdversaryMatrix.Run> runs = matrix.run().runs();
 

@@ -3,12 +3,8 @@ package computer.autonet.app.demo;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.PrintStream;
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -19,7 +15,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import picocli.CommandLine;
 
 /** The object that {@code demo --json} ends with, and a demo on images from a folder. */
 @Timeout(value = 3, unit = TimeUnit.MINUTES)
@@ -48,25 +43,6 @@ class DemoJsonTest {
         Files.write(folder.resolve(name + "-labels-idx1-ubyte"), labels.array());
     }
 
-    private record Printed(int status, String out, String err) {}
-
-    private static Printed command(String... arguments) {
-        PrintStream out = System.out;
-        PrintStream err = System.err;
-        var printed = new ByteArrayOutputStream();
-        var told = new ByteArrayOutputStream();
-        System.setOut(new PrintStream(printed, true, StandardCharsets.UTF_8));
-        System.setErr(new PrintStream(told, true, StandardCharsets.UTF_8));
-        try {
-            int status = new CommandLine(new DemoCommand()).execute(arguments);
-            return new Printed(status, printed.toString(StandardCharsets.UTF_8), told.toString(StandardCharsets.UTF_8));
-        } finally {
-            System.setOut(out);
-            System.setErr(err);
-            System.clearProperty("autonet.terminal.level");
-        }
-    }
-
     private static void assertFields(JsonNode object, List<String> promised, List<String> more) {
         List<String> names = new ArrayList<>();
         object.fieldNames().forEachRemaining(names::add);
@@ -81,7 +57,7 @@ class DemoJsonTest {
     void aRoundOnAFolderOfUnevenlySharedImagesEndsWithOneObjectThatHasThesePartsAndNoOthers() throws Exception {
         images("train", 600);
         images("t10k", 100);
-        Printed printed = command(
+        Printed printed = Printed.byDemo(
                 "--json",
                 "--rounds",
                 "1",
@@ -93,14 +69,11 @@ class DemoJsonTest {
                 "dirichlet:0.5",
                 "--data-dir",
                 folder.resolve("demo").toString());
-        assertThat(printed.status()).as(printed.err()).isZero();
+        JsonNode demo = printed.object();
         assertThat(printed.err())
                 .startsWith("Autonet demo: cnn")
                 .contains(" on " + folder + ", 1 round, 10 participants");
 
-        // What other tests left running in this JVM may log to stdout meanwhile.
-        String object = printed.out().substring(printed.out().lastIndexOf("\n{") + 1);
-        JsonNode demo = new ObjectMapper().readTree(object);
         assertFields(
                 demo,
                 List.of("rounds", "finalAccuracy", "centralAccuracy", "participants", "ledger", "log", "seconds"),
