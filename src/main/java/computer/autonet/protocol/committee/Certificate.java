@@ -38,10 +38,15 @@ public record Certificate(
                 .with(logRoot)
                 .with(stateRoot)
                 .with(withdrawalRoot)
-                .with(Commitment.tagged("autonet/extent/1")
-                        .with(entries)
-                        .with(batch.hash())
-                        .hash())
+                .with(extent())
+                .hash();
+    }
+
+    /** What a contract knows as the checkpoint's {@code batchHash}. */
+    public Hash extent() {
+        return Commitment.tagged("autonet/extent/1")
+                .with(entries)
+                .with(batch.hash())
                 .hash();
     }
 }

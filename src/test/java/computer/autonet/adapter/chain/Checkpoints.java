@@ -1,52 +1,52 @@
 package computer.autonet.adapter.chain;
 
-import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import computer.autonet.adapter.chain.contract.AnchorBridge;
-import computer.autonet.base.Commitment;
+import computer.autonet.base.BlobId;
 import computer.autonet.base.Hash;
 import computer.autonet.base.MerkleTree;
 import computer.autonet.port.ChainException;
+import computer.autonet.protocol.committee.Certificate;
 import computer.autonet.protocol.crypto.Secp256k1Key;
 import java.io.ByteArrayOutputStream;
 import java.math.BigInteger;
 import java.util.List;
 import org.web3j.utils.Numeric;
 
-/** Checkpoints of a network as its committee certifies them, with every hash, signature and proof made in Java. */
+/** Checkpoints of a network as its committee certifies them, with every signature and proof made in Java. */
 record Checkpoints(AnchorBridge bridge, Committee seated, List<Secp256k1Key> signers) {
     /** The next one, certified by all but the last signer; with one signature alone it is refused. */
     BigInteger certify(Hash withdrawalRoot) throws Exception {
         BigInteger epoch = bridge.lastEpoch().send().add(BigInteger.ONE);
-        byte[] parent = bridge.checkpointAt(epoch.subtract(BigInteger.ONE)).send();
-        Hash batch = Commitment.tagged("autonet/extent/1")
-                .with(7)
-                .with(Hash.digest("batch"))
-                .hash();
-        var checkpoint = new AnchorBridge.Checkpoint(
-                epoch,
+        Hash parent =
+                Hash.of(bridge.checkpointAt(epoch.subtract(BigInteger.ONE)).send());
+        AnchorBridge.Checkpoint checkpoint = of(new Certificate(
+                epoch.longValueExact(),
                 parent,
-                Hash.digest("log" + epoch).toArray(),
-                Hash.digest("state" + epoch).toArray(),
-                withdrawalRoot.toArray(),
-                batch.toArray());
-        Hash id = Commitment.tagged("autonet/checkpoint/1")
-                .with(AnvilSettings.LOCAL_CHAIN)
-                .with(Numeric.toBigInt(bridge.getContractAddress()))
-                .with(epoch)
-                .with(Hash.of(parent))
-                .with(Hash.of(checkpoint.logRoot))
-                .with(Hash.of(checkpoint.stateRoot))
-                .with(withdrawalRoot)
-                .with(batch)
-                .hash();
-        assertThat(Hash.of(bridge.checkpointId(checkpoint).send())).isEqualTo(id);
+                Hash.digest("log" + epoch),
+                Hash.digest("state" + epoch),
+                withdrawalRoot,
+                7,
+                new BlobId(Hash.digest("batch"))));
+        // The id of a certificate is that for chain 0 and contract 0 (CERT-02), and this bridge is elsewhere.
+        Hash id = Hash.of(bridge.checkpointId(checkpoint).send());
         assertThatThrownBy(() -> bridge.submit(checkpoint, certificate(1, id)).send())
                 .as("one signature anchors nothing")
                 .isInstanceOf(ChainException.class);
         bridge.submit(checkpoint, certificate(signers.size() - 1, id)).send();
         return epoch;
+    }
+
+    /** A certificate as the contract takes it. */
+    static AnchorBridge.Checkpoint of(Certificate certificate) {
+        return new AnchorBridge.Checkpoint(
+                BigInteger.valueOf(certificate.number()),
+                certificate.parent().toArray(),
+                certificate.logRoot().toArray(),
+                certificate.stateRoot().toArray(),
+                certificate.withdrawalRoot().toArray(),
+                certificate.extent().toArray());
     }
 
     private AnchorBridge.Certificate certificate(int signatures, Hash id) {

@@ -12,6 +12,7 @@ import computer.autonet.base.BlobId;
 import computer.autonet.base.Hash;
 import computer.autonet.base.MerkleTree;
 import computer.autonet.port.ChainException;
+import computer.autonet.protocol.committee.Certificate;
 import computer.autonet.protocol.crypto.Secp256k1Key;
 import computer.autonet.protocol.storage.Layout;
 import computer.autonet.protocol.storage.Manifest;
@@ -31,6 +32,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.web3j.crypto.Credentials;
+import org.web3j.protocol.core.DefaultBlockParameterName;
+import org.web3j.protocol.core.RemoteFunctionCall;
 import org.web3j.tx.gas.StaticGasProvider;
 
 /** The deployed contracts, driven from Java alone: hashes, signatures and proofs made here hold there. */
@@ -40,6 +43,10 @@ class ContractsOnAnvilTest {
     private static final List<Secp256k1Key> SIGNERS = LocalChain.keys("signer", 4);
     private static final List<Secp256k1Key> REFEREES = LocalChain.keys("referee", 3);
     private static final Committee SEATED = LocalChain.committee(SIGNERS, LocalChain.ETHER);
+    private static final String NOWHERE = "0x" + "00".repeat(20);
+
+    /** Where the bridge keeps the hash of its committee (contracts/STORAGE.md). */
+    private static final String COMMITTEE_SLOT = "0x1";
 
     @TempDir
     static Path folder;
@@ -115,6 +122,57 @@ class ContractsOnAnvilTest {
     @Test
     void theCommitteeHashesAlikeOnBothSides() throws Exception {
         assertThat(Hash.of(bridge.committee().send())).isEqualTo(SEATED.hash());
+    }
+
+    /** Nobody can deploy to address 0, so a chain with number 0 is given the bridge's code there, and its committee. */
+    @Test
+    void cert02TheBridgeGivesACertificateItsIdAndAcceptsTheSignaturesUnderIt() throws Exception {
+        var certificate = new Certificate(
+                1,
+                Certificate.NO_PARENT,
+                Hash.digest("logs"),
+                Hash.digest("states"),
+                Certificate.NO_WITHDRAWALS,
+                12,
+                new BlobId(Hash.digest("batch")));
+        AnchorBridge.Checkpoint checkpoint = Checkpoints.of(certificate);
+        String id = "0x" + certificate.id().toHex();
+        String code = chain.web3j()
+                .ethGetCode(at.bridge(), DefaultBlockParameterName.LATEST)
+                .send()
+                .getCode();
+        AnvilSettings usual = AnvilSettings.in(folder.resolve("chain-0"), LocalChain.programOrSkip());
+        try (Anvil zero = Anvil.start(new AnvilSettings(
+                usual.program(),
+                usual.folder(),
+                usual.port(),
+                0,
+                usual.blockTime(),
+                usual.snapshotEvery(),
+                usual.memoryLimitMib()))) {
+            var rpc = new JsonRpc(zero.rpc());
+            rpc.call("anvil_setCode", List.of(NOWHERE, code), LocalChain.TIMEOUT);
+            rpc.call(
+                    "anvil_setStorageAt",
+                    List.of(NOWHERE, COMMITTEE_SLOT, "0x" + SEATED.hash().toHex()),
+                    LocalChain.TIMEOUT);
+
+            assertThat(answer(rpc, bridge.checkpointId(checkpoint))).isEqualTo(id);
+            assertThat(answer(rpc, bridge.submit(checkpoint, signed(certificate.id()))))
+                    .isEqualTo(id);
+            assertThatThrownBy(() -> answer(rpc, bridge.submit(checkpoint, signed(Hash.digest("another id")))))
+                    .hasMessageContaining("reverted");
+        }
+    }
+
+    private static AnchorBridge.Certificate signed(Hash id) {
+        return SEATED.anchorCertificate(LocalChain.signatures(SIGNERS, id.toArray()));
+    }
+
+    /** What the contract at address 0 returns. */
+    private static String answer(JsonRpc rpc, RemoteFunctionCall<?> function) {
+        var call = Map.of("to", NOWHERE, "data", function.encodeFunctionCall());
+        return rpc.call("eth_call", List.of(call, "latest"), LocalChain.TIMEOUT).asText();
     }
 
     @Test
