@@ -87,6 +87,13 @@ class ProjectCommandsTest extends AtAShell {
     }
 
     @Test
+    void reward05AProjectSaysThatPayFallsAsItsModelConverges() {
+        assertThat(List.of(shown(""), shown("--private-data")))
+                .allSatisfy(shown -> assertThat(shown)
+                        .containsPattern("pay .* falls as the model converges, and the rest returns to the escrow"));
+    }
+
+    @Test
     void proj32SharesThatAreTooSmallOrWouldMeanNothingAreRefused() {
         assertThat(create("--work-pay 0").err()).contains("INVALID_ARGUMENT: work-pay is 0%; give 25% to 100%");
         assertThat(create("--private-data --private-weight 1%").err())
