@@ -20,6 +20,7 @@ import computer.autonet.engine.work.WorkEvent;
 import computer.autonet.port.TrainingPlan;
 import computer.autonet.protocol.account.AccountCommand;
 import computer.autonet.protocol.account.AccountState;
+import computer.autonet.protocol.committee.CommitteeEvent;
 import computer.autonet.protocol.committee.CommitteeState;
 import computer.autonet.protocol.crypto.Ed25519Key;
 import computer.autonet.protocol.crypto.SigningKey;
@@ -369,13 +370,25 @@ final class Workshop {
         }
     }
 
-    /** @return how many honest ones were charged, all because their machine was away */
+    /** @return how often the project and the network's committee charged honest ones, all because their machine was away */
     int honestPayOnlyForTheirOwnSilence() {
         var people = new TreeMap<Identity, Integer>();
         IntStream.range(0, PEOPLE).forEach(person -> people.put(key(person).identity(), person));
         List<Identity> cheaters =
                 cheats.keySet().stream().map(person -> key(person).identity()).toList();
-        int charged = 0;
+        List<Identity> charged = new ArrayList<>(chargedByTheProject(cheaters));
+        charged.addAll(chargedByTheCommittee(cheaters));
+        charged.removeAll(cheaters);
+        for (Identity honest : charged) {
+            assertThat(machine(people.get(honest)).crashes)
+                    .as("seed %s: the machine of %s, which was charged, was away", seed, honest)
+                    .isPositive();
+        }
+        return charged.size();
+    }
+
+    private List<Identity> chargedByTheProject(List<Identity> cheaters) {
+        List<Identity> charged = new ArrayList<>();
         for (Host.Stored stored : world.host(Objects.requireNonNull(project)).journal) {
             for (Event event : stored.draft().events()) {
                 if (event instanceof ProjectEvent.AttemptEnded ended) {
@@ -384,12 +397,28 @@ final class Workshop {
                             .as("seed %s: who signed something false", seed)
                             .extracting(MemberKey::identity)
                             .isSubsetOf(cheaters);
-                } else if (event instanceof ProjectEvent.Charged charge
-                        && !cheaters.contains(charge.member().identity())) {
-                    charged++;
-                    assertThat(machine(people.get(charge.member().identity())).crashes)
-                            .as("seed %s: the machine of %s, which was charged, was away", seed, charge.member())
-                            .isPositive();
+                } else if (event instanceof ProjectEvent.Charged charge) {
+                    charged.add(charge.member().identity());
+                }
+            }
+        }
+        return charged;
+    }
+
+    /** A charge that follows an agreement in its entry is for a false objection (CERT-07), any other for silence (COMM-08). */
+    private List<Identity> chargedByTheCommittee(List<Identity> cheaters) {
+        List<Identity> charged = new ArrayList<>();
+        for (Host.Stored stored : world.host(world.committee()).journal) {
+            boolean agreed = false;
+            for (Event event : stored.draft().events()) {
+                agreed |= event instanceof CommitteeEvent.Agreed;
+                if (event instanceof CommitteeEvent.Charged charge) {
+                    if (agreed) {
+                        assertThat(charge.member())
+                                .as("seed %s: who objected to a certificate that holds", seed)
+                                .isIn(cheaters);
+                    }
+                    charged.add(charge.member());
                 }
             }
         }
