@@ -44,6 +44,9 @@ final class Routine {
     /** Looks that a pause will start. */
     private final AtomicInteger pausing = new AtomicInteger();
 
+    /** Looks that have ended without their step. Only the pause after the last of them starts another: else each wake would add a chain. */
+    private final AtomicInteger unfinished = new AtomicInteger();
+
     private int failures;
 
     /**
@@ -83,14 +86,21 @@ final class Routine {
 
     void wakeLater() {
         if (open.getAsBoolean()) {
-            wakeAfter(LOST_PAUSE_MILLIS);
+            wakeAfter(LOST_PAUSE_MILLIS, () -> true);
         }
     }
 
-    private void wakeAfter(long millis) {
+    private void lookAgainAfter(long millis) {
+        int look = unfinished.incrementAndGet();
+        wakeAfter(millis, () -> unfinished.get() == look);
+    }
+
+    private void wakeAfter(long millis, BooleanSupplier due) {
         pausing.incrementAndGet();
         timer.after(millis).execute(() -> {
-            wake();
+            if (due.getAsBoolean()) {
+                wake();
+            }
             pausing.decrementAndGet();
         });
     }
@@ -102,7 +112,7 @@ final class Routine {
             looked = Duty.NOTHING;
         } else if (!fresh.getAsBoolean()) {
             // WORK-12: no act on what may be an old state.
-            wakeAfter(STALE_PAUSE_MILLIS);
+            lookAgainAfter(STALE_PAUSE_MILLIS);
             looked = Duty.NOTHING;
         } else {
             looked = taken();
@@ -140,6 +150,6 @@ final class Routine {
         if (!overtaken) {
             troubled.accept(String.valueOf(cause.getMessage()));
         }
-        wakeAfter(pause);
+        lookAgainAfter(pause);
     }
 }
