@@ -58,7 +58,7 @@ final class NodeStorage implements AutoCloseable {
         this.system = system;
         this.own = own;
         this.shards = shards;
-        this.replicated = new PeerBlobs(system, own);
+        this.replicated = new PeerBlobs(system, own, ClusterView::name);
         this.blobs = replicated;
     }
 

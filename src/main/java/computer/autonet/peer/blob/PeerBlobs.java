@@ -62,18 +62,24 @@ public final class PeerBlobs implements Blobs {
     private final ActorSystem<?> system;
     private final Blobs local;
     private final Transfer transfer;
+    private final Function<Member, String> name;
     private final Duration search;
     private final ActorRef<KeeperRequest> own;
     private volatile Set<ActorRef<KeeperRequest>> keepers = Set.of();
 
-    /** Starts the keeper of this node. Once per actor system, which must be part of a cluster. */
-    public PeerBlobs(ActorSystem<?> system, Blobs local) {
-        this(system, local, SEARCH);
+    /**
+     * Starts the keeper of this node. Once per actor system, which must be part of a cluster.
+     *
+     * @param name of a member, for clients: where the others reach it is for its operator alone
+     */
+    public PeerBlobs(ActorSystem<?> system, Blobs local, Function<Member, String> name) {
+        this(system, local, name, SEARCH);
     }
 
-    PeerBlobs(ActorSystem<?> system, Blobs local, Duration search) {
+    PeerBlobs(ActorSystem<?> system, Blobs local, Function<Member, String> name, Duration search) {
         KryoSerializer.requireListed(system, KeeperRequest.class);
         this.system = system;
+        this.name = name;
         this.search = search;
         this.local = local;
         this.transfer = new Transfer(system, local);
@@ -243,7 +249,7 @@ public final class PeerBlobs implements Blobs {
     }
 
     /** GATE-16: it names whom this node asked. */
-    private static BlobException nowhere(BlobException here, List<ActorRef<KeeperRequest>> asked, Set<Address> silent) {
+    private BlobException nowhere(BlobException here, List<ActorRef<KeeperRequest>> asked, Set<Address> silent) {
         String detail = here.detail()
                 + (asked.isEmpty()
                         ? ""
@@ -254,9 +260,12 @@ public final class PeerBlobs implements Blobs {
                 : new BlobException(Reason.UNANSWERED, detail + "; no answer from " + names(silent.stream()), here);
     }
 
-    private static String names(Stream<Address> nodes) {
-        return nodes.map(
-                        node -> node.getHost().orElse("") + ":" + node.getPort().orElse(0))
+    private String names(Stream<Address> nodes) {
+        return nodes.map(node -> otherMembers()
+                        .filter(member -> member.address().equals(node))
+                        .findFirst()
+                        .map(name)
+                        .orElse("a node that has left"))
                 .sorted()
                 .collect(Collectors.joining(", "));
     }

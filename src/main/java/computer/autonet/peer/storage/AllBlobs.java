@@ -42,12 +42,20 @@ public final class AllBlobs implements Blobs {
                 return CompletableFuture.failedFuture(cause);
             }
             return switch (no.reason()) {
-                case ABSENT -> second.get();
+                // GATE-16: the first answer names the nodes that were asked.
+                case ABSENT ->
+                    second.get()
+                            .exceptionallyCompose(
+                                    other -> CompletableFuture.failedFuture(isAbsent(other) ? no : other));
                 // Whoever hears that it is absent may count on it.
                 case UNANSWERED -> second.get().exceptionallyCompose(neither -> CompletableFuture.failedFuture(no));
                 default -> CompletableFuture.failedFuture(no);
             };
         });
+    }
+
+    private static boolean isAbsent(Throwable failure) {
+        return Causes.of(failure) instanceof BlobException no && no.reason() == BlobException.Reason.ABSENT;
     }
 
     @Override

@@ -47,9 +47,9 @@ class WorkReporterTest {
         new CommandLine(printing).setOut(new PrintWriter(text)).parseArgs();
         BlobId blob = BlobId.of(new byte[1]);
         new WorkReporter(new Console(printing.output), false)
-                .on(WHO, Role.COORDINATOR, new WorkEvent.Unfetched(blob, "asked in vain: b:7355"));
+                .on(WHO, Role.COORDINATOR, new WorkEvent.Unfetched(blob, "asked in vain: b"));
         assertThat(text.toString())
-                .contains("coordinator " + WHO.brief(), blob.hash().brief(), "unreadable: asked in vain: b:7355");
+                .contains("coordinator " + WHO.brief(), blob.hash().brief(), "unreadable: asked in vain: b");
     }
 
     @Test

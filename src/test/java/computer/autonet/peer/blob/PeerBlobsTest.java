@@ -32,6 +32,7 @@ import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Props;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.receptionist.Receptionist;
+import org.apache.pekko.cluster.Member;
 import org.apache.pekko.cluster.MemberStatus;
 import org.apache.pekko.cluster.typed.Cluster;
 import org.apache.pekko.cluster.typed.Down;
@@ -89,7 +90,7 @@ class PeerBlobsTest {
                 return true;
             });
             disk = DiskBlobs.open(directory, 1 << 22, 2);
-            blobs = new PeerBlobs(system, disk, search);
+            blobs = new PeerBlobs(system, disk, PeerBlobsTest::name, search);
         }
 
         static Config config() {
@@ -145,14 +146,17 @@ class PeerBlobsTest {
                 assertThatThrownBy(() -> await(two.blobs.get(BlobId.of(new byte[] {3}))))
                         .hasCauseInstanceOf(BlobException.class)
                         .hasMessageContaining("ABSENT")
-                        .hasMessageEndingWith("asked in vain: " + address(one));
+                        .hasMessageEndingWith("asked in vain: " + name(one));
             }
         }
     }
 
-    private static String address(Node node) {
-        return "127.0.0.1:"
-                + Cluster.get(node.system).selfMember().address().getPort().orElseThrow();
+    private static String name(Node node) {
+        return name(Cluster.get(node.system).selfMember());
+    }
+
+    private static String name(Member member) {
+        return "node-" + member.uniqueAddress().longUid();
     }
 
     /** As soon as a node knows so many of them. */
@@ -254,7 +258,7 @@ class PeerBlobsTest {
         try (var one = new Node(directory.resolve("one"));
                 var two = new Node(directory.resolve("two"), one.system)) {
             BlobId id = await(two.disk.put(new ByteArrayInputStream(content(1, 1_000))));
-            String dead = address(two);
+            String dead = name(two);
             two.kill();
             one.awaitUnreachable();
             assertThatThrownBy(() -> await(one.blobs.get(id)))
@@ -298,7 +302,7 @@ class PeerBlobsTest {
     void gate16ANodeThatIsNoMemberAcknowledgesNothing() throws Exception {
         var system = ActorSystem.create(Behaviors.<Void>empty(), "autonet", Node.config());
         try (var disk = DiskBlobs.open(directory.resolve("one"), 1 << 22, 2)) {
-            var blobs = new PeerBlobs(system, disk, Duration.ofSeconds(1));
+            var blobs = new PeerBlobs(system, disk, PeerBlobsTest::name, Duration.ofSeconds(1));
             assertThatThrownBy(() -> await(blobs.put(new ByteArrayInputStream(content(1, 1_000)))))
                     .cause()
                     .isInstanceOfSatisfying(

@@ -473,6 +473,9 @@ class DispersalTest {
             assertThat(cache.has(BlobId.of(large)))
                     .as("too large a part of the room")
                     .isFalse();
+            assertThatThrownBy(() -> Storers.done(blobs.get(BlobId.of(new byte[1]))))
+                    .as("what the store of whole blobs says, which names whom it asked")
+                    .hasStackTraceContaining("is not held");
             try (var stream = Storers.done(blobs.get(BlobId.of(other))).stream()) {
                 stream.readNBytes(1_000_000);
             }
