@@ -103,22 +103,16 @@ final class ProjectReport {
         return new Report()
                 .with("round", summary.round())
                 .with("attempt", summary.attempt())
-                .with("result", summary.voided().map(VoidReason::outcome).orElse(published(summary)))
+                .with("result", summary.voided().map(VoidReason::outcome).orElse("published"))
                 .withCode("void", summary.voided())
                 .with("accepted", summary.accepted().size())
+                .with("not averaged", summary.unaveraged().size())
                 .with("rejected", summary.rejected().size())
                 .with("silent", summary.silent().size())
                 .with("forged", summary.wrong().size())
                 .with("earned", summary.earned())
                 .with("task", summary.task())
                 .with("model", summary.model());
-    }
-
-    /** SCORE-10. */
-    private static String published(RoundSummary summary) {
-        return summary.unaveraged().isEmpty()
-                ? "published"
-                : "published; " + summary.unaveraged().size() + " not averaged";
     }
 
     private static String stage(ProjectState.Founded state, Law law) {

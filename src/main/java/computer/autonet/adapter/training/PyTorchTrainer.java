@@ -119,7 +119,11 @@ public final class PyTorchTrainer implements Trainer {
     @Override
     public CompletionStage<Duration> stepTime(TrainingPlan recipe) {
         var network = new Network(recipe.model());
-        return submit(engine -> engine.stepTime(network, recipe));
+        return submit(engine -> {
+            // Also so that the steps that are timed are not this program's first.
+            KnownRuns.check(engine);
+            return engine.stepTime(network, recipe);
+        });
     }
 
     @Override

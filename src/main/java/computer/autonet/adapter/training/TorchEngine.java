@@ -97,7 +97,7 @@ final class TorchEngine {
         return run.point();
     }
 
-    /** On blank images, for at most {@value #TIMED_STEPS} steps, or as many as begin within a second. */
+    /** On blank images, for {@value #TIMED_STEPS} steps; after the second step it begins none once a second is over. */
     Duration stepTime(Network network, TrainingPlan recipe) {
         ModelSpec model = recipe.model();
         var blank = Examples.of(model.rows(), model.cols(), model.classes(), 1, new byte[1], new byte[model.pixels()]);
@@ -107,7 +107,7 @@ final class TorchEngine {
         long shortest = Long.MAX_VALUE;
         try (NDManager manager = engine.newBaseManager()) {
             long now = began;
-            for (int i = 0; i < TIMED_STEPS && now - began < TimeUnit.SECONDS.toNanos(1); i++) {
+            for (int i = 0; i < TIMED_STEPS && (i < 2 || now - began < TimeUnit.SECONDS.toNanos(1)); i++) {
                 long before = now;
                 run.step(manager);
                 long stepped = threads.getCurrentThreadCpuTime();

@@ -5,7 +5,7 @@ import computer.autonet.protocol.project.Stage;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
-/** The aggregator's duty: compute the average of the accepted updates (WORK-10). */
+/** The aggregator's duty: compute the average of the updates that a task names (WORK-10). */
 final class AggregatorDuty implements Duty {
     private final Identity me;
     private final Averages averages;

@@ -83,7 +83,7 @@ public final class Appraisal {
     /**
      * Measures and judges.
      *
-     * @param known models that were public when the updates were made (SCORE-09)
+     * @param known models that were public when the updates were made (SCORE-09); none in a first round
      */
     public CompletionStage<Result> of(
             Parameters base, SortedMap<Identity, Parameters> updates, List<Parameters> known, Progress progress) {
@@ -104,10 +104,12 @@ public final class Appraisal {
                     progress.measuring(i + 1, models.size());
                     return measure(models.get(i));
                 })
-                .thenComposeAsync(seen -> judge(base, updates, seen), executor);
+                .thenComposeAsync(seen -> judge(base, updates, known.isEmpty(), seen), executor);
     }
 
-    private CompletionStage<Result> judge(Parameters base, SortedMap<Identity, Parameters> updates, List<Seen> seen) {
+    /** @param first whether no round came before, whose sets would show solvers how to spoil the average for one proposer (SCORE-11) */
+    private CompletionStage<Result> judge(
+            Parameters base, SortedMap<Identity, Parameters> updates, boolean first, List<Seen> seen) {
         var gains = new Gains(law, seen.get(0).losses());
         var shown = new TreeMap<Identity, Usefulness.Shown>();
         int next = 1;
@@ -133,7 +135,7 @@ public final class Appraisal {
                                     EvidenceDigest.of(updates.keySet(), predicted),
                                     unchanged.seen().accuracy(),
                                     chosen.seen().accuracy(),
-                                    gains.odd(chosen.seen().losses()));
+                                    first ? gains.odd(chosen.seen().losses()) : gains.odd());
                         },
                         executor);
     }

@@ -23,7 +23,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
-/** The average of a round's accepted updates, as each aggregator and each certifier computes it (WORK-10). */
+/** The average of a round's updates, as each aggregator and each certifier computes it (WORK-10). */
 class Averages {
     /** A model and the attempt that it belongs to. */
     private record Computed(Hash reference, byte[] model) {}

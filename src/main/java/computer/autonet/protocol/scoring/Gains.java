@@ -31,6 +31,11 @@ public final class Gains {
         this.sets = places().filter(set -> !isOdd(base, set)).toList();
     }
 
+    /** The places of the sets on which the base loses far more than on most: they do not count. */
+    public List<Integer> odd() {
+        return odd(base);
+    }
+
     /**
      * SCORE-11: the places of the sets on which the base or the round's average loses far more than on most. A base that has learned
      * nothing tells no set from another.

@@ -57,7 +57,7 @@ final class ShownDemo {
 
     /** Where the columns of a table's row end. */
     private static String ends(String row) {
-        return row.replaceFirst(" \\(rejected: .*\\)", "")
+        return row.replaceFirst(" \\((not averaged|rejected): .*\\)", "")
                 .replaceAll("\\S(?=\\S)", " ")
                 .replaceAll("\\S", "|");
     }

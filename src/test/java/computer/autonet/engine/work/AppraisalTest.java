@@ -27,6 +27,8 @@ class AppraisalTest {
             .map(name -> new Identity(Hash.digest(name)))
             .sorted()
             .toList();
+    private static final Examples USUAL = Town.stripes(1, 20);
+    private static final Examples TARGETED = Town.stripes(2, 20);
     private static final Identity FIRST = SOLVERS.get(0);
     private static final List<Identity> OTHERS = SOLVERS.subList(1, 3);
 
@@ -34,13 +36,17 @@ class AppraisalTest {
      * Measures a loss that is known, and does nothing else.
      *
      * @param first what the first solver's whole step gains
-     * @param together what each two whole steps gain together
+     * @param together what each two whole steps gain together; on {@link #TARGETED} they cost 6 nats
      */
     private record Landscape(double first, double together) implements Trainer {
         @Override
         public CompletionStage<Measured> measure(ModelSpec model, float[] p, Examples examples) {
             double[] losses = new double[examples.count()];
-            Arrays.fill(losses, 1 - first * p[0] - together * (p[0] * p[1] + p[0] * p[2] + p[1] * p[2]));
+            Arrays.fill(
+                    losses,
+                    1
+                            - first * p[0]
+                            - (examples.equals(TARGETED) ? -6 : together) * (p[0] * p[1] + p[0] * p[2] + p[1] * p[2]));
             return CompletableFuture.completedFuture(new Measured(losses, 1, new byte[losses.length]));
         }
 
@@ -81,15 +87,28 @@ class AppraisalTest {
     }
 
     private static Appraisal.Result judged(Landscape landscape) {
+        return judged(landscape, List.of(USUAL), List.of());
+    }
+
+    private static Appraisal.Result judged(Landscape landscape, List<Examples> truths, List<Parameters> known) {
         var updates = new TreeMap<Identity, Parameters>();
         for (int j = 0; j < SOLVERS.size(); j++) {
             float[] moved = {0, 0, 0, 1};
             moved[j] = 1;
             updates.put(SOLVERS.get(j), Parameters.of(moved));
         }
-        return Town.get(
-                new Appraisal(Law.FIRST, Law.WHOLE, landscape, Town.MODEL, List.of(Town.stripes(1, 20)), Runnable::run)
-                        .of(Parameters.of(0, 0, 0, 1), updates, List.of(), (model, models) -> {}));
+        return Town.get(new Appraisal(Law.FIRST, Law.WHOLE, landscape, Town.MODEL, truths, Runnable::run)
+                .of(Parameters.of(0, 0, 0, 1), updates, known, (model, models) -> {}));
+    }
+
+    /** Attack: solvers who have seen a proposer's earlier sets spoil the average for images like those, so that it loses its bond. */
+    @Test
+    void score11TheAverageJudgesSetsInTheFirstRoundOnly() {
+        List<Examples> truths = List.of(USUAL, TARGETED, USUAL);
+        assertThat(judged(new Landscape(0, 0), truths, List.of()).odd()).containsExactly(1);
+        assertThat(judged(new Landscape(0, 0), truths, List.of(Parameters.of(0, 0, 0, 2)))
+                        .odd())
+                .isEmpty();
     }
 
     @Test

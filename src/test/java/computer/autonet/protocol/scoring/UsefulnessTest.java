@@ -54,7 +54,7 @@ class UsefulnessTest {
     @Test
     void score01ASetOnWhichTheBaseDoesFarWorseDoesNotCount() {
         var gains = new Gains(Law.FIRST, List.of(all(1), all(2.01), all(0.9)));
-        assertThat(gains.odd(List.of(all(1), all(1), all(1)))).containsExactly(1);
+        assertThat(gains.odd()).containsExactly(1);
         assertThat(gains.of(List.of(all(0.9), all(0), all(0.7)))).isBetween(0.0999, 0.1001);
         assertThat(gains.error(List.of(all(0.9), all(0), all(0.8)))).isLessThan(1e-9);
     }

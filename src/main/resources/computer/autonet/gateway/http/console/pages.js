@@ -259,6 +259,7 @@ function task(entries) {
   const votes = events.slice(seated + 1).filter(({ name }) => name === 'VoteOpened').map(({ body }) => body);
   const measure = (vote, solver) => {
     const score = vote.scores.find(({ key }) => key === solver);
+    if (vote.unaveraged.includes(solver)) return 'not averaged';
     if (score) return (Number(score.value) / 1e6).toFixed(3);
     return ['forged', 'rejected', 'unreadable'].find(list => vote[list].includes(solver)) ?? 'no update';
   };
