@@ -101,12 +101,9 @@ public final class Main implements Runnable {
     private static CommandLine overview() {
         var line = new CommandLine(new Main());
         commands().forEach((name, command) -> {
-            CommandSpec listed = CommandSpec.create();
-            listed.usageMessage()
-                    .description(command.get()
-                            .getClass()
-                            .getAnnotation(Command.class)
-                            .description());
+            Command declared = command.get().getClass().getAnnotation(Command.class);
+            CommandSpec listed = CommandSpec.create().aliases(declared.aliases());
+            listed.usageMessage().description(declared.description());
             line.addSubcommand(name, listed);
         });
         return ClientCommands.shape(line);

@@ -41,7 +41,8 @@ class HelpTest {
     void withoutACommandOrWithHelpAloneAllCommandsAreListed() {
         assertThat(List.of(Printed.by(), Printed.by("--help"), Printed.by("-h")))
                 .containsOnly(LINE.getUsageMessage())
-                .allSatisfy(help -> assertThat(help).contains("Commands:", "  demo ", "  node ", "  verify-proof "));
+                .allSatisfy(help -> assertThat(help)
+                        .contains("Commands:", "  demo ", "  node ", "  restore, import ", "  verify-proof "));
     }
 
     @Test

@@ -84,9 +84,13 @@ class RestoreTest {
     }
 
     private String[] restoring(String backup, String name) throws IOException {
+        return writing("restore", backup, name);
+    }
+
+    private String[] writing(String command, String backup, String name) throws IOException {
         Path settings = folder.resolve(name + ".conf");
         Files.writeString(settings, "autonet.data-dir = \"" + folder.resolve(name) + "\"");
-        return new String[] {"restore", folder.resolve(backup) + "", "--config", settings + "", "--json"};
+        return new String[] {command, folder.resolve(backup) + "", "--config", settings + "", "--json"};
     }
 
     @Test
@@ -201,7 +205,8 @@ class RestoreTest {
             new Exporter(new Before(GatewayLogSource.of(first.api()), late), note -> {})
                     .write(folder.resolve("backup"));
         }
-        assertThat(Main.run(restoring("backup", "second"))).isZero();
+        // JRN-16: the other name of the command.
+        assertThat(Main.run(writing("import", "backup", "second"))).isZero();
         try (Node second = node("second")) {
             NetworkClient client = second.client();
             while (Local.await(client.account(LATE), 60).state().balance().isZero()) {

@@ -8,14 +8,16 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-/** {@code ./autonet restore}: a backup becomes the journal of a network that has lost its own. */
+/** {@code ./autonet restore}, or {@code import}: a backup becomes the journal of a network that has lost its own. */
 @Command(
         name = "restore",
+        aliases = "import",
         mixinStandardHelpOptions = true,
         description = {
             "Verify a backup, and write it into the empty journal of a network whose nodes are all stopped.",
             "Its blobs go to the disk of the node with these settings; start that node first.",
-            "If it is interrupted, restore the same backup again."
+            "If it is interrupted, restore the same backup again.",
+            "autonet import is the same command. Both also take an export of the whole network."
         },
         footer = "Example: autonet restore backups/monday --config deploy/local/a.conf")
 public final class RestoreCommand implements Callable<Integer> {
