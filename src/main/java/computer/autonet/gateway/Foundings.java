@@ -60,7 +60,7 @@ final class Foundings {
                             ? CompletableFuture.completedFuture(null)
                             : CompletableFuture.failedFuture(Problem.of(
                                     Status.Code.RESOURCE_EXHAUSTED,
-                                    "NO_QUOTA",
+                                    Problem.NO_QUOTA,
                                     "in this hour " + FREE_PER_HOUR
                                             + " logs were begun here, and further ones only by signers with ATN",
                                     "put an ATN into your account, ask another node, or wait for an hour"));

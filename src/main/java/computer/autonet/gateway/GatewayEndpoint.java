@@ -105,6 +105,7 @@ import computer.autonet.v1.TryMessageResponse;
 import computer.autonet.v1.WatchRequest;
 import computer.autonet.v1.WatchResponse;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -229,6 +230,11 @@ public final class GatewayEndpoint implements GatewayService {
     public Source<SubmitAllResponse, NotUsed> submitAll(
             Source<SubmitAllRequest, NotUsed> requests, Supplier<Optional<Problem>> refusal) {
         return transfers.bounded(submissions.submitAll(transfers.arriving(requests), refusal));
+    }
+
+    /** Every outcome that a submission can have. */
+    public static List<String> submissionOutcomes() {
+        return Submissions.OUTCOMES;
     }
 
     /** @param observer called with the outcome of each submission: {@code ACCEPTED} or the code of the refusal */

@@ -21,6 +21,15 @@ public final class Problem extends StatusRuntimeException {
     /** Where one caller sends more than a node takes of it (GATE-25). */
     static final String TOO_MANY_REQUESTS = "TOO_MANY_REQUESTS";
 
+    /** Where a signer without ATN has had what a node gives for free. */
+    static final String NO_QUOTA = "NO_QUOTA";
+
+    /** Where the node cannot answer now. */
+    static final String UNAVAILABLE = "UNAVAILABLE";
+
+    /** Where the program is at fault (GATE-05). */
+    static final String INTERNAL = "INTERNAL";
+
     private static final String DOMAIN = "autonet.computer";
 
     private static final Metadata.Key<byte[]> TRAILER = Metadata.Key.of(DETAILS, Metadata.BINARY_BYTE_MARSHALLER);
@@ -91,7 +100,7 @@ public final class Problem extends StatusRuntimeException {
 
     /** The processes cannot be reached now; whether an act was recorded is open. */
     public static Problem unavailable(String detail, String remedy) {
-        return new Problem(Status.Code.UNAVAILABLE, "UNAVAILABLE", detail, remedy);
+        return new Problem(Status.Code.UNAVAILABLE, UNAVAILABLE, detail, remedy);
     }
 
     public static Problem of(Status.Code status, String reason, String detail, String remedy) {

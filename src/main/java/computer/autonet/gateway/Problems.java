@@ -75,7 +75,7 @@ public final class Problems {
         LOG.error("incident {}", incident, cause);
         return Problem.of(
                 Status.Code.INTERNAL,
-                "INTERNAL",
+                Problem.INTERNAL,
                 "incident " + incident,
                 "tell the node's operator the incident; the node's log says more");
     }
@@ -115,7 +115,7 @@ public final class Problems {
             case NO_QUOTA ->
                 Problem.of(
                         Status.Code.FAILED_PRECONDITION,
-                        "NO_QUOTA",
+                        Problem.NO_QUOTA,
                         detail,
                         "put ATN into its account, or wait for a day");
             case NOT_AS_CLAIMED ->

@@ -23,6 +23,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.apache.pekko.NotUsed;
 import org.apache.pekko.stream.javadsl.Source;
 import org.jspecify.annotations.Nullable;
@@ -37,6 +38,19 @@ final class Submissions {
 
     /** GATE-29: of one request, and of one call under way; the next is read when one of them has its outcome. */
     static final int MAX_TOGETHER = 256;
+
+    private static final String ACCEPTED = "ACCEPTED";
+
+    /** All that an observer is told: beside the codes of processes there are those of the gateway itself. */
+    static final List<String> OUTCOMES = Stream.concat(
+                    Stream.of(
+                            ACCEPTED,
+                            Problem.TOO_MANY_REQUESTS,
+                            Problem.NO_QUOTA,
+                            Problem.UNAVAILABLE,
+                            Problem.INTERNAL),
+                    Stream.of(Code.values()).map(Code::name))
+            .toList();
 
     private static final Duration GATHERING = Duration.ofMillis(2);
 
@@ -87,7 +101,7 @@ final class Submissions {
                 .whenComplete((receipt, failure) -> {
                     if (failure == null) {
                         sent.note(receipt);
-                        observer.accept("ACCEPTED");
+                        observer.accept(ACCEPTED);
                     }
                 })
                 .exceptionallyCompose(failure -> {

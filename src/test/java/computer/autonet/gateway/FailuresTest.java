@@ -62,8 +62,10 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -72,6 +74,7 @@ import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.stream.javadsl.Sink;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -92,6 +95,7 @@ class FailuresTest {
     private static GatewayServiceClient client;
     private static final ScriptedLog LOG = new ScriptedLog();
     private static final AtomicBoolean SERVING = new AtomicBoolean(true);
+    private static final Set<String> OUTCOMES = ConcurrentHashMap.newKeySet();
 
     private static <T> CompletionStage<T> failed(Throwable failure) {
         return CompletableFuture.failedFuture(failure);
@@ -116,8 +120,15 @@ class FailuresTest {
                 trainer,
                 address -> CompletableFuture.completedFuture(Optional.empty()),
                 () -> CompletableFuture.completedFuture(ListMembersResponse.getDefaultInstance()));
+        endpoint.observeSubmissions(OUTCOMES::add);
         binding = await(GrpcBinding.bind(system, "127.0.0.1", 0, endpoint, storage.overlay(), SERVING::get));
         client = GatewayServiceClient.create(LiveNode.settings(system, binding), system);
+    }
+
+    /** A node has a series for each of them from its start. */
+    @AfterEach
+    void eachOutcomeWasNamedBeforehand() {
+        assertThat(OUTCOMES).isSubsetOf(GatewayEndpoint.submissionOutcomes());
     }
 
     @AfterAll

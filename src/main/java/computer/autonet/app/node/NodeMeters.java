@@ -34,7 +34,11 @@ record NodeMeters(
     }
 
     void register(Metrics metrics) {
-        metrics.expect("autonet.submissions", "Messages submitted here, by what became of them", "outcome", "ACCEPTED");
+        metrics.expect(
+                "autonet.submissions",
+                "Messages submitted here, by what became of them",
+                "outcome",
+                GatewayEndpoint.submissionOutcomes().toArray(String[]::new));
         metrics.expect(
                 "autonet.projects",
                 "Projects that this node works for, by what happened to them",

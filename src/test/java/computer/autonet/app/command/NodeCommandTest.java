@@ -66,6 +66,11 @@ class NodeCommandTest {
                             "autonet_rounds_total{outcome=\"void\"} 0.0")
                     .contains("autonet_projects_total{outcome=\"joined\"} 0.0")
                     .contains(
+                            "autonet_submissions_total{outcome=\"BAD_SIGNATURE\"} 0.0",
+                            "autonet_submissions_total{outcome=\"TOO_MANY_REQUESTS\"} 0.0",
+                            "autonet_submissions_total{outcome=\"NO_QUOTA\"} 0.0",
+                            "autonet_submissions_total{outcome=\"INTERNAL\"} 0.0")
+                    .contains(
                             "autonet_atn_total{flow=\"staked\"} 0.0",
                             "autonet_atn_total{flow=\"charged\"} 0.0",
                             "autonet_atn_total{flow=\"earned\"} 0.0")
