@@ -3,6 +3,8 @@ package computer.autonet.app;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -55,7 +57,7 @@ class DeployTest {
     }
 
     @Test
-    void theImageWithoutPyTorchIsSmallAndTheSameAtEachBuild() throws Exception {
+    void theImageWithoutPyTorchIsSmallRunsWithoutRightsHasItsBillAndIsTheSameAtEachBuild() throws Exception {
         assumeTrue(
                 System.getProperty("os.name").equals("Linux")
                         && Files.isDirectory(Path.of(System.getProperty("java.home"), "jmods")),
@@ -69,6 +71,34 @@ class DeployTest {
         assertThat(Path.of("target/image/program/autonet/run"))
                 .as("what java is started with")
                 .isNotEmptyFile();
+        runsWithoutRightsAndHasItsBill(image);
+    }
+
+    private static void runsWithoutRightsAndHasItsBill(Path image) throws Exception {
+        Path place = Files.createDirectory(image.resolveSibling("unpacked"));
+        says(place, "tar", "-xf", image.toString());
+        JsonNode manifest = json(blob(place, json(place.resolve("index.json")).at("/manifests/0")));
+        assertThat(json(blob(place, manifest.path("config"))).at("/config/User").asText())
+                .as("numbers, since Kubernetes cannot tell whether a name is root")
+                .matches("[1-9][0-9]*:[1-9][0-9]*");
+
+        for (JsonNode layer : manifest.path("layers")) {
+            says(place, "tar", "-xzf", blob(place, layer).toString(), "--exclude=jre", "--exclude=lib*");
+        }
+        JsonNode bill = json(place.resolve("autonet/bill-of-materials.json"));
+        assertThat(bill.path("bomFormat").asText()).isEqualTo("CycloneDX");
+        assertThat(bill.at("/metadata/component/name").asText()).isEqualTo("autonet");
+        assertThat(bill.path("components").findValuesAsText("name")).contains("picocli", "rocksdbjni");
+    }
+
+    /** The file that an OCI descriptor names. */
+    private static Path blob(Path unpacked, JsonNode descriptor) {
+        return unpacked.resolve("blobs")
+                .resolve(descriptor.path("digest").asText().replace(':', '/'));
+    }
+
+    private static JsonNode json(Path file) throws IOException {
+        return new ObjectMapper().readTree(file.toFile());
     }
 
     private static String digest(String said) {
