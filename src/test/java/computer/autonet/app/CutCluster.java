@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import computer.autonet.cli.GatewayLogSource;
+import computer.autonet.client.NetworkClient;
 import computer.autonet.client.NodeGateway;
 import computer.autonet.testkit.Flood;
 import computer.autonet.testkit.Forked;
@@ -12,11 +13,16 @@ import computer.autonet.testkit.Namespaces;
 import computer.autonet.testkit.Payments;
 import computer.autonet.testkit.TestCassandra;
 import computer.autonet.testkit.ThreeNodes;
+import computer.autonet.v1.GatewayServiceClient;
+import io.grpc.Status;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 
 /** Three nodes with a network namespace each, of which one is cut off from the others, as often as a test wants. */
 final class CutCluster implements AutoCloseable {
@@ -59,10 +65,10 @@ final class CutCluster implements AutoCloseable {
         }
     }
 
-    /** Far more than our clients send, and less than a stranger can on a busy machine. */
+    /** A client pays at most seven times a second. This is well above that, and less than a stranger can on a busy machine. */
     private static ThreeNodes.Place limited(ThreeNodes.Place place) {
         List<String> prefix = new ArrayList<>(place.prefix());
-        prefix.addAll(List.of("env", "AUTONET_GATEWAY_REQUESTS_PER_ADDRESS=50"));
+        prefix.addAll(List.of("env", "AUTONET_GATEWAY_REQUESTS_PER_ADDRESS=20"));
         return new ThreeNodes.Place(place.host(), prefix);
     }
 
@@ -73,7 +79,7 @@ final class CutCluster implements AutoCloseable {
      * @return how much was acknowledged at each gateway
      */
     List<Integer> cut(int node, boolean bothWays) throws Exception {
-        List<Payments> payments = pay();
+        List<Payments> payments = pay(stranger::client);
         List<Payments> others = new ArrayList<>(payments);
         Payments own = others.remove(node);
         await(payments, 10);
@@ -126,11 +132,15 @@ final class CutCluster implements AutoCloseable {
 
     /**
      * A stranger asks a node as much as it can, and is refused by the limit of its address, while clients pay at all three.
+     * Each of their payments is acknowledged, and no limit refuses any of their calls.
      *
      * @return within which time 99 of 100 payments were acknowledged before, and meanwhile
      */
     List<Duration> flood() throws Exception {
-        List<Payments> payments = pay();
+        // A client repeats what a limit refuses, so its payments alone would not show that.
+        Queue<Status> failures = new ConcurrentLinkedQueue<>();
+        List<Payments> payments =
+                pay(gateway -> stranger.client(gateway, failure -> failures.add(Status.fromThrowable(failure))));
         await(payments, 1);
         long calm = System.nanoTime();
         await(payments, MEANWHILE);
@@ -152,15 +162,18 @@ final class CutCluster implements AutoCloseable {
                             .contains(
                                     "TOO_MANY_REQUESTS", "requests a second", "autonet.gateway.requests-per-address"));
             assertThat(payments).extracting(Payments::failed).containsOnly(0);
+            assertThat(failures)
+                    .as("calls of others that a limit refused")
+                    .noneMatch(failure -> failure.getCode() == Status.Code.RESOURCE_EXHAUSTED);
             return List.of(before, Payments.almostAll(payments, flooded));
         }
     }
 
     /** From now on, at all three. */
-    private List<Payments> pay() {
+    private List<Payments> pay(Function<GatewayServiceClient, NetworkClient> clients) {
         List<Payments> payments = new ArrayList<>();
         for (int i = 0; i < ThreeNodes.NAMES.size(); i++) {
-            var client = stranger.client(stranger.gateway(lan.host(i), cluster.gateways.get(i)));
+            var client = clients.apply(stranger.gateway(lan.host(i), cluster.gateways.get(i)));
             payments.add(new Payments(client, cluster.keys(i).signer("proposer")));
         }
         paid.addAll(payments);

@@ -2,10 +2,12 @@ package computer.autonet.testkit;
 
 import com.typesafe.config.ConfigFactory;
 import computer.autonet.base.HostPort;
+import computer.autonet.client.GatewayApi;
 import computer.autonet.client.NetworkClient;
 import computer.autonet.client.RemoteGateway;
 import computer.autonet.v1.GatewayServiceClient;
 import java.io.IOException;
+import java.lang.reflect.Proxy;
 import java.net.BindException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -19,6 +21,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import org.apache.pekko.actor.ActorSystem;
 import org.apache.pekko.grpc.GrpcClientSettings;
 import org.apache.pekko.stream.Materializer;
@@ -52,9 +55,29 @@ public final class Local implements AutoCloseable {
     }
 
     public NetworkClient client(GatewayServiceClient gateway) {
+        return new NetworkClient(remote(gateway));
+    }
+
+    /** @param failures told of each call with one answer that fails, also if the client then repeats it */
+    public NetworkClient client(GatewayServiceClient gateway, Consumer<Throwable> failures) {
+        GatewayApi remote = remote(gateway);
+        return new NetworkClient((GatewayApi) Proxy.newProxyInstance(
+                GatewayApi.class.getClassLoader(), new Class<?>[] {GatewayApi.class}, (proxy, method, arguments) -> {
+                    Object result = method.invoke(remote, arguments);
+                    return result instanceof CompletionStage<?> call
+                            ? call.whenComplete((answer, failure) -> {
+                                if (failure != null) {
+                                    failures.accept(failure);
+                                }
+                            })
+                            : result;
+                }));
+    }
+
+    private RemoteGateway remote(GatewayServiceClient gateway) {
         var remote = RemoteGateway.at(Objects.requireNonNull(places.get(gateway)), Duration.ofMinutes(1));
         remotes.add(remote);
-        return new NetworkClient(remote);
+        return remote;
     }
 
     public Materializer materializer() {
