@@ -23,11 +23,15 @@ export function facts(pairs) {
   return el('dl', {}, pairs.filter(([, value]) => value !== undefined && value !== '').map(([name, value]) => [el('dt', {}, name), el('dd', {}, value)]));
 }
 
+/** A longer text gets a wide column on a narrow screen: else its row would be high, and empty where the reader looks. */
+const PROSE = 30;
+
 /** @param columns names; one that begins with # has numbers */
 export function table(caption, columns, rows) {
   if (!rows.length) return el('p', {}, `${caption}: none.`);
   const numeric = columns.map(column => column.startsWith('#'));
-  const cell = (value, at) => el('td', { class: numeric[at] ? 'number' : undefined }, value ?? '');
+  const prose = value => typeof value === 'string' && value.length > PROSE ? 'prose' : undefined;
+  const cell = (value, at) => el('td', { class: numeric[at] ? 'number' : prose(value) }, value ?? '');
   return el('div', { class: 'scroll', tabindex: '0', role: 'region', 'aria-label': caption },
     el('table', {},
       el('caption', {}, caption),
