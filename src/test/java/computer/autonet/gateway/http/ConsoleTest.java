@@ -10,16 +10,19 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Asset;
 import computer.autonet.base.Hash;
+import computer.autonet.base.HostPort;
 import computer.autonet.base.ProcessId;
 import computer.autonet.base.Tables;
 import computer.autonet.client.NetworkClient;
 import computer.autonet.client.NodeGateway;
+import computer.autonet.client.RemoteGateway;
 import computer.autonet.gateway.LiveNode;
 import computer.autonet.protocol.account.AccountCommand;
 import computer.autonet.protocol.charter.Alternative;
 import computer.autonet.protocol.charter.Charter;
 import computer.autonet.protocol.charter.Electorate;
 import computer.autonet.protocol.charter.Procedure;
+import computer.autonet.protocol.committee.SignedCertificate;
 import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.dao.DaoCommand;
 import computer.autonet.protocol.problem.Piece;
@@ -28,6 +31,7 @@ import computer.autonet.protocol.problem.ProblemCommand;
 import computer.autonet.protocol.problem.ProblemTerms;
 import computer.autonet.protocol.problem.Reducer;
 import computer.autonet.testkit.Forked;
+import computer.autonet.testkit.Local;
 import java.io.BufferedReader;
 import java.io.File;
 import java.io.IOException;
@@ -38,6 +42,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
@@ -54,6 +59,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class ConsoleTest {
     private static final Path LIBRARIES = Path.of("contracts");
+    private static final Path SCREENSHOTS = Path.of("target", "console").toAbsolutePath();
 
     @TempDir
     private Path directory;
@@ -85,6 +91,7 @@ class ConsoleTest {
                     .join();
             String address = "http://127.0.0.1:" + binding.address().getPort();
             assertThat(views(
+                            "organisation",
                             address,
                             "#/",
                             "Principles",
@@ -97,7 +104,7 @@ class ConsoleTest {
                             "#/identity/" + ADA.identity(),
                             "balance",
                             "#/nodes",
-                            "processes in memory|3.4 MB|Room that nodes offer|Committee",
+                            "processes in memory|3.4 MB|Room that nodes offer|Committee|Nothing is certified yet",
                             "#/processes",
                             "problem",
                             "#/nowhere",
@@ -108,19 +115,20 @@ class ConsoleTest {
             for (int more = 0; more < 100; more++) {
                 pose(client);
             }
-            assertThat(views(address, "#/organisations", "The first 100 of 101"))
+            assertThat(views("many", address, "#/organisations", "The first 100 of 101"))
                     .isEqualTo("passed: 3\n");
             binding.unbind(Duration.ofSeconds(5)).toCompletableFuture().join();
         }
     }
 
     @Test
-    void http10AProjectsPagesShowWhoEarnedWhatAndWhy() throws Exception {
+    void http10AProjectsPagesShowWhoEarnedWhatAndWhyAndThatOfNodesTheLastCertificate() throws Exception {
         try (Forked demo = served("--adversary", "solver:silent")) {
             String address = demo.await("watch it at ", 60).replace("/console/", "");
             String project = demo.await("project ", 60);
-            demo.await("serving at", 180);
+            String gateway = demo.await("serving at", 180).strip().replaceFirst(" .*", "");
             assertThat(views(
+                            "digits",
                             address,
                             "#/projects",
                             "2 of 2|which repeat each training|proposers judge",
@@ -129,6 +137,8 @@ class ConsoleTest {
                             "#/process/" + task(address, project),
                             "By solver and coordinator|which repeat each training|proposers judge"))
                     .isEqualTo("passed: 9\n");
+            assertThat(views("digits", address, "#/nodes", "epoch|present|" + lastCertificate(gateway)))
+                    .isEqualTo("passed: 3\n");
         }
     }
 
@@ -138,7 +148,11 @@ class ConsoleTest {
             String address = demo.await("watch it at ", 60).replace("/console/", "");
             String project = demo.await("project ", 60);
             demo.await("serving at", 180);
-            assertThat(views(address, "#/process/" + project, "accuracy by round|loss by round|On the 100 examples"))
+            assertThat(views(
+                            "fashion",
+                            address,
+                            "#/process/" + project,
+                            "accuracy by round|loss by round|On the 100 examples"))
                     .isEqualTo("passed: 3\n");
         }
     }
@@ -154,6 +168,21 @@ class ConsoleTest {
                 directory.resolve("demo").toString()));
         arguments.addAll(List.of(more));
         return Forked.start(directory.resolve("output"), List.of(), arguments.toArray(String[]::new));
+    }
+
+    /** Its time and roots, as a client reads them. The demo's committee has certified while the rounds waited for the silent solver. */
+    private static String lastCertificate(String gateway) {
+        try (RemoteGateway remote = RemoteGateway.at(HostPort.parse(gateway), Duration.ofMinutes(1))) {
+            SignedCertificate last = Local.await(new NetworkClient(remote).committee(), 60)
+                    .state()
+                    .certification()
+                    .last()
+                    .orElseThrow(() -> new AssertionError("the demo has certified nothing"));
+            String until =
+                    Instant.ofEpochSecond(last.atMillis() / 1000).toString().replace('T', ' ');
+            return until + "|" + last.certificate().logRoot() + "|"
+                    + last.certificate().stateRoot();
+        }
     }
 
     /** The first one that the project's state names. */
@@ -212,9 +241,13 @@ class ConsoleTest {
                 .join();
     }
 
-    /** @param pages each with the texts that must stand on it, between them | */
-    private static String views(String address, String... pages) throws Exception {
-        var arguments = new ArrayList<>(List.of(address));
+    /**
+     * @param name of the folder for the screenshots
+     * @param pages each with the texts that must stand on it, between them |
+     */
+    private static String views(String name, String address, String... pages) throws Exception {
+        var arguments =
+                new ArrayList<>(List.of(address, SCREENSHOTS.resolve(name).toString()));
         arguments.addAll(List.of(pages));
         return run("/console.mjs", () -> {}, arguments.toArray(String[]::new));
     }

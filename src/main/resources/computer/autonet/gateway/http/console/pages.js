@@ -99,6 +99,14 @@ const hosted = ({ hosting }) => hosting ? [String(hosting.shards ?? 0), String(h
 const offered = node => (node.offers ?? []).filter(({ service }) => service === 'storage')
   .map(({ capacity, price }) => [node.address || 'this node', person(node.identity), size(capacity), price]);
 
+/** In the words of committee show. A member that is present has no last epoch. */
+const presence = ({ leaving, toEpoch }) => leaving ? 'leaving' : BigInt(toEpoch) > 10n ** 15n ? 'present' : 'away';
+
+const certificate = ({ certificate: { number, entries, logRoot, stateRoot }, atMillis, signatures }) => facts([
+  ['number', String(number)], ['certified until', time(atMillis)], ['new entries', String(entries)],
+  ['log root', el('code', {}, hex(logRoot))], ['state root', el('code', {}, hex(stateRoot))],
+  ['signed by', signatures.flatMap(({ key }) => [person(key), ' '])]]);
+
 async function nodes() {
   const [{ members: cluster = [] }, overlay] = await Promise.all([get('ListMembers'), get('GetOverlay')]);
   const asked = cluster.find(({ disk }) => disk);
@@ -119,11 +127,11 @@ async function nodes() {
       section('Overlay', table('Nodes that this one knows', ['address', 'identity', 'zone', 'answers in'],
         [...(overlay.self ? [row(overlay.self, true)] : []), ...(overlay.nodes ?? []).map(node => row(node, false))])),
       section('Committee', committee
-        ? [facts([['process', link(committee.id)], ['epoch', String(committee.state.epoch ?? '')],
-          ['last certificate', certified ? `${certified.certificate.number}, ${time(certified.atMillis)}` : 'none yet']]),
-        table('Members', ['member', '#stake in ATN', 'present'], (committee.state.members ?? []).map(({ key, value }) =>
-          [person(key), atn(value.stake), value.present ? 'yes' : 'no']))]
+        ? [facts([['process', link(committee.id)], ['epoch', String(Number(committee.state.beacon.epoch) + 1)]]),
+        table('Members', ['member', '#stake in ATN', 'presence'], (committee.state.members ?? []).map(({ key, value }) =>
+          [person(key), atn(value.stake), presence(value)]))]
         : el('p', {}, 'Nobody has enrolled yet.')),
+      section('Last certificate', certified ? certificate(certified) : el('p', {}, 'Nothing is certified yet.')),
     ],
   };
 }
