@@ -20,8 +20,8 @@ public final class Partition {
 
     private static final int LEAST_PART = 60;
     private static final int MOST_PART = 200;
-    /** A set large enough for larger parts still lasts this many rounds. */
-    private static final int AIMED_ROUNDS = 40;
+    /** A set large enough for larger parts still lasts this many rounds. With smaller parts, chance rejects more honest updates. */
+    private static final int AIMED_ROUNDS = 20;
     /** Below this a solver has nothing to learn from. */
     private static final int LEAST_SHARE = 10;
 

@@ -60,8 +60,8 @@ class PartitionTest {
         Partition partition = Partition.of(DataSets.fashion(), 1);
 
         assertThat(partition.test()).isEqualTo(DataSets.fashion().test().orElseThrow());
-        assertThat(partition.maxRounds()).isEqualTo(40);
-        assertThat(partition.truth(39).count()).isEqualTo(100);
+        assertThat(partition.maxRounds()).isEqualTo(20);
+        assertThat(partition.truth(19).count()).isEqualTo(200);
         assertThat(partition.central().count()).isEqualTo(6_000);
     }
 

@@ -188,11 +188,13 @@ class ConsoleTest {
     /** The first one that the project's state names. */
     private static String task(String address, String project) throws Exception {
         URI uri = URI.create(address + "/v1/GetProcess?max_rows=10&process=" + project);
-        String hash = new ObjectMapper()
-                .readTree(uri.toURL())
-                .at("/decoded/founded/summaries/0/task/hash")
-                .asText();
-        return "task:" + Hash.of(Base64.getDecoder().decode(hash));
+        try (InputStream answer = uri.toURL().openStream()) {
+            String hash = new ObjectMapper()
+                    .readTree(answer)
+                    .at("/decoded/founded/summaries/0/task/hash")
+                    .asText();
+            return "task:" + Hash.of(Base64.getDecoder().decode(hash));
+        }
     }
 
     private static ProcessId found(NetworkClient client) {
