@@ -25,6 +25,7 @@ import computer.autonet.protocol.committee.CommitteeState;
 import computer.autonet.protocol.crypto.Ed25519Key;
 import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.law.Law;
+import computer.autonet.protocol.law.Parameter;
 import computer.autonet.protocol.learning.Parameters;
 import computer.autonet.protocol.process.Event;
 import computer.autonet.protocol.project.Earning;
@@ -77,6 +78,9 @@ final class Workshop {
     /** A client waits for a lost answer for up to 25 s: whoever loses two or three in a row is not silent yet. */
     private static final PhaseTimes PHASES = new PhaseTimes(120_000, 120_000, 120_000, 120_000, 120_000, 120_000);
 
+    /** Nor is a member of the committee: with the usual 20 s, two lost answers in a row cost it the charge for silence. */
+    private static final Law LAW = Law.FIRST.with(Parameter.BEACON_TIME, 120_000);
+
     private final long seed;
     private final boolean peaceful;
     private final World world;
@@ -96,13 +100,13 @@ final class Workshop {
     private @Nullable ProcessId project;
 
     Workshop(long seed) {
-        this(seed, 0, Behaviour.HONEST, ROUNDS, TRAINING_MILLIS, Law.FIRST);
+        this(seed, 0, Behaviour.HONEST, ROUNDS, TRAINING_MILLIS, LAW);
         // What this finds is rare, and it costs as much as all else.
         machines.forEach(machine -> machine.certifies = seed % 5 == 0);
     }
 
     Workshop(long seed, int person, Behaviour behaviour, int rounds) {
-        this(seed, person, behaviour, rounds, TRAINING_MILLIS, Law.FIRST);
+        this(seed, person, behaviour, rounds, TRAINING_MILLIS, LAW);
     }
 
     /**
@@ -121,7 +125,7 @@ final class Workshop {
 
     /** A project in which these cheat, and everybody has a seat. */
     Workshop(long seed, SortedMap<Integer, Behaviour> cheats, int rounds) {
-        this(seed, cheats, rounds, true, TRAINING_MILLIS, Law.FIRST);
+        this(seed, cheats, rounds, true, TRAINING_MILLIS, LAW);
     }
 
     private Workshop(
