@@ -8,7 +8,8 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** Who fell short in an attempt at a round, and whose update was left out, as the lines of a node and of the demo name them (NODE-09). */
-public record RoundRemarks(List<Identity> unaveraged, List<Identity> rejected, List<Identity> silent, List<Identity> forged) {
+public record RoundRemarks(
+        List<Identity> unaveraged, List<Identity> rejected, List<Identity> silent, List<Identity> forged) {
     public RoundRemarks {
         unaveraged = List.copyOf(unaveraged);
         rejected = List.copyOf(rejected);
@@ -26,7 +27,8 @@ public record RoundRemarks(List<Identity> unaveraged, List<Identity> rejected, L
 
     /** The end of a line, such as {@code " (rejected: a, b) (silent: c)"}; empty where there is nothing to say. */
     public String text(Function<Identity, String> name) {
-        return group("not averaged", unaveraged, name) + group("rejected", rejected, name)
+        return group("not averaged", unaveraged, name)
+                + group("rejected", rejected, name)
                 + group("silent", silent, name)
                 + group("forged, slashed", forged, name);
     }

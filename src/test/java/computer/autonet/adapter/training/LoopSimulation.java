@@ -323,7 +323,7 @@ final class LoopSimulation {
             run.known = new ArrayList<>(List.of(run.base));
             run.known.addAll(bySolver.values());
             bySolver.keySet().retainAll(scores.keySet());
-            found.unaveraged().forEach(bySolver::remove);
+            bySolver.keySet().removeAll(found.unaveraged());
             run.base = FedAvg.of(weight).aggregate(run.base, bySolver);
             perRound.add(accuracy(recipe.model(), run.base, partition.test()));
         }
