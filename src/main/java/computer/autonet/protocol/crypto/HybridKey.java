@@ -2,6 +2,7 @@ package computer.autonet.protocol.crypto;
 
 import computer.autonet.base.Bytes;
 import java.util.Arrays;
+import java.util.Optional;
 import org.bouncycastle.crypto.SecretWithEncapsulation;
 import org.bouncycastle.crypto.digests.SHA3Digest;
 import org.bouncycastle.crypto.digests.SHAKEDigest;
@@ -70,6 +71,11 @@ public final class HybridKey {
 
     /** Whether anybody can encrypt to these bytes (FIPS 203, 7.2; and no point of small order). */
     public static boolean isPublicKey(Bytes key) {
+        byte[] any = new byte[WORD];
+        return hasLatticeKey(key) && X25519.calculateAgreement(any, 0, key.toArray(), LATTICE_SIZE, new byte[WORD], 0);
+    }
+
+    private static boolean hasLatticeKey(Bytes key) {
         if (key.size() != PUBLIC_SIZE) {
             return false;
         }
@@ -81,36 +87,36 @@ public final class HybridKey {
                 return false;
             }
         }
-        byte[] any = new byte[WORD];
-        any[0] = 8;
-        return X25519.calculateAgreement(any, 0, raw, LATTICE_SIZE, new byte[WORD], 0);
+        return true;
     }
 
     /**
-     * A fresh secret for the holder of a public key.
+     * A fresh secret for the holder of a public key; nothing if that is none ({@link #isPublicKey}).
      *
      * @param entropy 64 random bytes, used once
-     * @throws IllegalArgumentException if that is no public key, or not 64 bytes
+     * @throws IllegalArgumentException if these are not 64 bytes
      */
-    public static Encapsulated encapsulate(Bytes publicKey, byte[] entropy) {
-        if (!isPublicKey(publicKey) || entropy.length != ENTROPY_SIZE) {
-            throw new IllegalArgumentException(
-                    "encrypt to a public key of 1,216 bytes with 64 random ones, not " + entropy.length);
+    public static Optional<Encapsulated> encapsulate(Bytes publicKey, byte[] entropy) {
+        if (entropy.length != ENTROPY_SIZE) {
+            throw new IllegalArgumentException("encrypt with 64 random bytes, not " + entropy.length);
         }
         byte[] raw = publicKey.toArray();
+        byte[] ephemeral = Arrays.copyOfRange(entropy, WORD, 2 * WORD);
+        byte[] agreed = new byte[WORD];
+        // With any scalar, the agreement fails for the points of small order and for no others (RFC 7748, 6.1).
+        if (!hasLatticeKey(publicKey) || !X25519.calculateAgreement(ephemeral, 0, raw, LATTICE_SIZE, agreed, 0)) {
+            return Optional.empty();
+        }
         var receiver =
                 new MLKEMPublicKeyParameters(MLKEMParameters.ml_kem_768, Arrays.copyOfRange(raw, 0, LATTICE_SIZE));
         SecretWithEncapsulation latticePart =
                 MLKEMGenerator.internalGenerateEncapsulated(receiver, Arrays.copyOfRange(entropy, 0, WORD));
-        byte[] ephemeral = Arrays.copyOfRange(entropy, WORD, 2 * WORD);
         byte[] share = new byte[WORD];
         X25519.scalarMultBase(ephemeral, 0, share, 0);
-        byte[] agreed = new byte[WORD];
-        X25519.calculateAgreement(ephemeral, 0, raw, LATTICE_SIZE, agreed, 0);
         byte[] point = Arrays.copyOfRange(raw, LATTICE_SIZE, PUBLIC_SIZE);
-        return new Encapsulated(
+        return Optional.of(new Encapsulated(
                 Bytes.of(join(latticePart.getEncapsulation(), share)),
-                combined(latticePart.getSecret(), agreed, share, point));
+                combined(latticePart.getSecret(), agreed, share, point)));
     }
 
     /**

@@ -32,15 +32,23 @@ public final class SaltShares {
      * @throws IllegalArgumentException if one is no public key of {@link HybridKey}
      */
     public static byte[] of(Salt salt, List<Bytes> keys) {
+        return made(salt, keys)
+                .orElseThrow(() -> new IllegalArgumentException("share a salt with X-Wing public keys only"));
+    }
+
+    private static Optional<byte[]> made(Salt salt, List<Bytes> keys) {
         var shares = new ByteArrayOutputStream(size(keys.size()));
         for (Bytes key : keys) {
             byte[] entropy = Hkdf.derive(salt.toArray(), DOMAIN, key.toArray(), HybridKey.ENTROPY_SIZE);
-            HybridKey.Encapsulated told = HybridKey.encapsulate(key, entropy);
+            Optional<HybridKey.Encapsulated> told = HybridKey.encapsulate(key, entropy);
+            if (told.isEmpty()) {
+                return Optional.empty();
+            }
             shares.writeBytes(key.toArray());
-            shares.writeBytes(told.ciphertext().toArray());
-            shares.writeBytes(Sealing.seal(Salt.of(told.secret().toArray()), salt.toArray()));
+            shares.writeBytes(told.get().ciphertext().toArray());
+            shares.writeBytes(Sealing.seal(Salt.of(told.get().secret().toArray()), salt.toArray()));
         }
-        return shares.toByteArray();
+        return Optional.of(shares.toByteArray());
     }
 
     /** Each holder's public key, as far as these are shares at all. */
@@ -67,25 +75,24 @@ public final class SaltShares {
             return Optional.empty();
         }
         Optional<Salt> salt = Optional.empty();
-        var keys = new ArrayList<Bytes>();
         for (int i = 0; i < holders.size(); i++) {
             int from = i * SHARE_SIZE;
             Bytes key = Bytes.of(Arrays.copyOfRange(shares, from, from + HybridKey.PUBLIC_SIZE));
-            if (!Hash.digest(key.toArray()).equals(holders.get(i)) || !HybridKey.isPublicKey(key)) {
+            if (!Hash.digest(key.toArray()).equals(holders.get(i))) {
                 return Optional.empty();
             }
             if (salt.isEmpty() && key.equals(own.publicKey())) {
                 salt = opened(own, Arrays.copyOfRange(shares, from + HybridKey.PUBLIC_SIZE, from + SHARE_SIZE));
             }
-            keys.add(key);
         }
-        return salt.filter(read -> Arrays.equals(of(read, keys), shares));
+        return salt.filter(read -> are(read, shares));
     }
 
     /** Whether these are shares of that salt: then their holders read what somebody does who has it from elsewhere. */
     public static boolean are(Salt salt, byte[] shares) {
-        List<Bytes> keys = keys(shares);
-        return keys.stream().allMatch(HybridKey::isPublicKey) && Arrays.equals(of(salt, keys), shares);
+        return made(salt, keys(shares))
+                .filter(right -> Arrays.equals(right, shares))
+                .isPresent();
     }
 
     private static Optional<Salt> opened(HybridKey own, byte[] share) {

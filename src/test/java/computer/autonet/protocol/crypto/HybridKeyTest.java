@@ -1,11 +1,11 @@
 package computer.autonet.protocol.crypto;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import computer.autonet.base.Bytes;
 import computer.autonet.base.Hash;
 import java.util.Arrays;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class HybridKeyTest {
@@ -21,14 +21,16 @@ class HybridKeyTest {
     void key03TheDraftsVectorIsReproduced() {
         assertThat(key.publicKey().toHex())
                 .startsWith("e2236b35a8c24b39b10aa1323a96a919a2ced88400633a7b07131713fc14b2b5");
-        var sent = HybridKey.encapsulate(key.publicKey(), Bytes.ofHex(ENTROPY).toArray());
+        var sent = HybridKey.encapsulate(key.publicKey(), Bytes.ofHex(ENTROPY).toArray())
+                .orElseThrow();
         assertThat(sent.secret().toHex()).isEqualTo("d2df0522128f09dd8e2c92b1e905c793d8f57a54c3da25861f10bf4ca613e384");
         assertThat(key.decapsulate(sent.ciphertext())).isEqualTo(sent.secret());
     }
 
     @Test
     void anotherKeyAndAnotherCiphertextGiveAnotherSecret() {
-        var sent = HybridKey.encapsulate(key.publicKey(), Bytes.ofHex(ENTROPY).toArray());
+        var sent = HybridKey.encapsulate(key.publicKey(), Bytes.ofHex(ENTROPY).toArray())
+                .orElseThrow();
         var other = HybridKey.ofSeed(Hash.digest("other").toArray());
         assertThat(other.decapsulate(sent.ciphertext())).isNotEqualTo(sent.secret());
         for (int at : new int[] {0, 1_087, 1_088, 1_119}) {
@@ -53,7 +55,13 @@ class HybridKeyTest {
         assertThat(HybridKey.isPublicKey(Bytes.of(small)))
                 .as("a point of small order")
                 .isFalse();
-        assertThatThrownBy(() -> HybridKey.encapsulate(Bytes.of(small), new byte[64]))
-                .isInstanceOf(IllegalArgumentException.class);
+        byte[] ofOrderFour = small.clone();
+        ofOrderFour[1_184] = 1;
+        for (byte[] none : List.of(large, small, ofOrderFour, new byte[3])) {
+            assertThat(HybridKey.isPublicKey(Bytes.of(none))).isFalse();
+            assertThat(HybridKey.encapsulate(
+                            Bytes.of(none), Bytes.ofHex(ENTROPY).toArray()))
+                    .isEmpty();
+        }
     }
 }
