@@ -112,7 +112,7 @@ class LoopQualityTest {
         assertThat(outcomes).allMatch(outcome -> outcome.lowestHonestUsefulness() > 0.25);
     }
 
-    /** Only one seed and half the rounds, because of the time; docs/spec/training.md has the whole measurement. */
+    /** Only one seed and half the rounds, because of the time; docs/measurements.md has the whole measurement. */
     @Tag("slow")
     @Tag("computing")
     @Test

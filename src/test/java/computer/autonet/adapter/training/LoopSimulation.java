@@ -29,7 +29,7 @@ import java.util.stream.LongStream;
 /**
  * The learning part of the loop without the network: three honest solvers, at most one kind of adversary, and each round
  * judged, averaged and paid by the rules for public or for private data. It repeats no training, so with public data it is right
- * only for solvers that train as they should. Run as a program it prints the figures of docs/spec/training.md.
+ * only for solvers that train as they should. Run as a program it prints figures of docs/spec/scoring.md.
  */
 final class LoopSimulation {
     /** What the terms of a project say about its solvers' data (PROJ-24). */
