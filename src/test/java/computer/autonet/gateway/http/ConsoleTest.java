@@ -152,7 +152,7 @@ class ConsoleTest {
                             "fashion",
                             address,
                             "#/process/" + project,
-                            "accuracy by round|loss by round|On the 100 examples"))
+                            "accuracy by round|loss by round|On the 200 examples"))
                     .isEqualTo("passed: 3\n");
         }
     }
