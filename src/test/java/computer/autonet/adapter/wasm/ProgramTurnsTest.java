@@ -33,12 +33,9 @@ class ProgramTurnsTest {
 
     private static final BlobId LUA = BlobId.of(Lua.MODULE.toArray());
 
-    /** Fills its memory again and again. */
     private static final Bytes ENDLESS = Bytes.of(new TestModule()
             .bytes(new ModuleWriter()
-                    .octets(Opcode.LOOP, Opcode.NO_RESULT, Opcode.I32_CONST, 0, Opcode.I32_CONST, 1, Opcode.I32_CONST)
-                    .signed(1 << 16)
-                    .octets(Opcode.BULK, Opcode.MEMORY_FILL, 0, Opcode.BR, 0, Opcode.END, Opcode.I64_CONST, 0)));
+                    .octets(Opcode.LOOP, Opcode.NO_RESULT, Opcode.BR, 0, Opcode.END, Opcode.I64_CONST, 0)));
 
     private static final Evaluator.Shelf SHELF = new Evaluator.Shelf() {
         @Override
