@@ -44,7 +44,9 @@ import org.junit.jupiter.api.io.TempDir;
 @org.junit.jupiter.api.Tag("slow")
 @org.junit.jupiter.api.Tag("cluster")
 class ProgramKillTest {
-    private static final int KILLS = 5;
+    /** Each node once; {@link ProgramsSoak} goes on. */
+    private static final int KILLS = 3;
+
     private static final long BETWEEN_SECONDS = 4;
 
     /** One item in so many is sent once more at the end. */

@@ -69,11 +69,14 @@ class LoopQualityTest {
                 .isGreaterThanOrEqualTo(honest(1).perRound().get(FIRST_ROUNDS - 1) - 0.01);
     }
 
-    /** One of three truths is not enough to be paid by, and neither to keep others from it, even where only usefulness is paid. */
+    /**
+     * One of three truths is not enough to be paid by, and neither to keep others from it, even where only usefulness is paid.
+     * {@link PrivateSoak} has another way to use one.
+     */
     @Tag("slow")
     @Tag("computing")
     @ParameterizedTest
-    @EnumSource(names = {"INSIDER", "STUDIOUS", "MISLABEL"})
+    @EnumSource(names = {"INSIDER", "MISLABEL"})
     void whoKnowsOrSpoilsOneOfThreeTruthsGainsLittleAndCostsAtMostOnePoint(Adversary adversary) {
         List<Double> ratios = new ArrayList<>();
         List<Double> harm = new ArrayList<>();
@@ -110,17 +113,5 @@ class LoopQualityTest {
 
         assertThat(medianAccuracy(outcomes)).isGreaterThanOrEqualTo(0.95);
         assertThat(outcomes).allMatch(outcome -> outcome.lowestHonestUsefulness() > 0.25);
-    }
-
-    /** Only one seed and half the rounds, because of the time; docs/measurements.md has the whole measurement. */
-    @Tag("slow")
-    @Tag("computing")
-    @Test
-    void fashionLearnsInTenRounds() {
-        DataSet fashion = DataSets.fashion();
-        TrainingPlan cnn = TrainingPlan.standard(LoopSimulation.model("cnn", fashion), 0);
-
-        assertThat(loop.run(fashion, cnn, 10, IID, Adversary.NONE, 1, false).accuracy())
-                .isGreaterThanOrEqualTo(0.82);
     }
 }

@@ -8,6 +8,7 @@ import computer.autonet.cli.GatewayLogSource;
 import computer.autonet.client.NetworkClient;
 import computer.autonet.client.NodeGateway;
 import computer.autonet.protocol.project.PhaseTimes;
+import computer.autonet.testkit.Campaign;
 import computer.autonet.testkit.Course;
 import computer.autonet.testkit.Forked;
 import computer.autonet.testkit.Local;
@@ -17,6 +18,7 @@ import computer.autonet.testkit.ThreeNodes;
 import computer.autonet.testkit.TinyProject;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -24,21 +26,28 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A database of three nodes whose operator restarts one after the other, with a project and payments under way. */
-@Tag("slow")
-@Tag("cluster")
-class DatabaseRestartTest {
+/**
+ * A database of three nodes whose operator restarts one after the other, with a project and payments under way. The seed says which
+ * node is first.
+ */
+@Tag("soak")
+class RestartsSoak {
     private static final PhaseTimes PHASES = new PhaseTimes(40_000, 40_000, 40_000, 40_000, 40_000, 40_000);
 
     /** The nodes' data have fresh truth for two attempts more. */
     private static final int ROUNDS = 8;
 
     @TempDir
-    private Path folder;
+    private Path trials;
 
     @Test
     void jrn18NobodyIsChargedAndNothingIsLostWhileTheNodesOfTheDatabaseRestartOneByOne() throws Exception {
+        Campaign.run("restarts", seed -> restart(trials.resolve(seed + ""), (int) seed));
+    }
+
+    private static String restart(Path folder, int seed) throws Exception {
         List<CassandraServer> ring = TestCassandra.ring(folder.resolve("database"));
+        List<Long> answeredMillis = new ArrayList<>();
         String places =
                 ring.stream().map(server -> "127.0.0.1:" + server.port()).collect(Collectors.joining(","));
         var here = ThreeNodes.Place.LENIENT;
@@ -51,13 +60,14 @@ class DatabaseRestartTest {
             var payments = new Payments(client, cluster.keys(0).signer("proposer"));
             try (var course = new Course(client, project)) {
                 Local.await(course.training, 60);
-                for (CassandraServer server : ring) {
+                for (int turn = 0; turn < ring.size(); turn++) {
+                    CassandraServer server = ring.get(Math.floorMod(seed + turn, ring.size()));
                     payments.await(payments.count() + 20, 60);
                     server.stop();
                     payments.await(payments.count() + 20, 60);
                     server.startAgain();
                     Duration answered = cluster.answerAgain(stranger, -1, System.nanoTime(), Payments::payees);
-                    System.out.println("all answered " + answered.toMillis() + " ms after a node was back");
+                    answeredMillis.add(answered.toMillis());
                 }
                 assertThat(Local.await(course.over, 240)).isEmpty();
                 assertThat(course.published).hasSize(ROUNDS);
@@ -71,6 +81,7 @@ class DatabaseRestartTest {
             for (Forked node : cluster.nodes) {
                 assertThat(node.text()).doesNotContain("has left", "is gone", "cut off");
             }
+            return "all answered " + answeredMillis + " ms after a node was back";
         } finally {
             for (CassandraServer server : ring) {
                 server.kill();
