@@ -23,6 +23,8 @@ public final class Wires {
     /** Over several edges they are counted together. */
     private final Allowances<List<Byte>> addresses;
 
+    private volatile Runnable observer = () -> {};
+
     /**
      * @param tls asked for each new connection, so that a certificate can be replaced (GATE-24); none for open connections
      * @param requestsPerSecond of each address (GATE-25); 0 for any number
@@ -63,6 +65,11 @@ public final class Wires {
         return engine;
     }
 
+    /** @param observer called for each request that the limit of its address refuses */
+    public void observeRefusals(Runnable observer) {
+        this.observer = observer;
+    }
+
     /** GATE-25: why this request is not answered, if its address has sent too many. */
     public Optional<Problem> refusal(HttpRequest request) {
         return request.getAttribute(AttributeKeys.remoteAddress)
@@ -74,6 +81,7 @@ public final class Wires {
         if (from.isLoopbackAddress() || addresses.take(caller(from))) {
             return Optional.empty();
         }
+        observer.run();
         return Optional.of(Problem.of(
                 Status.Code.RESOURCE_EXHAUSTED,
                 Problem.TOO_MANY_REQUESTS,

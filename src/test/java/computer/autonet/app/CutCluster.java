@@ -161,6 +161,8 @@ final class CutCluster implements AutoCloseable {
                     .allSatisfy(line -> assertThat(line)
                             .contains(
                                     "TOO_MANY_REQUESTS", "requests a second", "autonet.gateway.requests-per-address"));
+            assertThat(cluster.metrics(FLOODED))
+                    .containsPattern("(?m)^autonet_requests_refused_total\\{limit=\"address\"} [1-9]");
             assertThat(payments).extracting(Payments::failed).containsOnly(0);
             assertThat(failures)
                     .as("calls of others that a limit refused")

@@ -302,6 +302,7 @@ public final class Node implements AutoCloseable {
         String host = config.getString("autonet.gateway.host");
         int port = config.getInt("autonet.gateway.port");
         var wires = NodeFiles.wires(config);
+        NodeMeters.countRefusals(wires, metrics);
         if (port >= 0) {
             gateway = Optional.of(bound(
                     "gateway",

@@ -4,6 +4,7 @@ import computer.autonet.adapter.metrics.Metrics;
 import computer.autonet.engine.awareness.Awareness;
 import computer.autonet.engine.survival.Survival;
 import computer.autonet.gateway.GatewayEndpoint;
+import computer.autonet.gateway.Wires;
 import computer.autonet.process.host.ProcessRegions;
 import java.time.Instant;
 import java.util.Arrays;
@@ -31,6 +32,12 @@ record NodeMeters(
     /** What this node hosted at the last scrape: several meters show it, and it is asked for once. */
     private static final class Hosting {
         private volatile List<ProcessRegions.HostedShard> shards = List.of();
+    }
+
+    /** Before the edges listen. */
+    static void countRefusals(Wires wires, Metrics metrics) {
+        metrics.expect("autonet.requests.refused", "Requests that were not read, by the limit", "limit", "address");
+        wires.observeRefusals(() -> metrics.count("autonet.requests.refused", "limit", "address"));
     }
 
     void register(Metrics metrics) {

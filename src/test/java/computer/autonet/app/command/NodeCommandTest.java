@@ -65,6 +65,7 @@ class NodeCommandTest {
                             "autonet_rounds_total{outcome=\"published\"} 0.0",
                             "autonet_rounds_total{outcome=\"void\"} 0.0")
                     .contains("autonet_projects_total{outcome=\"joined\"} 0.0")
+                    .contains("autonet_requests_refused_total{limit=\"address\"} 0.0")
                     .contains(
                             "autonet_submissions_total{outcome=\"BAD_SIGNATURE\"} 0.0",
                             "autonet_submissions_total{outcome=\"TOO_MANY_REQUESTS\"} 0.0",
