@@ -47,9 +47,14 @@ public final class Parse {
     public static ProcessId process(Kind kind, String text) {
         ProcessId id = process(text.contains(":") ? text : kind.label() + ":" + text);
         if (id.kind() != kind) {
-            throw CliException.users("ID_INVALID", text + " is no " + kind.label(), "name a " + kind.label());
+            throw otherKind(kind, text);
         }
         return id;
+    }
+
+    static CliException otherKind(Kind wanted, String text) {
+        return CliException.users(
+                "ID_INVALID", text + " is no " + wanted.label(), "give an id that begins with " + wanted.label() + ":");
     }
 
     /** {@code prog...} as ao writes ids, or {@code program:HEX}. */

@@ -194,7 +194,7 @@ public final class Session implements AutoCloseable {
                         ? "no process has an id that begins with " + text
                         : Report.count(found.size(), "process") + " have ids that begin with " + text,
                 found.isEmpty()
-                        ? "look it up: lists of projects, organisations and proposals print ids"
+                        ? "look it up: lists of projects, organisations and proposals print ids, and project show those of tasks"
                         : "write more digits of it, or all 64; --json prints whole ids");
     }
 
@@ -208,9 +208,13 @@ public final class Session implements AutoCloseable {
     /** {@code KIND:HEX} or the digits alone, all or the first ones. */
     public ProcessId process(Kind kind, String text) {
         String named = text.contains(":") ? text : kind.label() + ":" + text;
-        return SHORT.matcher(named).matches() && named.startsWith(kind.label() + ":")
-                ? process(named)
-                : awaited(Parse.process(kind, text));
+        if (!SHORT.matcher(named).matches()) {
+            return awaited(Parse.process(kind, text));
+        }
+        if (!named.startsWith(kind.label() + ":")) {
+            throw Parse.otherKind(kind, text);
+        }
+        return process(named);
     }
 
     /** The account of an identity or, as escrow, of a process. */

@@ -4,15 +4,22 @@ import computer.autonet.base.Identity;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
 import computer.autonet.protocol.law.Unit;
+import computer.autonet.protocol.project.MemberKey;
+import computer.autonet.protocol.project.ProjectState;
+import computer.autonet.protocol.project.RoundSummary;
+import computer.autonet.protocol.role.Role;
 import computer.autonet.protocol.task.TaskResult;
 import computer.autonet.protocol.task.TaskState;
 import computer.autonet.protocol.task.TaskTerms;
+import computer.autonet.protocol.task.Update;
 import computer.autonet.protocol.task.VoidReason;
 import java.time.Instant;
-import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.BiConsumer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -56,12 +63,15 @@ final class TaskCommands implements Runnable {
             if (state instanceof TaskState.Unopened) {
                 throw CliException.users("NO_SUCH_TASK", "there is no " + id, "see project show for its tasks");
             }
-            output.print(report(id, state));
+            ProjectState project = session.await(
+                            session.client().project(terms(state).project()))
+                    .state();
+            output.print(report(id, state, summary(id, project)));
         }
         return 0;
     }
 
-    static Report report(ProcessId id, TaskState state) {
+    static Report report(ProcessId id, TaskState state, Optional<RoundSummary> ended) {
         TaskTerms terms = terms(state);
         OptionalLong deadline = state.deadline();
         Report report = new Report()
@@ -79,7 +89,7 @@ final class TaskCommands implements Runnable {
                 .with("data", ProjectReport.data(!terms.isPublic(), terms.weight(), terms.samples()))
                 .with("truth", ProjectReport.truth(terms.truths().size()))
                 .with(
-                        "truths",
+                        "proposers",
                         String.join(
                                 ", ",
                                 terms.truths().keySet().stream()
@@ -87,23 +97,58 @@ final class TaskCommands implements Runnable {
                                         .toList()))
                 .with("steps", terms.recipe().steps());
         return state instanceof TaskState.Decided decided
-                ? report.with("participants", decided(decided.result()))
+                ? report.with("average", average(ended)).with("participants", participants(decided.result(), ended))
                 : report.with(
                         "solvers",
                         terms.solvers().stream().map(s -> solver(state, s)).toList());
     }
 
-    private static List<Report> decided(TaskResult result) {
-        List<Report> rows = new ArrayList<>();
-        result.accepted()
-                .forEach(update -> rows.add(row(update.solver(), "solver", accepted(result, update.solver()))));
-        result.rejected().forEach(solver -> rows.add(row(solver, "solver", "rejected")));
-        result.dividends().keySet().forEach(c -> rows.add(row(c, "coordinator", "agreed")));
-        result.poorCoordinators().forEach(c -> rows.add(row(c, "coordinator", "differed")));
-        result.truths().forEach(proposer -> rows.add(row(proposer, "proposer", "judged by")));
-        result.silent().forEach(m -> rows.add(row(m.identity(), m.role().label(), "silent")));
-        result.wrong().forEach(m -> rows.add(row(m.identity(), m.role().label(), "wrong, slashed")));
-        return rows;
+    /** How the task's attempt ended. The average is made after the task, so only the project knows of that. */
+    private static Optional<RoundSummary> summary(ProcessId task, ProjectState project) {
+        return project instanceof ProjectState.Founded founded
+                ? founded.summaries().stream()
+                        .filter(summary -> summary.task().equals(Optional.of(task)))
+                        .findFirst()
+                : Optional.empty();
+    }
+
+    private static String average(Optional<RoundSummary> ended) {
+        return ended.map(summary -> summary.voided().map(VoidReason::outcome).orElse("published"))
+                .orElse("not made yet, or more than " + ProjectState.Founded.MAX_SUMMARIES + " attempts ago");
+    }
+
+    /** A row for each member, with what the task found and what it did when the average was made. */
+    static List<Report> participants(TaskResult result, Optional<RoundSummary> ended) {
+        Map<MemberKey, String> outcomes = new LinkedHashMap<>();
+        BiConsumer<MemberKey, String> note =
+                (member, outcome) -> outcomes.merge(member, outcome, (first, then) -> first + "; " + then);
+        result.accepted().stream()
+                .map(Update::solver)
+                .forEach(solver -> note.accept(new MemberKey(Role.SOLVER, solver), accepted(result, solver)));
+        result.rejected().forEach(solver -> note.accept(new MemberKey(Role.SOLVER, solver), "rejected"));
+        result.dividends().keySet().forEach(seat -> note.accept(new MemberKey(Role.COORDINATOR, seat), "agreed"));
+        result.poorCoordinators().forEach(seat -> note.accept(new MemberKey(Role.COORDINATOR, seat), "differed"));
+        result.truths().forEach(who -> note.accept(new MemberKey(Role.PROPOSER, who), "its held-out set counted"));
+        result.silent().forEach(member -> note.accept(member, "silent"));
+        result.wrong().forEach(member -> note.accept(member, "slashed: " + fault(member.role())));
+        ended.map(RoundSummary::wrong).orElse(List.of()).stream()
+                .filter(member -> !result.wrong().contains(member))
+                .forEach(member -> note.accept(member, "slashed: it signed a false average"));
+        return outcomes.entrySet().stream()
+                .map(each -> new Report()
+                        .with("identity", each.getKey().identity())
+                        .with("role", each.getKey().role().label())
+                        .with("outcome", each.getValue()))
+                .toList();
+    }
+
+    /** What a task convicts a member of. */
+    private static String fault(Role role) {
+        return switch (role) {
+            case SOLVER -> "its training does not repeat";
+            case PROPOSER -> "its held-out set is unlike the others";
+            default -> "a second committee overturned its verdict";
+        };
     }
 
     /** SCORE-10, TASK-21. */
@@ -113,10 +158,6 @@ final class TaskCommands implements Runnable {
         return copied == null
                 ? accepted
                 : accepted + "; " + Unit.SHARE.write(copied) + " of its images count for others";
-    }
-
-    private static Report row(Identity identity, String role, String outcome) {
-        return new Report().with("identity", identity).with("role", role).with("outcome", outcome);
     }
 
     private static Report solver(TaskState state, Identity solver) {

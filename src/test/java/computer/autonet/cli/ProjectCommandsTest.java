@@ -177,6 +177,8 @@ class ProjectCommandsTest extends AtAShell {
         Shell.Ran none = shell.run("task", "show", "task:00000000");
         assertThat(none.exit()).isEqualTo(2);
         assertThat(none.err()).startsWith("ID_INVALID: no process has an id that begins with task:00000000");
+        assertThat(shell.run("task", "show", project.brief()).err())
+                .startsWith("ID_INVALID: " + project.brief() + " is no task");
     }
 
     @Test

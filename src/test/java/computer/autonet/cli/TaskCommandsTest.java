@@ -2,6 +2,7 @@ package computer.autonet.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import computer.autonet.base.Amount;
 import computer.autonet.base.BlobId;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
@@ -9,13 +10,18 @@ import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
 import computer.autonet.base.Tables;
 import computer.autonet.protocol.law.Law;
+import computer.autonet.protocol.project.MemberKey;
 import computer.autonet.protocol.project.PhaseTimes;
 import computer.autonet.protocol.project.Recipe;
+import computer.autonet.protocol.project.RoundSummary;
+import computer.autonet.protocol.role.Role;
+import computer.autonet.protocol.task.TaskResult;
 import computer.autonet.protocol.task.TaskState;
 import computer.autonet.protocol.task.TaskTerms;
 import computer.autonet.protocol.task.TruthSeal;
 import computer.autonet.protocol.task.VoidReason;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -48,7 +54,8 @@ class TaskCommandsTest {
                 3,
                 new PhaseTimes(1, 1, 1, 1, 1, 1),
                 Law.FIRST);
-        return TaskCommands.report(new ProcessId(Kind.TASK, ANY), new TaskState.Void(terms, VoidReason.NO_TRUTH))
+        return TaskCommands.report(
+                        new ProcessId(Kind.TASK, ANY), new TaskState.Void(terms, VoidReason.NO_TRUTH), Optional.empty())
                 .text();
     }
 
@@ -57,6 +64,48 @@ class TaskCommandsTest {
         assertThat(shown(1, Tables.empty(), 0, Law.WHOLE / 2))
                 .contains("private, so nobody checks the training: it counts and earns 50")
                 .contains("one party's held-out set judges");
+    }
+
+    @Test
+    void whoIsSlashedForTheAverageStandsBesideThoseThatTheTaskConvicted() {
+        var honest = new Identity(Hash.digest("honest"));
+        var cheat = new Identity(Hash.digest("cheat"));
+        var forger = new MemberKey(Role.SOLVER, SOLVER);
+        var result = new TaskResult(
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of(forger),
+                List.of(),
+                Tables.empty(),
+                Tables.empty(),
+                new TreeMap<>(Map.of(honest, 1L, cheat, 1L)),
+                List.of(),
+                List.of(),
+                Optional.empty());
+        var ended = new RoundSummary(
+                1,
+                1,
+                ANY,
+                Optional.empty(),
+                Optional.empty(),
+                Optional.of(new BlobId(ANY)),
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of(forger, new MemberKey(Role.COORDINATOR, cheat)),
+                Amount.ZERO);
+        String shown = new Report()
+                .with("participants", TaskCommands.participants(result, Optional.of(ended)))
+                .text();
+        assertThat(shown.lines().map(line -> line.strip().replaceAll(" +", " ")))
+                .contains(
+                        honest.brief() + " coordinator agreed",
+                        cheat.brief() + " coordinator agreed; slashed: it signed a false average",
+                        SOLVER.brief() + " solver slashed: its training does not repeat");
     }
 
     @Test

@@ -75,7 +75,7 @@ class VoidRoundsTest {
 
     @Test
     void taskShowNamesTheReasonOfItsEnd() {
-        Report ended = TaskCommands.report(TASK, voidTask());
+        Report ended = TaskCommands.report(TASK, voidTask(), Optional.empty());
         assertThat(ended.json()).contains("\"phase\":\"" + SAID + "\"", NAMED);
         assertThat(ended.text()).contains(SAID).doesNotContain("void  ");
     }
