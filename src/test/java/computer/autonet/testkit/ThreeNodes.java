@@ -95,6 +95,8 @@ public final class ThreeNodes implements AutoCloseable {
         var cluster = new ThreeNodes(folder, places, working);
         var create =
                 new ArrayList<>(List.of("network", "create", "--out", cluster.network("") + "", "--name", keyspace));
+        // Tests kill members of the committee, and do not wait a minute for them.
+        create.add("--law=beacon-time=20s");
         for (String parameter : law) {
             create.add("--law");
             create.add(parameter);

@@ -19,6 +19,7 @@ import computer.autonet.codec.LawCodec;
 import computer.autonet.codec.UnknownVersionException;
 import computer.autonet.protocol.genesis.Genesis;
 import computer.autonet.protocol.law.Law;
+import computer.autonet.protocol.law.Parameter;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -47,6 +48,9 @@ public final class NetworkCommand {
 
     /** Enough to stake twice the minimum of every role for ten projects. */
     private static final Amount FUNDS = Amount.ofTokens(20_000);
+
+    /** As long as a phase of a project by default. The law's own 20 s are less than a client may wait for one answer that was lost. */
+    private static final long BEACON_MILLIS = 60_000;
 
     private static final String OWNER = "owner";
     private static final String TREASURY = "treasury";
@@ -238,9 +242,10 @@ public final class NetworkCommand {
         return holders;
     }
 
-    /** GEN-05: the latest versions, and what is given. */
+    /** GEN-05: the latest versions, a minute for a beacon, and what is given. */
     private static Law law(Map<String, String> parameters) {
-        SortedMap<String, String> text = new TreeMap<>(LawCodec.toText(KnownVersions.latest()));
+        SortedMap<String, String> text =
+                new TreeMap<>(LawCodec.toText(KnownVersions.latest().with(Parameter.BEACON_TIME, BEACON_MILLIS)));
         text.putAll(parameters);
         try {
             return LawCodec.fromText(text);

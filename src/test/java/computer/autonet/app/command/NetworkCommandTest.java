@@ -91,7 +91,8 @@ class NetworkCommandTest {
     void proc15Gen05ANodeOfANetworkOfAnUnknownVersionSaysWhatToTake() throws IOException {
         assertThat(create()).isZero();
         Path file = out().resolve("genesis.json");
-        assertThat(NodeCommand.genesis(file.toString()).law()).isEqualTo(KnownVersions.latest());
+        assertThat(NodeCommand.genesis(file.toString()).law())
+                .isEqualTo(KnownVersions.latest().with(Parameter.BEACON_TIME, 60_000));
         Files.writeString(file, Files.readString(file).replaceFirst("\\{", "{ \"law\": {\"rules-version\": \"999\"},"));
         assertThatThrownBy(() -> NodeCommand.genesis(file.toString()))
                 .isInstanceOf(UserError.class)
@@ -126,12 +127,16 @@ class NetworkCommandTest {
     @Test
     void gen05ANetworkBeginsWithTheLawThatItIsGiven() throws IOException {
         assertThat(Main.run(
-                        "network", "create", "--out", out() + "", "--law", "solver-stake=60", "--law", "members=100"))
+                        "network",
+                        "create",
+                        "--out",
+                        out() + "",
+                        "--law",
+                        "solver-stake=60",
+                        "--law",
+                        "beacon-time=20s"))
                 .isZero();
-        assertThat(genesis().law())
-                .isEqualTo(KnownVersions.latest()
-                        .with(Parameter.SOLVER_STAKE, 60_000_000)
-                        .with(Parameter.MEMBERS, 100));
+        assertThat(genesis().law()).isEqualTo(KnownVersions.latest().with(Parameter.SOLVER_STAKE, 60_000_000));
     }
 
     @ParameterizedTest
