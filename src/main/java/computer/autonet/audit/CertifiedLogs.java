@@ -125,6 +125,9 @@ public final class CertifiedLogs {
             boolean early,
             @Nullable Break broken) {}
 
+    /** That a log had so many entries when it was read after its source had named this revision. */
+    private record End(long revision, long entries) {}
+
     private final Genesis genesis;
     private final LogSource source;
     private final TimeMarks marks;
@@ -135,6 +138,7 @@ public final class CertifiedLogs {
     private final Map<Way, Deque<Hash>> underWay = new HashMap<>();
     private final Map<ProcessId, Stretch> read = new HashMap<>();
     private final Map<ProcessId, Stretch> judged = new HashMap<>();
+    private final Map<ProcessId, End> ends = new HashMap<>();
 
     /** Of what was read beyond the last certificate. Thousands of messages go the same way, and each has ids of its own. */
     private final Map<Way, Way> ways = new ConcurrentHashMap<>();
@@ -176,6 +180,9 @@ public final class CertifiedLogs {
         private final Map<Way, List<Received>> received = new HashMap<>();
         private final Predicate<ProcessId> judged;
         private LawSchedule laws;
+
+        /** As the source named them before anything was read. */
+        private Map<ProcessId, Long> revisions = Map.of();
 
         private Part(Predicate<ProcessId> judged) {
             this.judged = judged;
@@ -312,6 +319,21 @@ public final class CertifiedLogs {
             return open;
         }
 
+        /** CERT-17: whether the last certificate has all of a log, as far as its revision tells. */
+        private boolean rests(ProcessId process) {
+            return new End(Tables.at(revisions, process), before(process).nextSlot()).equals(ends.get(process));
+        }
+
+        /** @param whole whether the log was read to its end */
+        private void remember(ProcessId process, boolean whole) {
+            long revision = revisions.getOrDefault(process, 0L);
+            if (whole && revision != 0) {
+                ends.put(process, new End(revision, state(process).nextSlot()));
+            } else {
+                ends.remove(process);
+            }
+        }
+
         private SortedMap<ProcessId, LogHead> grown() {
             var grown = new TreeMap<ProcessId, LogHead>();
             after.forEach((process, read) -> grown.put(process, read.head()));
@@ -394,6 +416,8 @@ public final class CertifiedLogs {
      * @return how many such entries each has in all
      */
     public SortedMap<ProcessId, Long> leftOut(Batch batch, long untilMillis) {
+        // CERT-17: it does not rely on revisions.
+        ends.clear();
         CertifiedHeads covered = heads.with(batch);
         var missing = new TreeMap<ProcessId, Long>();
         next(batch.number(), untilMillis, batch.beacon(), any -> true)
@@ -408,7 +432,9 @@ public final class CertifiedLogs {
     }
 
     private Optional<Break> readAll(Part part, Map<ProcessId, Long> limits, long atMillis) {
-        List<ProcessId> all = new ArrayList<>(source.processes());
+        part.revisions = source.revisions();
+        List<ProcessId> all = new ArrayList<>(part.revisions.keySet());
+        all.removeIf(part::rests);
         all.remove(constitution);
         all.add(0, constitution);
         source.expect(all.stream()
@@ -443,6 +469,8 @@ public final class CertifiedLogs {
         Optional<Break> first = Optional.empty();
         for (Reading reading : readings) {
             Optional<Break> broken = part.take(reading);
+            part.remember(
+                    reading.process(), broken.isEmpty() && !reading.early() && !limits.containsKey(reading.process()));
             first = first.isPresent() ? first : broken;
         }
         return first;

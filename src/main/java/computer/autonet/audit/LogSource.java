@@ -3,7 +3,9 @@ package computer.autonet.audit;
 import computer.autonet.base.BlobId;
 import computer.autonet.base.Bytes;
 import computer.autonet.base.ProcessId;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** Where an export comes from: a node, by its public queries. Calls block until they are answered. */
@@ -11,6 +13,13 @@ public interface LogSource {
     String genesisJson();
 
     List<ProcessId> processes();
+
+    /** The same in the same order, each with a number that changes when its log grows, or with 0 where that is not known. */
+    default Map<ProcessId, Long> revisions() {
+        Map<ProcessId, Long> unknown = new LinkedHashMap<>();
+        processes().forEach(process -> unknown.put(process, 0L));
+        return unknown;
+    }
 
     /** Entries of one answer: what is in memory at once of a log, however long it is. */
     int PART = 4_096;

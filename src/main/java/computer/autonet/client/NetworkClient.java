@@ -370,6 +370,20 @@ public final class NetworkClient {
                 });
     }
 
+    /** The same in the same order, each with a number that changes when its log grows, or with 0 (GATE-30). */
+    public CompletionStage<Map<ProcessId, Long>> revisions() {
+        var request = ListProcessesRequest.newBuilder().setWithRevisions(true).build();
+        return Retries.CALL.read(
+                timer,
+                "asking for the processes",
+                () -> gateway.listProcesses(request),
+                LinkedHashMap::new,
+                (all, next) -> {
+                    all.put(Ids.fromProto(next.getProcess()), next.getRevision());
+                    return all;
+                });
+    }
+
     /** Entries of a log as they are stored, from a slot on: so many, or fewer if they have so many bytes or no more stand now. */
     public CompletionStage<List<Bytes>> stored(ProcessId process, long fromSlot, int most, int mostBytes) {
         var request = ReadEntriesRequest.newBuilder()

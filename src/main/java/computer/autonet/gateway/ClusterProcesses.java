@@ -13,6 +13,7 @@ import computer.autonet.process.host.Question;
 import computer.autonet.protocol.process.Code;
 import computer.autonet.protocol.process.Receipt;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -85,6 +86,11 @@ public final class ClusterProcesses implements ProcessAccess {
     @Override
     public Source<ProcessId, NotUsed> processIds() {
         return read(processes::processIds);
+    }
+
+    @Override
+    public Source<Map.Entry<ProcessId, Long>, NotUsed> revisions() {
+        return read(processes::revisions);
     }
 
     /** GATE-05: a cluster that cannot answer is unavailable, a node with too much to do is exhausted. */

@@ -106,6 +106,7 @@ import computer.autonet.v1.WatchRequest;
 import computer.autonet.v1.WatchResponse;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -528,10 +529,12 @@ public final class GatewayEndpoint implements GatewayService {
 
     @Override
     public Source<ListProcessesResponse, NotUsed> listProcesses(ListProcessesRequest request) {
-        return transfers.bounded(log.processIds()
-                .map(id -> ListProcessesResponse.newBuilder()
-                        .setProcess(Ids.toProto(id))
-                        .build()));
+        Source<Map.Entry<ProcessId, Long>, NotUsed> all =
+                request.getWithRevisions() ? log.revisions() : log.processIds().map(id -> Map.entry(id, 0L));
+        return transfers.bounded(all.map(one -> ListProcessesResponse.newBuilder()
+                .setProcess(Ids.toProto(one.getKey()))
+                .setRevision(one.getValue())
+                .build()));
     }
 
     @Override

@@ -7,6 +7,7 @@ import computer.autonet.process.host.ProcessView;
 import computer.autonet.process.host.Question;
 import computer.autonet.protocol.process.Receipt;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.NotUsed;
@@ -53,4 +54,7 @@ public interface ProcessAccess {
 
     /** Every process that has an entry. */
     Source<ProcessId, NotUsed> processIds();
+
+    /** The same, each with a number that changes when its log grows, or with 0 where that cannot be told. */
+    Source<Map.Entry<ProcessId, Long>, NotUsed> revisions();
 }

@@ -26,10 +26,13 @@ import computer.autonet.protocol.process.Draft;
 import computer.autonet.protocol.process.Input;
 import computer.autonet.protocol.process.Payload;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.Test;
 
 /** What members of the committee read for a certificate, over a real history (CERT-08 to CERT-10). */
@@ -160,6 +163,79 @@ class CertifiedLogsTest {
             entries += found.size();
             return found;
         }
+    }
+
+    /** Its revisions are the lengths of the logs, or stay as they are. */
+    private final class Revised extends RelayedLogs {
+        private final Set<ProcessId> asked = ConcurrentHashMap.newKeySet();
+        private final Map<ProcessId, Long> revisions = new LinkedHashMap<>();
+        private boolean stuck;
+
+        Revised() {
+            super(network);
+        }
+
+        @Override
+        public Map<ProcessId, Long> revisions() {
+            asked.clear();
+            if (!stuck) {
+                processes()
+                        .forEach(process -> revisions.put(
+                                process, (long) network.log(process).size()));
+            }
+            return Map.copyOf(revisions);
+        }
+
+        @Override
+        public List<Bytes> entries(ProcessId process, long fromSlot) {
+            asked.add(process);
+            return super.entries(process, fromSlot);
+        }
+    }
+
+    private CertifiedLogs afterFirstCertificate(LogSource source) {
+        var mine = logs(source);
+        var first = next(mine, 1);
+        mine.take(first.batch(), first.part());
+        return mine;
+    }
+
+    @Test
+    void cert17ALogThatRestsIsNotReadAndOneThatHasGrownIsUntilItIsCertified() {
+        var source = new Revised();
+        var mine = afterFirstCertificate(source);
+        ProcessId constitution = ExportedLaws.constitution(network.genesis);
+        assertThat(next(mine, 2).batch().logs()).isEmpty();
+        assertThat(source.asked).containsOnly(constitution);
+
+        long before = network.nowMillis;
+        pay(3);
+        network.settle();
+        assertThat(mine.next(2, before, BEACON, any -> true).batch().logs())
+                .as("stamped later")
+                .isEmpty();
+        assertThat(next(mine, 2).batch().logs()).containsOnlyKeys(owner, other);
+        var again = next(mine, 2);
+        assertThat(again.batch().logs()).as("after a proposal that was dropped").containsOnlyKeys(owner, other);
+        assertThat(source.asked).containsOnly(constitution, owner, other);
+
+        mine.take(again.batch(), again.part());
+        assertThat(next(mine, 3).batch().logs()).isEmpty();
+        assertThat(source.asked).containsOnly(constitution);
+    }
+
+    @Test
+    void cert17WhatARevisionHidesIsFoundAsLeftOutAndThenProposed() {
+        var source = new Revised();
+        var mine = afterFirstCertificate(source);
+        source.stuck = true;
+        pay(3);
+        network.settle();
+        Batch blind = next(mine, 2).batch();
+        assertThat(blind.logs()).isEmpty();
+
+        assertThat(mine.leftOut(blind, network.nowMillis)).containsOnlyKeys(owner, other);
+        assertThat(next(mine, 2).batch().logs()).containsOnlyKeys(owner, other);
     }
 
     @Test

@@ -319,6 +319,24 @@ class GatewayTest {
                 .contains(account(ADA));
     }
 
+    private static long revision(ProcessId process) {
+        return await(node.client
+                        .listProcesses(ListProcessesRequest.newBuilder()
+                                .setWithRevisions(true)
+                                .build())
+                        .filter(response -> Ids.fromProto(response.getProcess()).equals(process))
+                        .runWith(Sink.head(), node.system))
+                .getRevision();
+    }
+
+    @Test
+    void gate30TheRevisionOfALogChangesWhenItGrows() {
+        submitAsAda(transfer(BOB, "1"));
+        long before = revision(account(ADA));
+        submitAsAda(transfer(BOB, "1"));
+        assertThat(before).isPositive().isNotEqualTo(revision(account(ADA)));
+    }
+
     @Test
     void gate06WatchersWhoHoldAllPlacesKeepNobodyFromBlobsAndLogs() {
         var watch = WatchRequest.newBuilder()

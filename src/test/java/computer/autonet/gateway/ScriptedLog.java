@@ -7,6 +7,7 @@ import computer.autonet.process.host.ProcessView;
 import computer.autonet.process.host.Question;
 import computer.autonet.protocol.process.Receipt;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -68,6 +69,11 @@ public final class ScriptedLog implements ProcessAccess {
 
     @Override
     public Source<ProcessId, NotUsed> processIds() {
+        return Source.empty();
+    }
+
+    @Override
+    public Source<Map.Entry<ProcessId, Long>, NotUsed> revisions() {
         return Source.empty();
     }
 }

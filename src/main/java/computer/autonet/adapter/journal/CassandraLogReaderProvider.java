@@ -8,10 +8,13 @@ import org.apache.pekko.persistence.query.ReadJournalProvider;
 /** Creates the read journal for Pekko, for its Java and its Scala interface. */
 public final class CassandraLogReaderProvider implements ReadJournalProvider {
     private final CassandraLogReader reader;
+    private final CassandraQueries queries;
 
     /** Pekko creates it with the plugin's own settings. */
     public CassandraLogReaderProvider(ExtendedActorSystem system, Config plugin, String path) {
         reader = new CassandraLogReader(system, plugin, path);
+        queries = new CassandraQueries(
+                reader, plugin, system.settings().config().getConfig(path.replaceFirst("query$", "journal")));
     }
 
     @Override
@@ -21,6 +24,6 @@ public final class CassandraLogReaderProvider implements ReadJournalProvider {
 
     @Override
     public CassandraReadJournal javadslReadJournal() {
-        return new CassandraReadJournal(reader);
+        return queries;
     }
 }

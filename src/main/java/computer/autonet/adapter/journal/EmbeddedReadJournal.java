@@ -1,11 +1,15 @@
 package computer.autonet.adapter.journal;
 
 import com.typesafe.config.Config;
+import computer.autonet.port.Revisions;
 import java.io.IOException;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import org.apache.pekko.NotUsed;
 import org.apache.pekko.actor.ExtendedActorSystem;
@@ -26,7 +30,8 @@ public final class EmbeddedReadJournal
         implements ReadJournal,
                 CurrentPersistenceIdsQuery,
                 CurrentEventsByPersistenceIdQuery,
-                EventsByPersistenceIdQuery {
+                EventsByPersistenceIdQuery,
+                Revisions {
     /** The plugin id to give to {@code PersistenceQuery.getReadJournalFor}. */
     public static final String IDENTIFIER = "autonet.embedded-journal.query";
 
@@ -61,6 +66,24 @@ public final class EmbeddedReadJournal
                                 },
                                 readers))
                 .mapConcat(ids -> ids);
+    }
+
+    @Override
+    public CompletionStage<Map<String, Long>> revisions(List<String> persistenceIds) {
+        return CompletableFuture.supplyAsync(
+                () -> {
+                    Map<String, Long> highest = new HashMap<>();
+                    try {
+                        for (String id : persistenceIds) {
+                            highest.put(id, log.highest(id));
+                        }
+                    } catch (IOException e) {
+                        throw new CompletionException(e);
+                    }
+                    highest.values().removeIf(number -> number == 0);
+                    return highest;
+                },
+                readers);
     }
 
     @Override

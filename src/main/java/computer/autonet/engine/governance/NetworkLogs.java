@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 final class NetworkLogs implements LogSource {
     private static final long PATIENCE_MILLIS = 60_000;
 
-    /** So many answers are under way or wait to be read. Most logs have not grown, so what counts is how long one takes. */
+    /** So many answers are under way or wait to be read. Most logs have grown by little, so what counts is how long one takes. */
     private static final int AHEAD = 32;
 
     /** Each of them ends with the entry that makes it so many bytes. */
@@ -57,6 +57,11 @@ final class NetworkLogs implements LogSource {
     @Override
     public List<ProcessId> processes() {
         return await(network, network.processes());
+    }
+
+    @Override
+    public Map<ProcessId, Long> revisions() {
+        return await(network, network.revisions());
     }
 
     @Override

@@ -18,6 +18,7 @@ import computer.autonet.protocol.process.Receipt;
 import computer.autonet.protocol.process.Refusal;
 import computer.autonet.wire.ParsedBytes;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -206,6 +207,11 @@ public final class Processes {
     /** Every process of which something was recorded. */
     public Source<ProcessId, NotUsed> processIds() {
         return log.processIds();
+    }
+
+    /** The same, each with the revision of its log, or 0 (JRN-20). */
+    public Source<Map.Entry<ProcessId, Long>, NotUsed> revisions() {
+        return log.revisions();
     }
 
     /**

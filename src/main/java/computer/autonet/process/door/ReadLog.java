@@ -1,12 +1,16 @@
 package computer.autonet.process.door;
 
 import computer.autonet.base.Bytes;
+import computer.autonet.base.Causes;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
 import computer.autonet.codec.EntryCodec;
+import computer.autonet.port.Revisions;
 import computer.autonet.process.host.JournalRecord;
 import computer.autonet.process.host.ProcessActor;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -44,24 +48,26 @@ final class ReadLog {
     private final ActorSystem<?> system;
     private final CurrentEventsByPersistenceIdQuery events;
     private final CurrentPersistenceIdsQuery ids;
+    private final Revisions revisions;
 
     ReadLog(ActorSystem<?> system) {
         String plugin = system.settings().config().getString(PLUGIN);
         ReadJournal journal = PersistenceQuery.get(system).getReadJournalFor(ReadJournal.class, plugin);
         if (!(journal instanceof CurrentEventsByPersistenceIdQuery byId)
-                || !(journal instanceof CurrentPersistenceIdsQuery all)) {
+                || !(journal instanceof CurrentPersistenceIdsQuery all)
+                || !(journal instanceof Revisions grown)) {
             throw new IllegalArgumentException(
-                    PLUGIN + " = " + plugin + " cannot list ids and events: name one that can");
+                    PLUGIN + " = " + plugin + " cannot list ids, events and revisions: name one that can");
         }
         this.system = system;
         this.events = byId;
         this.ids = all;
+        this.revisions = grown;
     }
 
     /** The entries recorded up to now, from a place in the journal on. */
     Source<Found, NotUsed> entries(ProcessId id, long fromSequence) {
-        return events.currentEventsByPersistenceId(
-                        ProcessActor.persistenceId(id).id(), fromSequence, Long.MAX_VALUE)
+        return events.currentEventsByPersistenceId(persistenceId(id), fromSequence, Long.MAX_VALUE)
                 .mapError(Exception.class, Unanswered::new)
                 .filter(found -> found.event() instanceof JournalRecord.Entry)
                 .map(found -> new Found(found.sequenceNr(), ((JournalRecord.Entry) found.event()).stored()));
@@ -98,8 +104,7 @@ final class ReadLog {
     /** Whether anything was ever recorded of a process: events are never deleted, so then there is a first one. */
     CompletionStage<Boolean> hasEvents(ProcessId id) {
         try {
-            return events.currentEventsByPersistenceId(
-                            ProcessActor.persistenceId(id).id(), 1, 1)
+            return events.currentEventsByPersistenceId(persistenceId(id), 1, 1)
                     .mapError(Exception.class, Unanswered::new)
                     .runWith(Sink.headOption(), system)
                     .thenApply(Optional::isPresent);
@@ -116,6 +121,24 @@ final class ReadLog {
                 .map(ReadLog::processId)
                 .filter(Optional::isPresent)
                 .map(Optional::get);
+    }
+
+    /** The same, each with the revision of its log, or 0 (JRN-20). */
+    Source<Map.Entry<ProcessId, Long>, NotUsed> revisions() {
+        return processIds().grouped(Revisions.MOST).mapAsync(1, this::revisions).mapConcat(some -> some);
+    }
+
+    private CompletionStage<List<Map.Entry<ProcessId, Long>>> revisions(List<ProcessId> some) {
+        return revisions
+                .revisions(some.stream().map(ReadLog::persistenceId).toList())
+                .exceptionallyCompose(failure -> CompletableFuture.failedFuture(new Unanswered(Causes.of(failure))))
+                .thenApply(found -> some.stream()
+                        .map(id -> Map.entry(id, found.getOrDefault(persistenceId(id), 0L)))
+                        .toList());
+    }
+
+    private static String persistenceId(ProcessId id) {
+        return ProcessActor.persistenceId(id).id();
     }
 
     /** Other ids are the sharding's own. */

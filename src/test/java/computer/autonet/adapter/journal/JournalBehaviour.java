@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.typesafe.config.Config;
+import computer.autonet.port.Revisions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -92,6 +94,18 @@ abstract class JournalBehaviour {
 
     static List<String> texts(List<EventEnvelope> events) {
         return events.stream().map(e -> new String((byte[]) e.event(), UTF_8)).toList();
+    }
+
+    @Test
+    void jrn20RevisionsChangeWithTheLogsThatGrowAndWithNoOther() throws Exception {
+        ActorRef<Notebook.Command> growing = open("growing", 0);
+        get(note(growing, Notebook.lines("one")));
+        get(note(open("resting", 0), Notebook.lines("one", "two")));
+        var journal = (Revisions) queries(ReadJournal.class);
+        List<String> ids = List.of("growing", "resting", "unwritten");
+        assertThat(get(journal.revisions(ids))).isEqualTo(Map.of("growing", 1L, "resting", 2L));
+        get(note(growing, Notebook.lines("two", "three")));
+        assertThat(get(journal.revisions(ids))).isEqualTo(Map.of("growing", 3L, "resting", 2L));
     }
 
     @Test

@@ -1,0 +1,46 @@
+package computer.autonet.adapter.journal;
+
+import com.datastax.oss.driver.api.core.cql.SimpleStatement;
+import com.typesafe.config.Config;
+import computer.autonet.port.Revisions;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletionStage;
+import java.util.stream.Collectors;
+import org.apache.pekko.persistence.cassandra.query.javadsl.CassandraReadJournal;
+
+/** The read journal on Cassandra for Java. A log's revision is its highest sequence number, of which one statement reads many. */
+final class CassandraQueries extends CassandraReadJournal implements Revisions {
+    private final String highest;
+    private final String profile;
+
+    /** Only a log's first partition is asked. A write that does not fit into it goes to the next, so it stops growing before it is full. */
+    private final long mostInFirstPartition;
+
+    /** @param journal the settings of the journal that writes */
+    CassandraQueries(CassandraLogReader reader, Config plugin, Config journal) {
+        super(reader);
+        this.highest = "SELECT persistence_id, sequence_nr FROM " + journal.getString("keyspace") + "."
+                + journal.getString("table")
+                + " WHERE persistence_id IN ? AND partition_nr = 0 ORDER BY sequence_nr DESC PER PARTITION LIMIT 1";
+        this.profile = plugin.getString("read-profile");
+        this.mostInFirstPartition = journal.getLong("target-partition-size") / 2;
+    }
+
+    @Override
+    public CompletionStage<Map<String, Long>> revisions(List<String> persistenceIds) {
+        SimpleStatement question = SimpleStatement.builder(highest)
+                .addPositionalValue(persistenceIds)
+                .setExecutionProfileName(profile)
+                // Cassandra orders the rows of several partitions only in an answer without pages.
+                .setPageSize(Integer.MAX_VALUE)
+                .build();
+        return session()
+                .selectAll(question)
+                .thenApply(rows -> rows.stream()
+                        .filter(row -> row.getLong(1) <= mostInFirstPartition)
+                        .collect(Collectors.toMap(
+                                row -> Objects.requireNonNull(row.getString(0)), row -> row.getLong(1))));
+    }
+}
