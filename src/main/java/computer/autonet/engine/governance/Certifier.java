@@ -56,6 +56,12 @@ public final class Certifier implements AutoCloseable {
     /** At a network that has been idle for long. */
     private static final int LOOKS_PER_HEARTBEAT = 10;
 
+    /** New entries in a proposal from which on a busy machine needs seconds to check it. */
+    private static final long MANY_ENTRIES = 2_000;
+
+    /** By so much a proposer's clock may be behind the committee's without making it useless to read ahead. */
+    private static final long AHEAD_MARGIN_MILLIS = 1_000;
+
     private final NetworkClient network;
     private final Supplier<? extends Collection<SigningKey>> members;
     private final BooleanSupplier fresh;
@@ -72,6 +78,9 @@ public final class Certifier implements AutoCloseable {
 
     /** Until then it does not look again whether there is something to certify. */
     private long idleUntilMillis;
+
+    /** It has read the logs up to this time. */
+    private long readUntilMillis;
 
     private long complainedMillis;
 
@@ -123,11 +132,13 @@ public final class Certifier implements AutoCloseable {
             for (var next = followed.next(); next.isPresent(); next = followed.next()) {
                 read.take(next.get().certificate());
                 followed.taken();
+                idleUntilMillis = 0;
             }
             busySinceMillis = network.timer().millis();
             for (SigningKey member : List.copyOf(mine)) {
                 act(member, genesis, followed, read);
             }
+            readAhead(followed, read);
         } catch (RuntimeException e) {
             long now = network.timer().millis();
             if (!thread.isShutdown() && now - complainedMillis >= QUIET_MILLIS) {
@@ -154,6 +165,7 @@ public final class Certifier implements AutoCloseable {
         var begun = new FollowedCommittee(network, genesis);
         committee = begun;
         examiner = null;
+        readUntilMillis = 0;
         sinceMillis = NetworkLogs.await(network, network.network()).nowMillis();
         return begun;
     }
@@ -200,6 +212,20 @@ public final class Certifier implements AutoCloseable {
         }
     }
 
+    /** CERT-18: while another one reads for its proposal, which cannot be of a time before the last one was decided. */
+    private void readAhead(FollowedCommittee followed, Examiner read) {
+        FollowedCommittee.Decided last = followed.decided();
+        CommitteeState state = followed.state();
+        long until = last.atMillis() - AHEAD_MARGIN_MILLIS;
+        if (last.entries() >= MANY_ENTRIES
+                && until > readUntilMillis
+                && state.certification().open().isEmpty()
+                && followed.next().isEmpty()) {
+            readUntilMillis = until;
+            read.logs().next(state.certification().number(), until, state.beacon(), judged(state));
+        }
+    }
+
     /** CERT-11: the logs that members on this machine were drawn to judge. */
     private Predicate<ProcessId> judged(CommitteeState state) {
         int judges = NetworkLogs.await(network, network.law()).count(Parameter.CERTIFICATE_JUDGES);
@@ -220,13 +246,14 @@ public final class Certifier implements AutoCloseable {
                 .orElse(sinceMillis);
         // Others get their turn if those before them do nothing.
         if (turn < 0
-                || turns.size() < law.get(Parameter.BEACON_MEMBERS)
+                || state.electorate().size() < law.get(Parameter.BEACON_MEMBERS)
                 || now < due + turn * law.get(Parameter.CERTIFICATE_TIME)
                 || now < idleUntilMillis) {
             return;
         }
         long number = state.certification().number();
         CertifiedLogs.Made made = read.logs().next(number, now, state.beacon(), judged(state));
+        readUntilMillis = now;
         ProcessId own = ProcessId.committee(genesis.networkId());
         boolean nothing = made.batch().logs().keySet().stream().allMatch(own::equals);
         long beat = law.get(Parameter.HEARTBEAT);

@@ -28,11 +28,20 @@ final class FollowedCommittee implements AutoCloseable {
      */
     private static final Duration MARKS_KEPT = Duration.ofDays(30);
 
+    /**
+     * A proposal that was certified or dropped.
+     *
+     * @param entries that it named beyond the certificate before it
+     */
+    record Decided(long atMillis, long entries) {}
+
     private final TimeMarks marks = new TimeMarks();
     private final Replica replica;
     private final Subscription watch;
     private final Deque<SignedCertificate> certificates = new ArrayDeque<>();
     private final Deque<Beacon> beacons = new ArrayDeque<>();
+    private long proposedEntries;
+    private Decided decided = new Decided(0, 0);
 
     FollowedCommittee(NetworkClient network, Genesis genesis) {
         ProcessId committee = ProcessId.committee(genesis.networkId());
@@ -48,7 +57,16 @@ final class FollowedCommittee implements AutoCloseable {
         marks.take(replica.process());
         CommitteeState state = state();
         for (Event event : entry.draft().events()) {
-            if (event instanceof CommitteeEvent.Certified) {
+            if (event instanceof CommitteeEvent.Proposed next) {
+                long certified = state.certification()
+                        .last()
+                        .map(last -> last.certificate().entries())
+                        .orElse(0L);
+                proposedEntries = next.certificate().entries() - certified;
+            } else if (event instanceof CommitteeEvent.Dropped) {
+                decided = new Decided(entry.draft().timestampMillis(), proposedEntries);
+            } else if (event instanceof CommitteeEvent.Certified) {
+                decided = new Decided(entry.draft().timestampMillis(), proposedEntries);
                 SignedCertificate made = state.certification().last().orElseThrow();
                 certificates.add(made);
                 marks.forgetBefore(made.atMillis() - MARKS_KEPT.toMillis());
@@ -75,6 +93,11 @@ final class FollowedCommittee implements AutoCloseable {
     /** Those of every entry that {@link #state} has. */
     TimeMarks marks() {
         return marks;
+    }
+
+    /** The newest; before the first, one of no time and no entries. */
+    synchronized Decided decided() {
+        return decided;
     }
 
     synchronized boolean knows(Beacon beacon) {

@@ -12,7 +12,9 @@ import computer.autonet.base.Identity;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
 import computer.autonet.base.Tables;
+import computer.autonet.client.GatewayApi;
 import computer.autonet.client.NetworkClient;
+import computer.autonet.client.NodeGateway;
 import computer.autonet.codec.BatchCodec;
 import computer.autonet.protocol.account.AccountCommand;
 import computer.autonet.protocol.account.AccountEvent;
@@ -26,11 +28,16 @@ import computer.autonet.protocol.committee.SignedCertificate;
 import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.process.Event;
 import computer.autonet.testkit.Patience;
+import computer.autonet.v1.ListProcessesRequest;
+import java.lang.reflect.Proxy;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Three members on machines of their own, over the real rules and logs. */
 class CertifierTest extends ThreeMembers {
@@ -190,6 +197,92 @@ class CertifierTest extends ThreeMembers {
         Hash complete = propose(members.get(1), CertifiedHeads.NONE, all);
         get(client.submit(members.get(0), committee, new CommitteeCommand.Approve(complete, 0)));
         turns(machine, "certificate 3", () -> state().certification().parent().equals(complete));
+    }
+
+    /** Nobody examines it. */
+    private void dropped(SigningKey member, long entries) {
+        Certificate none = certificateOfNothing(member);
+        propose(
+                member,
+                new Certificate(
+                        1,
+                        none.parent(),
+                        none.logRoot(),
+                        none.stateRoot(),
+                        none.withdrawalRoot(),
+                        entries,
+                        none.batch()),
+                now());
+        assertThat(network.tickNext()).isTrue();
+        assertThat(state().certification().dropped()).contains(member.identity());
+    }
+
+    private Certificate certificateOfNothing(SigningKey member) {
+        Batch batch = nothing(1, now());
+        return CertifiedHeads.next(
+                CertifiedHeads.NONE,
+                batch,
+                Certificate.NO_PARENT,
+                get(client.putBlob(member, BatchCodec.encode(batch))));
+    }
+
+    @Test
+    void cert04TheLastMemberWhoseProposalWasNotDroppedProposes() {
+        dropped(members.get(0), 0);
+        dropped(members.get(1), 0);
+        turns(
+                byHand(client, members.get(2)),
+                "its proposal",
+                () -> state().certification().open().isPresent());
+    }
+
+    @Test
+    void cert04WhoCertifiedAfterALongRestCertifiesWhatFollowsAtOnce() {
+        // The third never signs: a signature that comes too late is refused, after which a machine looks again anyway.
+        Certifier machine = byHand(client, members.get(0), members.get(1));
+        for (long pause : List.of(10_000L, 3_600_000L, 10_000L)) {
+            long number = state().certification().number();
+            network.pass(pause);
+            client.forgetClock();
+            pay();
+            turns(
+                    machine,
+                    "two opinions",
+                    () -> state().certification()
+                            .open()
+                            .filter(open -> open.opinions().size() == 2)
+                            .isPresent());
+            assertThat(network.tickNext()).isTrue();
+            turns(
+                    machine,
+                    "certificate " + number,
+                    () -> state().certification().number() > number);
+        }
+    }
+
+    /** Its member may not propose, so it reads for no other reason. */
+    @ParameterizedTest
+    @CsvSource({"10, 0", "5000, 1"})
+    void cert18AfterALargeProposalAMemberReadsTheLogsOnceBeforeTheNext(long entries, int readings) {
+        dropped(members.get(0), entries);
+        var listed = new AtomicInteger();
+        var node = new NodeGateway(network, materializer);
+        var counting = (GatewayApi) Proxy.newProxyInstance(
+                GatewayApi.class.getClassLoader(), new Class<?>[] {GatewayApi.class}, (proxy, method, arguments) -> {
+                    if (arguments != null
+                            && arguments[0] instanceof ListProcessesRequest request
+                            && request.getWithRevisions()) {
+                        listed.incrementAndGet();
+                    }
+                    return method.invoke(node, arguments);
+                });
+        Certifier machine = byHand(new NetworkClient(counting), members.get(0));
+        // The first turn only begins to follow the committee's log.
+        machine.turn();
+        Patience.await("it has the committee's log", 15, network::allCaughtUp);
+        machine.turn();
+        machine.turn();
+        assertThat(listed).hasValue(readings);
     }
 
     /** Attack: the proposer takes the batch back when it is agreed to, so that no member can be started again. */
