@@ -32,6 +32,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -47,8 +48,14 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("soak")
 class LoadSoak {
-    private static final String[] STAKES = {
-        "proposer-stake=1", "solver-stake=1", "coordinator-stake=1", "aggregator-stake=1", "committee-stake=1"
+    /** Under this load a member needs a minute to check a proposal: with the usual 20 s all are dropped until the senders rest. */
+    private static final String[] LAW = {
+        "proposer-stake=1",
+        "solver-stake=1",
+        "coordinator-stake=1",
+        "aggregator-stake=1",
+        "committee-stake=1",
+        "certificate-time=3m"
     };
 
     private static final PhaseTimes PHASES = new PhaseTimes(300_000, 300_000, 300_000, 300_000, 300_000, 300_000);
@@ -56,10 +63,15 @@ class LoadSoak {
     /** A thousand in half an hour. */
     private static final long PROJECT_MILLIS = 1_800;
 
+    /** A million messages in half an hour. Where fewer are taken in that time, the last third goes on, at most as long again. */
+    private static final long PAYMENT_NANOS = 3_600_000;
+
     /** Two cores have no time to train more than one in so many; the others wait for participants. */
     private static final int TRAINED = 20;
 
-    private static final int SENDERS = 64;
+    /** Each waits for its receipt before it pays again. A short run has a quarter of them. */
+    private static final int SENDERS = 256;
+
     private static final int THIRDS = 3;
     private static final Pattern CERTIFIED = Pattern.compile("(?m)^autonet_certified_timestamp_seconds (.*)$");
 
@@ -142,6 +154,13 @@ class LoadSoak {
                 }
             } while (passed() < nanos);
         }
+
+        /** Until so many are acknowledged in all, or the time is over. */
+        void awaitPayments(long count, long nanos) throws InterruptedException {
+            while (senders.stream().mapToLong(Payments::count).sum() < count && passed() < nanos) {
+                await(passed() + TimeUnit.SECONDS.toNanos(1));
+            }
+        }
     }
 
     @Test
@@ -161,14 +180,14 @@ class LoadSoak {
                         keyspace,
                         List.of(here, here, here),
                         true,
-                        STAKES);
+                        LAW);
                 var stranger = new Local()) {
             List<NetworkClient> clients = cluster.gateways.stream()
                     .map(port -> stranger.client(stranger.gateway("127.0.0.1", port)))
                     .toList();
             SigningKey owner = TinyProject.owner(cluster.network(""));
             SigningKey customer = endowed(clients.get(0), owner, "customer", "200000");
-            List<SigningKey> payers = IntStream.range(0, SENDERS)
+            List<SigningKey> payers = IntStream.range(0, warm ? SENDERS : SENDERS / 4)
                     .mapToObj(number -> endowed(clients.get(0), owner, "sender " + number, "100"))
                     .toList();
             var kind = new TinyProject(
@@ -190,14 +209,19 @@ class LoadSoak {
             }
             List<Payments> all = new ArrayList<>();
             List<Sizes> sizes = new ArrayList<>();
+            List<Long> lags = new ArrayList<>();
             long busyNanos = 0;
             while (sizes.size() < (warm ? THIRDS : 1)) {
-                List<Payments> senders = IntStream.range(0, SENDERS)
+                List<Payments> senders = IntStream.range(0, payers.size())
                         .mapToObj(number -> new Payments(clients.get(number % clients.size()), payers.get(number), 1))
                         .toList();
                 all.addAll(senders);
                 var clock = new Minutes(all);
                 clock.await(part);
+                if (sizes.size() == THIRDS - 1) {
+                    clock.awaitPayments(length / PAYMENT_NANOS, 2 * part);
+                }
+                lags.add(Instant.now().getEpochSecond() - certifiedUntil(cluster, 0));
                 Payments.stop(senders);
                 busyNanos += clock.passed();
                 complete(clients.get(0), trained);
@@ -215,7 +239,8 @@ class LoadSoak {
                             .collect(Collectors.joining(", "))
                     + (warm
                             ? "; " + (last.disk() - first.disk()) / (last.messages() - first.messages())
-                                    + " bytes a payment on the database's disk"
+                                    + " bytes a payment on the database's disk; under load the newest certificate was "
+                                    + lags + " s old"
                             : "")
                     + "; nodes were given up " + cluster.said("cut off")
                     + " times";
@@ -242,16 +267,19 @@ class LoadSoak {
         long deadline = Patience.until(300);
         var never = new CountDownLatch(1);
         for (int node = 0; node < ThreeNodes.NAMES.size(); node++) {
-            while (CERTIFIED
-                    .matcher(cluster.metrics(node))
-                    .results()
-                    .noneMatch(line -> Double.parseDouble(line.group(1)) >= before)) {
+            while (certifiedUntil(cluster, node) < before) {
                 assertThat(System.nanoTime())
                         .as("node %d has a certificate", node)
                         .isLessThan(deadline);
                 never.await(1, TimeUnit.SECONDS);
             }
         }
+    }
+
+    /** In seconds since 1970; 0 before the first certificate. */
+    private static long certifiedUntil(ThreeNodes cluster, int node) throws Exception {
+        Matcher line = CERTIFIED.matcher(cluster.metrics(node));
+        return line.find() ? (long) Double.parseDouble(line.group(1)) : 0;
     }
 
     /** Somebody new with so many ATN. */
