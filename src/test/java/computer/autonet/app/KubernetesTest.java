@@ -21,13 +21,12 @@ import computer.autonet.testkit.Course;
 import computer.autonet.testkit.Guide;
 import computer.autonet.testkit.Kubernetes;
 import computer.autonet.testkit.Local;
+import computer.autonet.testkit.MetricsAdapter;
 import computer.autonet.testkit.Patience;
 import computer.autonet.testkit.Payments;
 import computer.autonet.testkit.TestCassandra;
-import computer.autonet.testkit.ThreeNodes;
 import computer.autonet.testkit.TinyProject;
 import java.io.IOException;
-import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -72,7 +71,6 @@ class KubernetesTest {
     private static final long WINDOW_SECONDS = 60;
 
     private static final int GATEWAY = 9090;
-    private static final int METRICS = 9092;
     private static final int MEMBERS = 25520;
     /** Another name of the same image. */
     private static final String NEXT = "next";
@@ -445,22 +443,8 @@ class KubernetesTest {
     }
 
     private static void strangersStayOut() throws Exception {
-        Path pod = folder.resolve("stranger.yaml");
-        Files.writeString(pod, """
-                apiVersion: v1
-                kind: Pod
-                metadata: {name: stranger}
-                spec:
-                  securityContext: {runAsNonRoot: true, runAsUser: 10001, seccompProfile: {type: RuntimeDefault}}
-                  containers:
-                    - name: stranger
-                      image: localhost/pause:1
-                      securityContext: {allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}}
-                """);
-        kubernetes.does("kubectl", "-n", SPACE, "apply", "-f", pod.toString());
-        kubernetes.does("kubectl", "-n", SPACE, "wait", "--for=condition=Ready", "pod/stranger", "--timeout=60s");
         String node = address(KILLED);
-        String stranger = address("stranger");
+        String stranger = kubernetes.stranger(SPACE);
         long deadline = Patience.until(60);
         while (kubernetes.reaches(stranger, node, MEMBERS)) {
             assertThat(System.nanoTime()).as("a stranger reaches members").isLessThan(deadline);
@@ -492,12 +476,7 @@ class KubernetesTest {
     private static double entities(int nodes) throws Exception {
         double sum = 0;
         for (int node = 0; node < nodes; node++) {
-            var metrics = URI.create("http://" + address("autonet-" + node) + ":" + METRICS + "/metrics");
-            sum += ThreeNodes.read(metrics)
-                    .lines()
-                    .filter(line -> line.matches("autonet_entities[ {].*"))
-                    .mapToDouble(line -> Double.parseDouble(line.substring(line.lastIndexOf(' ') + 1)))
-                    .sum();
+            sum += MetricsAdapter.read(address("autonet-" + node), "autonet_entities");
         }
         return sum / nodes;
     }

@@ -2,6 +2,7 @@ package computer.autonet.testkit;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import computer.autonet.adapter.cassandra.CassandraServer;
 import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -128,19 +129,50 @@ public final class Kubernetes implements AutoCloseable {
         return made;
     }
 
-    public void load(Path image) throws IOException, InterruptedException {
-        Ran loaded = script("load", image.toAbsolutePath().toString());
-        if (loaded.status() != 0) {
-            throw new AssertionError(loaded.text());
-        }
+    /** Returns the name of the image. */
+    public String load(Path image) throws IOException, InterruptedException {
+        return scriptDoes("load", image.toAbsolutePath().toString());
+    }
+
+    /** Makes an image of Cassandra's jars that is started like the official one, and returns its name. */
+    public String loadCassandra(Path library) throws IOException, InterruptedException {
+        Stream<String> options = CassandraServer.command(library, state, 0, List.of()).stream()
+                .filter(word -> word.startsWith("--") || word.startsWith("-D"));
+        return scriptDoes(
+                "cassandra",
+                Stream.concat(Stream.of(library.toAbsolutePath().toString()), options)
+                        .toArray(String[]::new));
+    }
+
+    /** Starts a pod that does nothing and is no member, and returns its address. */
+    public String stranger(String namespace) throws IOException, InterruptedException {
+        Path pod = Files.writeString(state.resolve("stranger.yaml"), """
+                apiVersion: v1
+                kind: Pod
+                metadata: {name: stranger}
+                spec:
+                  securityContext: {runAsNonRoot: true, runAsUser: 10001, seccompProfile: {type: RuntimeDefault}}
+                  containers:
+                    - name: stranger
+                      image: localhost/pause:1
+                      securityContext: {allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}}
+                """);
+        does("kubectl", "-n", namespace, "apply", "-f", pod.toString());
+        does("kubectl", "-n", namespace, "wait", "--for=condition=Ready", "pod/stranger", "--timeout=60s");
+        return does("kubectl", "-n", namespace, "get", "pod/stranger", "--output=jsonpath={.status.podIP}");
     }
 
     /** Gives a loaded image a second name, as if it were another version. */
     public void tag(String image, String name) throws IOException, InterruptedException {
-        Ran tagged = script("tag", image, name);
-        if (tagged.status() != 0) {
-            throw new AssertionError(tagged.text());
+        scriptDoes("tag", image, name);
+    }
+
+    private String scriptDoes(String command, String... more) throws IOException, InterruptedException {
+        Ran ran = script(command, more);
+        if (ran.status() != 0) {
+            throw new AssertionError(ran.text());
         }
+        return ran.text().strip();
     }
 
     private Ran script(String command, String... more) throws IOException, InterruptedException {
@@ -173,10 +205,7 @@ public final class Kubernetes implements AutoCloseable {
 
     /** Takes a pod off the network, and gives it back after a time. */
     public void cut(String address, long seconds) throws IOException, InterruptedException {
-        Ran cut = script("cut", address, seconds + "");
-        if (cut.status() != 0) {
-            throw new AssertionError(cut.text());
-        }
+        scriptDoes("cut", address, seconds + "");
     }
 
     /** Has somebody enforce network policies, which before only exist; false if nobody is there who could. */
@@ -217,9 +246,6 @@ public final class Kubernetes implements AutoCloseable {
         if (isGiven()) {
             return;
         }
-        Ran down = script("down");
-        if (down.status() != 0) {
-            throw new AssertionError(down.text());
-        }
+        scriptDoes("down");
     }
 }
