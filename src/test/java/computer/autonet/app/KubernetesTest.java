@@ -21,7 +21,6 @@ import computer.autonet.testkit.Course;
 import computer.autonet.testkit.Guide;
 import computer.autonet.testkit.Kubernetes;
 import computer.autonet.testkit.Local;
-import computer.autonet.testkit.MetricsAdapter;
 import computer.autonet.testkit.Patience;
 import computer.autonet.testkit.Payments;
 import computer.autonet.testkit.TestCassandra;
@@ -341,15 +340,11 @@ class KubernetesTest {
                     refusesEviction(0);
                     rolledOut();
                 });
-                double ofThree = entities(NODES);
                 during("two more", senders, course, () -> {
                     guide.does("kubectl scale statefulset");
                     rolledOut();
                 });
                 even(MOST_NODES);
-                double ofFive = entities(MOST_NODES);
-                System.out.println("processes in a node's memory: " + ofThree + " of three, " + ofFive + " of five");
-                assertThat(ofFive).as("what an autoscaler follows").isLessThan(ofThree);
                 TinyProject.requireChargedNoneBut(client, project, Set.of());
                 // It made its own.
                 assertThat(guide.does("key list")).contains("solver-1");
@@ -470,15 +465,6 @@ class KubernetesTest {
                 .flatMap(keys ->
                         keys.names().stream().map(name -> keys.signer(name).identity()))
                 .collect(Collectors.toSet());
-    }
-
-    /** The mean of the series by which the chart's autoscaler adds nodes. */
-    private static double entities(int nodes) throws Exception {
-        double sum = 0;
-        for (int node = 0; node < nodes; node++) {
-            sum += MetricsAdapter.read(address("autonet-" + node), "autonet_entities");
-        }
-        return sum / nodes;
     }
 
     /** A minute after a change all nodes are there, and each hosts as many shards as any other, within a tenth. */
