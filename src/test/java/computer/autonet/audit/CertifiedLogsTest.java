@@ -158,7 +158,7 @@ class CertifiedLogsTest {
         }
 
         @Override
-        public List<Bytes> entries(ProcessId process, long fromSlot) {
+        public synchronized List<Bytes> entries(ProcessId process, long fromSlot) {
             List<Bytes> found = super.entries(process, fromSlot);
             entries += found.size();
             return found;
