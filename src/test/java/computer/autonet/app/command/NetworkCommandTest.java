@@ -93,7 +93,8 @@ class NetworkCommandTest {
         Path file = out().resolve("genesis.json");
         assertThat(NodeCommand.genesis(file.toString()).law())
                 .isEqualTo(KnownVersions.latest().with(Parameter.BEACON_TIME, 60_000));
-        Files.writeString(file, Files.readString(file).replace("\"beacon-time\"", "\"rules-version\": \"999\", \"beacon-time\""));
+        Files.writeString(
+                file, Files.readString(file).replace("\"beacon-time\"", "\"rules-version\": \"999\", \"beacon-time\""));
         assertThatThrownBy(() -> NodeCommand.genesis(file.toString()))
                 .isInstanceOf(UserError.class)
                 .hasMessageStartingWith("VERSION_UNKNOWN: " + file + ": it names version 999 of the rules")
