@@ -125,7 +125,7 @@ public final class CertifiedLogs {
             boolean early,
             @Nullable Break broken) {}
 
-    /** That a log had so many entries when it was read after its source had named this revision. */
+    /** A log's revision, and how many entries it had when it was next read to its end. */
     private record End(long revision, long entries) {}
 
     private final Genesis genesis;
@@ -416,7 +416,7 @@ public final class CertifiedLogs {
      * @return how many such entries each has in all
      */
     public SortedMap<ProcessId, Long> leftOut(Batch batch, long untilMillis) {
-        // CERT-17: it does not rely on revisions.
+        // CERT-17: this search reads every log, also those whose revision is unchanged.
         ends.clear();
         CertifiedHeads covered = heads.with(batch);
         var missing = new TreeMap<ProcessId, Long>();

@@ -237,7 +237,7 @@ public final class CassandraServer implements AutoCloseable {
                 "-XX:MaxDirectMemorySize=192m",
                 "-Djdk.attach.allowAttachSelf=true",
                 "-Dio.netty.tryReflectionSetAccessible=true"));
-        // A program that ends before thorough compilation would pay has a database that does, too.
+        // The same compilers as this JVM: short tests use the quick one alone, long runs both.
         ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
                 .filter(option -> option.startsWith("-XX:TieredStopAtLevel="))
                 .forEach(command::add);

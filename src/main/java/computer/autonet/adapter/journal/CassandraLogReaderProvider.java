@@ -8,12 +8,12 @@ import org.apache.pekko.persistence.query.ReadJournalProvider;
 /** Creates the read journal for Pekko, for its Java and its Scala interface. */
 public final class CassandraLogReaderProvider implements ReadJournalProvider {
     private final CassandraLogReader reader;
-    private final CassandraQueries queries;
+    private final CassandraRevisions queries;
 
     /** Pekko creates it with the plugin's own settings. */
     public CassandraLogReaderProvider(ExtendedActorSystem system, Config plugin, String path) {
         reader = new CassandraLogReader(system, plugin, path);
-        queries = new CassandraQueries(
+        queries = new CassandraRevisions(
                 reader, plugin, system.settings().config().getConfig(path.replaceFirst("query$", "journal")));
     }
 

@@ -212,7 +212,7 @@ public final class Certifier implements AutoCloseable {
         }
     }
 
-    /** CERT-18: while another one reads for its proposal, which cannot be of a time before the last one was decided. */
+    /** CERT-18: reads the logs up to the moment when the last proposal was decided. The next proposal covers at least that much. */
     private void readAhead(FollowedCommittee followed, Examiner read) {
         FollowedCommittee.Decided last = followed.decided();
         CommitteeState state = followed.state();

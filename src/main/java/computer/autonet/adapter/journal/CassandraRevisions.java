@@ -10,16 +10,16 @@ import java.util.concurrent.CompletionStage;
 import java.util.stream.Collectors;
 import org.apache.pekko.persistence.cassandra.query.javadsl.CassandraReadJournal;
 
-/** The read journal on Cassandra for Java. A log's revision is its highest sequence number, of which one statement reads many. */
-final class CassandraQueries extends CassandraReadJournal implements Revisions {
+/** Pekko's Java read journal on Cassandra, extended by the revisions of logs (JRN-20). One statement reads those of many logs. */
+final class CassandraRevisions extends CassandraReadJournal implements Revisions {
     private final String highest;
     private final String profile;
 
-    /** Only a log's first partition is asked. A write that does not fit into it goes to the next, so it stops growing before it is full. */
+    /** Only a log's first partition is read. A log may move on to its second before the first is full, so beyond half it has no revision. */
     private final long mostInFirstPartition;
 
     /** @param journal the settings of the journal that writes */
-    CassandraQueries(CassandraLogReader reader, Config plugin, Config journal) {
+    CassandraRevisions(CassandraLogReader reader, Config plugin, Config journal) {
         super(reader);
         this.highest = "SELECT persistence_id, sequence_nr FROM " + journal.getString("keyspace") + "."
                 + journal.getString("table")
