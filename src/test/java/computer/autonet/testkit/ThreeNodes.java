@@ -391,8 +391,12 @@ public final class ThreeNodes implements AutoCloseable {
             assertThat(node.text()).contains("stopped");
             // Whom a busy machine keeps from hearing that it may go, before the others have gone, waits for that in
             // vain.
-            assertThat(log(NAMES.get(i)).substring(before.get(i)).lines())
-                    .noneMatch(line -> line.contains("timed out") && !line.contains("[cluster-exiting]"));
+            assertThat(log(NAMES.get(i))
+                            .substring(before.get(i))
+                            .lines()
+                            .filter(line -> line.contains("timed out") && !line.contains("[cluster-exiting]")))
+                    .as("what node %s waited for in vain", NAMES.get(i))
+                    .isEmpty();
         }
         return Duration.ofNanos(System.nanoTime() - told);
     }

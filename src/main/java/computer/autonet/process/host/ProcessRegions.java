@@ -135,6 +135,10 @@ public final class ProcessRegions implements Routes {
             regions.regions.put(kind.kind(), sharding.init(entity));
         }
         RegionWatch.start(system, regions.regions.values());
+        EmptyRegions.endWhenLeaving(
+                system.classicSystem(),
+                regions.regions.values().stream().map(Adapter::toClassic).toList(),
+                settings.askFirst());
         regions.host.outages().watch(system, clock, fencing);
         return regions;
     }
