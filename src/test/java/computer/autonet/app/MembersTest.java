@@ -33,6 +33,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import javax.net.ssl.SSLSocket;
@@ -124,8 +125,13 @@ class MembersTest {
 
     /** NODE-13: the one that came back has its share again, and it is told from where. */
     private static void even(ThreeNodes cluster) throws IOException {
-        JsonNode report = new ObjectMapper()
-                .readTree(Printed.by("cluster", "rebalance", "--json", "--config", cluster.settings(0) + ""));
+        JsonNode report = withShards(
+                shards -> shards.findValuesAsText("kind").contains("account"),
+                "cluster",
+                "rebalance",
+                "--json",
+                "--config",
+                cluster.settings(0) + "");
         Map<String, List<Integer>> kinds = new TreeMap<>();
         report.get("shards")
                 .forEach(row -> kinds.computeIfAbsent(row.get("kind").asText(), kind -> new ArrayList<>())
@@ -134,11 +140,29 @@ class MembersTest {
             int all = shards.stream().mapToInt(i -> i).sum();
             assertThat(shards).allMatch(count -> count <= (all + 2) / 3);
         });
-        JsonNode accounts = new ObjectMapper()
-                .readTree(Printed.by(
-                        "cluster", "shards", "--kind", "account", "--json", "--config", cluster.settings(1) + ""));
+        JsonNode accounts = withShards(
+                shards -> !shards.isEmpty(),
+                "cluster",
+                "shards",
+                "--kind",
+                "account",
+                "--json",
+                "--config",
+                cluster.settings(1) + "");
         assertThat(accounts.findValuesAsText("node")).isNotEmpty().isSubsetOf(ThreeNodes.NAMES);
         assertThat(accounts.findValuesAsText("shard")).doesNotHaveDuplicates();
+    }
+
+    /** Asks again while the shards looked for are on their way, and so nowhere: they still move for nodes to be even over all kinds. */
+    private static JsonNode withShards(Predicate<JsonNode> placed, String... command) throws IOException {
+        long deadline = Patience.until(60);
+        while (true) {
+            JsonNode report = new ObjectMapper().readTree(Printed.by(command));
+            if (placed.test(report.get("shards"))) {
+                return report;
+            }
+            Patience.pauseBefore(deadline, "shards of accounts in " + report);
+        }
     }
 
     /** NODE-15: what Kubernetes and Prometheus ask for. */
