@@ -65,6 +65,7 @@ public final class Main implements Runnable {
     public static void main(String[] arguments) {
         int status = OUR_FAULT;
         try {
+            NameCache.shorten();
             status = run(arguments);
         } catch (UnsatisfiedLinkError e) {
             System.err.println("LIBRARY_UNUSABLE: a native library cannot be loaded (" + firstLine(e) + "); the folder "
