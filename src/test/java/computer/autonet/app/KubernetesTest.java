@@ -17,10 +17,10 @@ import computer.autonet.protocol.account.AccountState;
 import computer.autonet.protocol.crypto.Ed25519Key;
 import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.project.PhaseTimes;
-import computer.autonet.testkit.Course;
 import computer.autonet.testkit.Guide;
 import computer.autonet.testkit.Kubernetes;
 import computer.autonet.testkit.Local;
+import computer.autonet.testkit.PacedRounds;
 import computer.autonet.testkit.Patience;
 import computer.autonet.testkit.Payments;
 import computer.autonet.testkit.TestCassandra;
@@ -28,6 +28,7 @@ import computer.autonet.testkit.TinyProject;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.IntSummaryStatistics;
@@ -58,16 +59,22 @@ class KubernetesTest {
     private static final int NODES = 3;
     private static final int MOST_NODES = 5;
 
-    /** They take as long as it takes to replace three nodes on two cores, or longer. */
-    private static final int ROUNDS = 8;
+    /** All that the digits have fresh truth for. */
+    private static final int ROUNDS = 10;
 
     private static final int SENDERS = 64;
+
+    /** Between a sender's payments. */
     private static final long PAUSE_MILLIS = 1_000;
+
+    /** So that two cores have time left for nodes that start. */
+    private static final Duration BETWEEN_ROUNDS = Duration.ofSeconds(20);
+
+    /** Each look at the shards starts a JVM. */
+    private static final long BETWEEN_LOOKS_SECONDS = 4;
+
     private static final long API_AWAY_SECONDS = 120;
     private static final long CUT_SECONDS = 40;
-
-    /** For so long at least payments are counted from the beginning of a step, however short it is. */
-    private static final long WINDOW_SECONDS = 60;
 
     private static final int GATEWAY = 9090;
     private static final int MEMBERS = 25520;
@@ -174,7 +181,7 @@ class KubernetesTest {
                   resources: {requests: {cpu: 100m, memory: 1Gi}, limits: {memory: 1500Mi}}
                   settings: |
                     # Five nodes on two cores hear one another seconds late.
-                    cluster.stable-after = 15s
+                    cluster.stable-after = 8s
                     work = [
                       { role = proposer, identity = proposer, data { set = digits, seed = 1, share = ${POD_INDEX}, shares = %d } }
                       { role = aggregator, identity = aggregator }
@@ -196,21 +203,30 @@ class KubernetesTest {
         void make() throws Exception;
     }
 
-    /** Says how long a change took, how far the project is, and how long payments waited for their receipts. */
-    private static void during(String what, List<Payments> senders, Course course, Change change) throws Exception {
+    /** A change is over when the rounds that began with it are published, too. Says how long it took, and how long payments waited for their receipts. */
+    private static void during(String what, List<Payments> senders, PacedRounds rounds, int trained, Change change)
+            throws Exception {
         long begun = System.nanoTime();
-        int rounds = course.published.size();
+        int before = rounds.published();
+        rounds.begin(trained);
         change.make();
+        rounds.await();
         long took = TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - begun);
-        TimeUnit.SECONDS.sleep(WINDOW_SECONDS - took);
         long waited = Payments.almostAll(senders, begun).toMillis();
-        System.out.println(what + " after " + took + " s, rounds " + rounds + " to " + course.published.size()
-                + ", 99 of 100 payments within " + waited + " ms");
+        System.out.println(what + " after " + took + " s, rounds " + before + " to " + rounds.published()
+                + ", 99 of 100 payments within " + waited + " ms, all within "
+                + Payments.longest(senders, begun).toMillis() + " ms");
         assertThat(senders).as("payments given up until %s", what).allMatch(sender -> sender.failed() == 0);
     }
 
     private static void rolledOut() throws Exception {
         guide.does("kubectl rollout status", "--timeout=600s");
+    }
+
+    private static void ready(String pod) throws Exception {
+        for (String awaited : List.of("create", "condition=Ready")) {
+            kubernetes.does("kubectl", "-n", SPACE, "wait", "--for=" + awaited, "pod/" + pod, "--timeout=600s");
+        }
     }
 
     /** Nodes go one after the other, and each has up to 150 s to finish what it owes. */
@@ -321,7 +337,7 @@ class KubernetesTest {
         try (var stranger = new Local()) {
             var gateway = stranger.gateway(service(), GATEWAY);
             NetworkClient client = stranger.client(gateway);
-            ProcessId project = new TinyProject(ROUNDS, 3, 3, PHASES).found(client, owner);
+            ProcessId project = new TinyProject(ROUNDS, 3, 3, PHASES).found(client, owner, 1);
             List<Payments> senders = senders(() -> stranger.client(gateway));
             String name = kubernetes.does(
                     "kubectl",
@@ -333,33 +349,37 @@ class KubernetesTest {
                     "jsonpath={.spec.template.spec.containers[0].image}");
             kubernetes.tag(name, name.replaceFirst("[^:]*$", NEXT));
             version = name.substring(name.lastIndexOf(':') + 1);
-            try (var course = new Course(client, project)) {
-                Local.await(course.training, 120);
-                during("all replaced one by one", senders, course, () -> {
+            try (var rounds = new PacedRounds(client, owner, project, BETWEEN_ROUNDS)) {
+                rounds.await();
+                step("the first round is published", begun);
+                during("all replaced one by one", senders, rounds, 3, () -> {
                     guide.does("image.tag=VERSION");
                     refusesEviction(0);
                     rolledOut();
                 });
-                during("two more", senders, course, () -> {
+                during("two more", senders, rounds, 2, () -> {
                     guide.does("kubectl scale statefulset");
                     rolledOut();
+                    even(MOST_NODES);
                 });
-                even(MOST_NODES);
-                TinyProject.requireChargedNoneBut(client, project, Set.of());
                 // It made its own.
                 assertThat(guide.does("key list")).contains("solver-1");
-                guide.does("kubectl apply -f");
-                guide.does("operator.enabled=true");
-                during("two less, and one killed", senders, course, () -> {
-                    kubernetes.does("kubectl", "-n", SPACE, "delete", "pod", KILLED, "--grace-period=0", "--force");
+                during("two less, by the operator", senders, rounds, 1, () -> {
+                    guide.does("kubectl apply -f");
+                    guide.does("operator.enabled=true");
                     guide.does("kubectl scale autonetcluster", "--replicas=" + NODES);
                     gone();
+                });
+                TinyProject.requireChargedNoneBut(client, project, Set.of());
+                during("one killed", senders, rounds, 1, () -> {
+                    kubernetes.does("kubectl", "-n", SPACE, "delete", "pod", KILLED, "--grace-period=0", "--force");
+                    ready(KILLED);
                     guide.does("kubectl wait autonetcluster", "--for=jsonpath={.status.ready}=" + NODES);
                 });
                 assertThat(guide.does("kubectl get autonetclusters")).contains("autonet ");
                 String cut = address(CUT);
                 // The API server answers nobody, and nobody needs it, not even a node that is cut off and comes back.
-                during("one cut off, and no API server", senders, course, () -> {
+                during("one cut off, and no API server", senders, rounds, 2, () -> {
                     kubernetes.signal("apiserver", "STOP");
                     long until = System.nanoTime() + TimeUnit.SECONDS.toNanos(API_AWAY_SECONDS);
                     kubernetes.cut(cut, CUT_SECONDS);
@@ -371,9 +391,7 @@ class KubernetesTest {
                     kubernetes.signal("apiserver", "CONT");
                     even(NODES);
                 });
-
-                assertThat(Local.await(course.over, 400)).isEmpty();
-                step("the project is complete", begun);
+                assertThat(rounds.published()).isEqualTo(ROUNDS);
             }
             Payments.stop(senders);
             System.out.println(senders.stream().mapToInt(Payments::count).sum() + " payments acknowledged");
@@ -484,6 +502,7 @@ class KubernetesTest {
             assertThat(System.nanoTime())
                     .as("shards %s, after %s", Arrays.toString(shards), shown.text())
                     .isLessThan(deadline);
+            TimeUnit.SECONDS.sleep(BETWEEN_LOOKS_SECONDS);
         }
     }
 

@@ -103,13 +103,23 @@ public final class Payments {
 
     /** The time within which 99 of 100 were acknowledged, of those that were since then, as {@link System#nanoTime()} tells it. */
     public static Duration almostAll(List<Payments> all, long sinceNanos) {
-        List<Long> took = all.stream()
+        List<Long> took = sortedNanos(all, sinceNanos);
+        return Duration.ofNanos(took.get((int) (took.size() * 0.99)));
+    }
+
+    /** A sender that waits sends nothing else, so a long wait of many counts little in {@link #almostAll}. */
+    public static Duration longest(List<Payments> all, long sinceNanos) {
+        List<Long> took = sortedNanos(all, sinceNanos);
+        return Duration.ofNanos(took.get(took.size() - 1));
+    }
+
+    private static List<Long> sortedNanos(List<Payments> all, long sinceNanos) {
+        return all.stream()
                 .flatMap(payments -> List.copyOf(payments.answers).stream())
                 .filter(answer -> answer.atNanos - sinceNanos >= 0)
                 .map(Answer::tookNanos)
                 .sorted()
                 .toList();
-        return Duration.ofNanos(took.get((int) (took.size() * 0.99)));
     }
 
     public int count() {
