@@ -87,6 +87,9 @@ public final class RemoteGateway implements GatewayApi, AutoCloseable {
     /** Without that sign the connection is given up, and its calls fail instead of waiting for ever. */
     private static final long SIGN_SECONDS = 10;
 
+    /** How long the first request for a connection waits: as long as the kernel does before it repeats one. */
+    private static final int CONNECT_MILLIS = 1_000;
+
     /** No answer is as large; keeps a hostile node from filling the memory. */
     private static final int MAX_ANSWER = 64 << 20;
 
@@ -120,7 +123,8 @@ public final class RemoteGateway implements GatewayApi, AutoCloseable {
     private static RemoteGateway at(OkHttpChannelBuilder channel, Duration patience) {
         // A watch says nothing while nothing happens: one whose network was cut would wait without end without these.
         return new RemoteGateway(
-                channel.keepAliveTime(SILENCE_SECONDS, TimeUnit.SECONDS)
+                channel.socketFactory(new Redialling(CONNECT_MILLIS))
+                        .keepAliveTime(SILENCE_SECONDS, TimeUnit.SECONDS)
                         .keepAliveTimeout(SIGN_SECONDS, TimeUnit.SECONDS)
                         .flowControlWindow(WINDOW)
                         .maxInboundMessageSize(MAX_ANSWER)
