@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import org.bouncycastle.crypto.InvalidCipherTextException;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A PKCS#12 file (RFC 7292) of named identities under one password, which keytool and openssl read too.
@@ -37,12 +38,13 @@ public final class Pkcs12Keys implements KeyFiles.Store {
 
     private final Path file;
     private final char[] password;
-    private volatile SealedKeys keys;
+
+    /** Read at the first use after a change, since that derives two keys from the password. */
+    private @Nullable SealedKeys keys;
 
     private Pkcs12Keys(Path file, char[] password) {
         this.file = file;
         this.password = password;
-        this.keys = SealedKeys.none();
     }
 
     /**
@@ -72,24 +74,37 @@ public final class Pkcs12Keys implements KeyFiles.Store {
      */
     public static Pkcs12Keys open(Path file, char[] password) {
         var opened = new Pkcs12Keys(file, password.clone());
-        try {
-            opened.keys = opened.read();
-        } catch (IOException e) {
-            throw opened.inaccessible(e);
-        } catch (GeneralSecurityException e) {
-            throw opened.damaged(e);
-        }
+        var unused = opened.keys();
         return opened;
+    }
+
+    private synchronized SealedKeys keys() {
+        SealedKeys known = keys;
+        if (known == null) {
+            try {
+                known = read();
+            } catch (IOException e) {
+                throw inaccessible(e);
+            } catch (GeneralSecurityException e) {
+                throw damaged(e);
+            }
+            keys = known;
+        }
+        return known;
+    }
+
+    private synchronized void changed() {
+        keys = null;
     }
 
     @Override
     public List<String> names() {
-        return keys.names();
+        return keys().names();
     }
 
     @Override
     public SigningKey signer(String name) {
-        SealedKeys known = keys;
+        SealedKeys known = keys();
         if (!known.names().contains(name)) {
             throw new KeysException(
                     Reason.NAME_UNKNOWN,
@@ -149,7 +164,7 @@ public final class Pkcs12Keys implements KeyFiles.Store {
             store.setKeyEntry(
                     name, KeyForms.privateKey(key), password, new Certificate[] {KeyForms.certificate(name, key)});
             write(store);
-            keys = read();
+            changed();
         });
     }
 

@@ -45,10 +45,6 @@ final class SealedKeys {
         this.password = password;
     }
 
-    static SealedKeys none() {
-        return new SealedKeys(Collections.emptySortedMap(), Map.of(), new char[0]);
-    }
-
     /**
      * Of an intact file in the usual form: a MAC by SHA-256 that fits the password, {@link Pbes2}, and a name of its own for each
      * key. Nothing for any other file, of which a provider then says what it holds or what is wrong with it.
