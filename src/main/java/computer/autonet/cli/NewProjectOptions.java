@@ -239,7 +239,7 @@ final class NewProjectOptions {
                 truths,
                 named,
                 attempts,
-                new PhaseTimes(phase, phase, phase, phase, phase, phase),
+                PhaseTimes.each(phase),
                 privateData,
                 samples,
                 Objects.requireNonNullElse(workPay, privateData ? 0 : ProjectTerms.USUAL_SHARE),

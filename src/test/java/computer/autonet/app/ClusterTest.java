@@ -50,7 +50,7 @@ class ClusterTest {
     private static final long FINISH_SECONDS = 240;
 
     /** Longer than a cluster needs to answer again, so that only the silence of the killed node's participants is theirs. */
-    private static final PhaseTimes PHASES = new PhaseTimes(40_000, 40_000, 40_000, 40_000, 40_000, 40_000);
+    private static final PhaseTimes PHASES = PhaseTimes.each(40_000);
 
     /**
      * Who is killed; {@code -Dautonet.victim=a}, b or c. By default not the first seed and oldest member, with whom {@link

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("cluster")
 class DisasterTest {
     /** They go on when the first node is up, and the others have yet to start, and to train again what they have lost. */
-    private static final PhaseTimes PHASES = new PhaseTimes(300_000, 300_000, 300_000, 300_000, 300_000, 300_000);
+    private static final PhaseTimes PHASES = PhaseTimes.each(300_000);
 
     /** As in a network of some age: entries name certificates, and those of the backup are too old to go on with (PROC-30). */
     private static final String SHORT_LEAD = "stamp-lead=30s";

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 @Tag("cluster")
 class HonestStopTest {
-    private static final PhaseTimes PHASES = new PhaseTimes(120_000, 120_000, 120_000, 120_000, 120_000, 120_000);
+    private static final PhaseTimes PHASES = PhaseTimes.each(120_000);
 
     /** Longer than a node goes on with what it owes, and leaves its cluster. */
     private static final long STOP_SECONDS = 100;

@@ -65,7 +65,7 @@ class LawChangeTest {
     /** As many as the digits have held-out parts for. */
     private static final int ROUNDS = 10;
 
-    private static final PhaseTimes PHASES = new PhaseTimes(40_000, 40_000, 40_000, 40_000, 40_000, 40_000);
+    private static final PhaseTimes PHASES = PhaseTimes.each(40_000);
 
     /** Above what the nodes' solvers lock by default, which is twice the minimum of before. */
     private static final Amount DEARER = Amount.ofTokens(150);

@@ -58,7 +58,7 @@ class LoadSoak {
         "certificate-time=3m"
     };
 
-    private static final PhaseTimes PHASES = new PhaseTimes(300_000, 300_000, 300_000, 300_000, 300_000, 300_000);
+    private static final PhaseTimes PHASES = PhaseTimes.each(300_000);
 
     /** A thousand in half an hour. */
     private static final long PROJECT_MILLIS = 1_800;

@@ -59,7 +59,7 @@ class ManyProjectsTest {
     private static final Amount FUNDS = Amount.ofTokens(1_000_000);
 
     /** Nobody is silent here; a busy machine is slow, though. */
-    private static final PhaseTimes PHASES = new PhaseTimes(300_000, 300_000, 300_000, 300_000, 300_000, 300_000);
+    private static final PhaseTimes PHASES = PhaseTimes.each(300_000);
 
     @TempDir
     private Path folder;

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("soak")
 class RestartsSoak {
-    private static final PhaseTimes PHASES = new PhaseTimes(40_000, 40_000, 40_000, 40_000, 40_000, 40_000);
+    private static final PhaseTimes PHASES = PhaseTimes.each(40_000);
 
     /** The nodes' data have fresh truth for two attempts more. */
     private static final int ROUNDS = 8;

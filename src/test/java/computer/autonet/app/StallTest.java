@@ -33,7 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 @Tag("cluster")
 class StallTest {
-    private static final PhaseTimes PHASES = new PhaseTimes(40_000, 40_000, 40_000, 40_000, 40_000, 40_000);
+    private static final PhaseTimes PHASES = PhaseTimes.each(40_000);
 
     /** The node that this test asks is not stopped. It is the youngest: the oldest places the shards, and has most to lose. */
     static final int ASKED = 2;

@@ -123,7 +123,7 @@ class ExportEdgesTest {
                 3,
                 List.of(),
                 3,
-                new PhaseTimes(1_000, 1_000, 1_000, 1_000, 1_000, 1_000),
+                PhaseTimes.each(1_000),
                 false);
         scene.network.submit(
                 holder,

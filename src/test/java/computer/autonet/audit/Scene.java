@@ -45,7 +45,7 @@ final class Scene {
         network = new KernelNetwork(keys);
         model = blob("initial parameters");
         var recipe = new Recipe("mlp", 8, 8, 10, 7, 10, 8, 3_000, 32);
-        var phases = new PhaseTimes(1_000, 1_000, 1_000, 1_000, 1_000, 1_000);
+        var phases = PhaseTimes.each(1_000);
         terms = new ProjectTerms(
                 "digits",
                 recipe,

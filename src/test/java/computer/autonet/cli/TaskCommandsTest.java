@@ -52,7 +52,7 @@ class TaskCommandsTest {
                 samples,
                 weight,
                 3,
-                new PhaseTimes(1, 1, 1, 1, 1, 1),
+                PhaseTimes.each(1),
                 Law.FIRST);
         return TaskCommands.report(
                         new ProcessId(Kind.TASK, ANY), new TaskState.Void(terms, VoidReason.NO_TRUTH), Optional.empty())

@@ -58,7 +58,7 @@ class VoidRoundsTest {
                 0,
                 Law.WHOLE,
                 3,
-                new PhaseTimes(1, 1, 1, 1, 1, 1),
+                PhaseTimes.each(1),
                 Law.FIRST);
         return new TaskState.Void(terms, VoidReason.NO_TRUTH);
     }

@@ -52,7 +52,7 @@ class StateSizeTest {
         List<Identity> solvers = parties("solver", Law.FIRST.count(Parameter.SOLVERS));
         List<Identity> coordinators = parties("coordinator", Law.FIRST.count(Parameter.COORDINATORS));
         var recipe = new Recipe("mlp", 64, 64, 256, 1, 100, 32, 1_000, 32);
-        var phases = new PhaseTimes(1_000, 1_000, 1_000, 1_000, 1_000, 1_000);
+        var phases = PhaseTimes.each(1_000);
         var terms = new ProjectTerms(
                 "p".repeat(ProjectTerms.MAX_NAME),
                 recipe,

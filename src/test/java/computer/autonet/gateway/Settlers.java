@@ -65,7 +65,7 @@ public final class Settlers {
                 3,
                 List.of(),
                 2,
-                new PhaseTimes(1_000, 1_000, 1_000, 1_000, 1_000, 1_000),
+                PhaseTimes.each(1_000),
                 false);
     }
 

@@ -12,6 +12,8 @@ import computer.autonet.engine.work.Duties;
 import computer.autonet.engine.work.Stake;
 import computer.autonet.protocol.crypto.Ed25519Key;
 import computer.autonet.protocol.genesis.Genesis;
+import computer.autonet.protocol.law.Law;
+import computer.autonet.protocol.law.Parameter;
 import computer.autonet.protocol.role.Role;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -27,6 +29,9 @@ import java.util.TreeMap;
 final class Cast {
     /** Four weeks of lock time where a week is a minute, and less than the life of a message: a stake could leave at once. */
     private static final Duration AHEAD = Duration.ofMinutes(4);
+
+    /** For each phase and each beacon where all are honest. None waits for its deadline then, and a busy machine has nobody charged. */
+    static final Duration PATIENCE = Duration.ofMinutes(5);
 
     private static final Amount OWNER_FUNDS = Amount.ofTokens(1_000_000);
 
@@ -117,6 +122,10 @@ final class Cast {
         return List.copyOf(players);
     }
 
+    boolean allHonest() {
+        return players.stream().allMatch(p -> p.behaviour() == Behaviour.HONEST);
+    }
+
     int count(Role role) {
         return (int) players.stream().filter(p -> p.role() == role).count();
     }
@@ -159,9 +168,10 @@ final class Cast {
      * network, so that what was learnt from one is never taken for the other.
      */
     Genesis genesis(Lesson lesson) {
+        Law usual = KnownVersions.latest();
         return new Genesis(
                 "demo-" + lesson.data() + "-" + seed,
-                KnownVersions.latest(),
+                allHonest() ? usual.with(Parameter.BEACON_TIME, PATIENCE.toMillis()) : usual,
                 10_080,
                 allocations(),
                 Tables.empty(),

@@ -61,8 +61,7 @@ final class Demo {
     /** Silence of an adversary costs a whole reveal or open phase, so these are short; the others end early. */
     private static final PhaseTimes SHORT_PHASES = new PhaseTimes(15_000, 60_000, 5_000, 30_000, 5_000, 15_000);
 
-    /** Where all are honest every phase ends early, and a busy machine should have nobody charged. */
-    private static final PhaseTimes PHASES = new PhaseTimes(60_000, 60_000, 25_000, 30_000, 25_000, 60_000);
+    private static final PhaseTimes PHASES = PhaseTimes.each(Cast.PATIENCE.toMillis());
 
     private final DemoOptions options;
     private final Screen screen;
@@ -254,7 +253,7 @@ final class Demo {
         }
         screen.status("founding and funding the project");
         // A crash between founding and noting the project leaves one without members, and a second one is founded.
-        PhaseTimes phases = options.parsedAdversaries().isEmpty() ? PHASES : SHORT_PHASES;
+        PhaseTimes phases = cast.allHonest() ? PHASES : SHORT_PHASES;
         ProcessId project = lesson.found(node, cast, withTimeToTrain(phases, lesson, cast), options.privateData);
         Files.writeString(file, project + "\n", StandardCharsets.UTF_8);
         return project;

@@ -14,6 +14,11 @@ public record PhaseTimes(
     /** The base and at most three averages; of each solver there are two (SCORE-03). */
     private static final int OTHER_MODELS = 4;
 
+    /** The same time for each phase. */
+    public static PhaseTimes each(long millis) {
+        return new PhaseTimes(millis, millis, millis, millis, millis, millis);
+    }
+
     /** The longest that an attempt takes while beacons come: two committees, and the average computed and opened. */
     long attemptMillis(Law law) {
         return proposeMillis

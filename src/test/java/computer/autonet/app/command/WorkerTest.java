@@ -37,7 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("cluster")
 class WorkerTest {
     private static final long START_SECONDS = 90;
-    private static final PhaseTimes PHASES = new PhaseTimes(60_000, 60_000, 60_000, 60_000, 60_000, 60_000);
+    private static final PhaseTimes PHASES = PhaseTimes.each(60_000);
 
     @TempDir
     private Path folder;

@@ -107,7 +107,7 @@ class ProjectWorkTest {
     }
 
     private ProcessId project() {
-        var phases = new PhaseTimes(60_000, 60_000, 60_000, 60_000, 60_000, 60_000);
+        var phases = PhaseTimes.each(60_000);
         return new TinyProject(1, 2, 3, phases).found(client, OWNER);
     }
 
@@ -194,7 +194,7 @@ class ProjectWorkTest {
 
     @Test
     void aProjectThatIsPausedAndResumedIsSaidToContinue() throws Exception {
-        var phases = new PhaseTimes(60_000, 60_000, 60_000, 60_000, 60_000, 60_000);
+        var phases = PhaseTimes.each(60_000);
         ProcessId project = new TinyProject(1, 1, 3, phases, Optional.of(OWNER.identity())).found(client, OWNER);
         work.project(project);
         await("joined " + project);
@@ -213,7 +213,7 @@ class ProjectWorkTest {
 
     @Test
     void node15_whatAParticipantOfThisNodeIsChargedShowsInItsSeries() throws Exception {
-        var phases = new PhaseTimes(60_000, 60_000, 60_000, 60_000, 60_000, 60_000);
+        var phases = PhaseTimes.each(60_000);
         ProcessId project = new TinyProject(1, 1, 3, phases, Optional.of(ME.identity())).found(client, OWNER);
         var proposer = Job.of(Role.PROPOSER, "me", Stake.USUAL, Optional.of(new Job.Data("digits", 1, 0, 1, "iid")));
         // An engine without a majority in reach takes no step, so its proposer is silent.

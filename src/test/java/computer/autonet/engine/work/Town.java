@@ -78,7 +78,7 @@ public final class Town implements AutoCloseable {
     private final long privateWeight;
 
     /** Of the projects that are founded from now on. */
-    PhaseTimes phases = new PhaseTimes(60_000, 60_000, 60_000, 60_000, 60_000, 60_000);
+    PhaseTimes phases = PhaseTimes.each(60_000);
 
     WorkListener listener = (who, role, event) -> {};
 

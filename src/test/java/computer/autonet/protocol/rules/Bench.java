@@ -136,7 +136,7 @@ final class Bench<S, C extends Command, E extends Event> {
                 1,
                 List.of(identity("proposer"), BOB),
                 attempts,
-                new PhaseTimes(1_000, 1_000, 1_000, 1_000, 1_000, 1_000),
+                PhaseTimes.each(1_000),
                 false);
     }
 

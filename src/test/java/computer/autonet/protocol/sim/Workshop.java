@@ -76,7 +76,7 @@ final class Workshop {
     private static final long END_MILLIS = 3_600_000;
 
     /** A client waits for a lost answer for up to 25 s: whoever loses two or three in a row is not silent yet. */
-    private static final PhaseTimes PHASES = new PhaseTimes(120_000, 120_000, 120_000, 120_000, 120_000, 120_000);
+    private static final PhaseTimes PHASES = PhaseTimes.each(120_000);
 
     /** Nor is a member of the committee: with the usual 20 s, two lost answers in a row cost it the charge for silence. */
     private static final Law LAW = Law.FIRST.with(Parameter.BEACON_TIME, 120_000);
