@@ -88,7 +88,7 @@ class KubernetesTest {
     private static final double UNEVEN = 0.1;
 
     private static final int LOG_LINES = 300;
-    private static final PhaseTimes PHASES = new PhaseTimes(120_000, 120_000, 120_000, 120_000, 120_000, 120_000);
+    private static final PhaseTimes PHASES = PhaseTimes.each(120_000);
 
     @TempDir
     private static Path folder;
@@ -143,7 +143,9 @@ class KubernetesTest {
     static void stop() throws Exception {
         if (kubernetes != null) {
             forward.destroy();
+            long begun = System.nanoTime();
             kubernetes.close();
+            step("nothing left running", begun);
         }
     }
 
@@ -324,13 +326,18 @@ class KubernetesTest {
         secrets();
         assertThat(image.waitFor()).isZero();
         step("image written", begun);
+        // For later: nodes start one after the other, which leaves a core idle.
+        image = new ProcessBuilder("deploy/image/build", "--gateway", "--no-archive")
+                .inheritIO()
+                .start();
         kubernetes.load(Path.of("target", "autonet-full.tar"));
         SigningKey owner = TinyProject.owner(network(""));
         long installed = System.nanoTime();
         guide.does("helm install autonet k8s/chart --set", "--values=" + values(owner));
+        assertThat(image.waitFor()).isZero();
+        kubernetes.load(Path.of("target", "autonet-gateway.tar"));
         rolledOut();
         step("three nodes ready", installed);
-        assertThat(guide.does("helm test")).contains("Succeeded");
 
         AccountState before;
         String version;
@@ -350,6 +357,7 @@ class KubernetesTest {
             kubernetes.tag(name, name.replaceFirst("[^:]*$", NEXT));
             version = name.substring(name.lastIndexOf(':') + 1);
             try (var rounds = new PacedRounds(client, owner, project, BETWEEN_ROUNDS)) {
+                assertThat(guide.does("helm test")).contains("Succeeded");
                 rounds.await();
                 step("the first round is published", begun);
                 during("all replaced one by one", senders, rounds, 3, () -> {
@@ -359,11 +367,12 @@ class KubernetesTest {
                 });
                 during("two more", senders, rounds, 2, () -> {
                     guide.does("kubectl scale statefulset");
+                    ready("autonet-" + NODES);
+                    // It made its own.
+                    assertThat(guide.does("key list")).contains("solver-1");
                     rolledOut();
                     even(MOST_NODES);
                 });
-                // It made its own.
-                assertThat(guide.does("key list")).contains("solver-1");
                 during("two less, by the operator", senders, rounds, 1, () -> {
                     guide.does("kubectl apply -f");
                     guide.does("operator.enabled=true");
@@ -383,10 +392,6 @@ class KubernetesTest {
                     kubernetes.signal("apiserver", "STOP");
                     long until = System.nanoTime() + TimeUnit.SECONDS.toNanos(API_AWAY_SECONDS);
                     kubernetes.cut(cut, CUT_SECONDS);
-                    // For later, while there is little else to do.
-                    image = new ProcessBuilder("nice", "deploy/image/build", "--gateway")
-                            .inheritIO()
-                            .start();
                     TimeUnit.NANOSECONDS.sleep(until - System.nanoTime());
                     kubernetes.signal("apiserver", "CONT");
                     even(NODES);
@@ -427,8 +432,6 @@ class KubernetesTest {
         for (int node = 0; node < NODES; node++) {
             kubernetes.does("kubectl", "-n", SPACE, "wait", "--for=delete", "pod/autonet-" + node, "--timeout=600s");
         }
-        assertThat(image.waitFor()).isZero();
-        kubernetes.load(Path.of("target", "autonet-gateway.tar"));
         guide.does(
                 "helm install autonet k8s/chart --values",
                 "--set=gateways.replicas=1,gateways.resources.requests.cpu=100m,gateways.image.tag=" + version

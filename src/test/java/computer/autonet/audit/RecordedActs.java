@@ -27,7 +27,6 @@ import computer.autonet.protocol.role.Role;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -74,42 +73,6 @@ final class RecordedActs {
             return true;
         } catch (CodecException e) {
             return false;
-        }
-    }
-
-    /** What an export holds, as a node would tell it. */
-    private record ExportedLogs(ExportFolder folder) implements LogSource {
-        @Override
-        public String genesisJson() {
-            return folder.genesis();
-        }
-
-        @Override
-        public List<ProcessId> processes() {
-            try {
-                return folder.processes();
-            } catch (ExportFolder.NotALog e) {
-                throw new IllegalArgumentException(e);
-            }
-        }
-
-        @Override
-        public List<Bytes> entries(ProcessId process, long fromSlot) {
-            var entries = new ArrayList<Bytes>();
-            if (!processes().contains(process)) {
-                return entries;
-            }
-            try (var log = folder.read(process)) {
-                for (List<Bytes> part = log.next(); !part.isEmpty(); part = log.next()) {
-                    entries.addAll(part);
-                }
-            }
-            return entries.stream().skip(fromSlot).toList();
-        }
-
-        @Override
-        public Optional<byte[]> blob(BlobId id) {
-            return folder.blob(id).map(Bytes::toArray);
         }
     }
 

@@ -27,7 +27,6 @@ public final class PacedRounds implements AutoCloseable {
     private final NetworkClient client;
     private final SigningKey owner;
     private final ProcessId project;
-    private final Course course;
     private final Duration interval;
     private final Future<?> owning;
 
@@ -36,6 +35,7 @@ public final class PacedRounds implements AutoCloseable {
 
     private final AtomicInteger wanted = new AtomicInteger(1);
 
+    private volatile int published;
     private long nextNanos = System.nanoTime();
 
     /** @param interval from the payment for one round to that for the next, at least */
@@ -44,7 +44,6 @@ public final class PacedRounds implements AutoCloseable {
         this.owner = owner;
         this.project = project;
         this.interval = interval;
-        this.course = new Course(client, project);
         this.owning = pace.scheduleWithFixedDelay(this::look, 0, 1, TimeUnit.SECONDS);
     }
 
@@ -54,26 +53,23 @@ public final class PacedRounds implements AutoCloseable {
     }
 
     private void look() {
-        if (!(Local.await(client.project(project), ROUND_SECONDS).state() instanceof ProjectState.Founded state
-                && state.stage() instanceof Stage.Paused)) {
+        if (!(Local.await(client.project(project), ROUND_SECONDS).state() instanceof ProjectState.Founded state)) {
             return;
         }
-        boolean next = published(state) == paid;
-        if (next && (paid == wanted.get() || System.nanoTime() - nextNanos < 0)) {
+        published = (int) state.summaries().stream()
+                .filter(summary -> summary.voided().isEmpty())
+                .count();
+        if (!(state.stage() instanceof Stage.Paused)) {
             return;
         }
-        if (next) {
+        if (published == paid && paid < wanted.get() && System.nanoTime() - nextNanos >= 0) {
             nextNanos = System.nanoTime() + interval.toNanos();
             pay();
         }
-        // It pauses again if the money is still on its way.
-        Local.await(client.submit(owner, project, new ProjectCommand.Resume()), ROUND_SECONDS);
-    }
-
-    private static long published(ProjectState.Founded state) {
-        return state.summaries().stream()
-                .filter(summary -> summary.voided().isEmpty())
-                .count();
+        if (published < paid) {
+            // It pauses again if the money is still on its way.
+            Local.await(client.submit(owner, project, new ProjectCommand.Resume()), ROUND_SECONDS);
+        }
     }
 
     /** Less what the last round has left in the escrow, which would add up to further rounds. */
@@ -91,7 +87,7 @@ public final class PacedRounds implements AutoCloseable {
     }
 
     public int published() {
-        return course.published.size();
+        return published;
     }
 
     /** Until all that were begun are published. */
@@ -106,6 +102,5 @@ public final class PacedRounds implements AutoCloseable {
     @Override
     public void close() {
         pace.shutdownNow();
-        course.close();
     }
 }

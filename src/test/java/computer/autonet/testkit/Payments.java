@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import computer.autonet.audit.AuditReport;
 import computer.autonet.audit.ExportFolder;
+import computer.autonet.audit.ExportedLogs;
 import computer.autonet.audit.Exporter;
 import computer.autonet.audit.LogSource;
 import computer.autonet.audit.Verifier;
@@ -170,20 +171,16 @@ public final class Payments {
      */
     public static void check(LogSource source, Path export, List<Payments> all) throws Exception {
         new Exporter(source, note -> {}).write(export);
-        AuditReport verdict = new Verifier(new ExportFolder(export)).verify();
+        var logs = new ExportedLogs(new ExportFolder(export));
+        AuditReport verdict = new Verifier(logs.folder()).verify();
         assertThat(verdict.problem()).isEmpty();
         assertThat(verdict.held()).contains(verdict.issued());
 
         Set<Hash> messages = new HashSet<>();
         Map<String, Hash> bySlot = new HashMap<>();
-        for (ProcessId process : source.processes()) {
+        for (ProcessId process : logs.processes()) {
             long epoch = 0;
-            List<Bytes> log = new ArrayList<>();
-            for (List<Bytes> part = source.entries(process, 0); !part.isEmpty(); ) {
-                log.addAll(part);
-                part = source.entries(process, log.size());
-            }
-            for (Bytes stored : log) {
+            for (Bytes stored : logs.entries(process, 0)) {
                 SealedEntry entry = EntryCodec.read(process, stored);
                 assertThat(entry.draft().epoch()).as("epoch of %s", process).isGreaterThanOrEqualTo(epoch);
                 epoch = entry.draft().epoch();

@@ -42,7 +42,9 @@ public record TinyProject(int rounds, int solvers, int coordinators, PhaseTimes 
     /** After so many that came to nothing it pauses. */
     public static final int ATTEMPTS = 10;
 
-    static final Amount REWARD = Amount.ofTokens(100);
+    private static final long REWARD_TOKENS = 100;
+
+    static final Amount REWARD = Amount.ofTokens(REWARD_TOKENS);
 
     private static final long SECONDS = 60;
 
@@ -79,7 +81,7 @@ public record TinyProject(int rounds, int solvers, int coordinators, PhaseTimes 
         ProcessId account =
                 ProcessId.owned(Kind.ACCOUNT, network, owner.identity().address());
         var founding = new ProjectCommand.Found(owner.identity(), terms);
-        var create = new AccountCommand.Create(founding, Amount.ofTokens(100L * paid), Asset.ATN);
+        var create = new AccountCommand.Create(founding, Amount.ofTokens(REWARD_TOKENS * paid), Asset.ATN);
         Receipt founded = Local.await(client.submit(owner, account, create), SECONDS);
         return ProcessId.created(Kind.PROJECT, account, founded.slot(), 0);
     }
