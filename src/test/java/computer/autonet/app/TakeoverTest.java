@@ -88,6 +88,10 @@ class TakeoverTest {
                 cluster.start(victim);
                 moves = cluster.said(MOVES);
                 cluster.joined(victim);
+                assertThat(cluster.nodes.get(victim).text())
+                        .as("it counts those that were there before")
+                        .contains("nodes are up")
+                        .doesNotContain("1 node is up");
             }
             payments.forEach(Payments::stop);
 
