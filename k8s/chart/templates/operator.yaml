@@ -2,7 +2,7 @@
 {{- if .enabled }}
 {{- $name := include "autonet.name" $ }}
 {{- if not ($.Capabilities.APIVersions.Has "autonet.computer/v1alpha1/AutonetCluster") }}
-{{- fail "operator.enabled needs the kind AutonetCluster: an administrator adds it with kubectl apply -f k8s/autonetcluster.yaml" }}
+{{- fail "operator.enabled needs the kind AutonetCluster: an administrator adds it with kubectl apply -f k8s/autonetcluster.yaml; helm template needs --api-versions autonet.computer/v1alpha1/AutonetCluster" }}
 {{- end }}
 {{- $quorum := .quorum | default (add1 (div $.Values.nodes.replicas 2)) }}
 {{- if and $.Values.nodes.autoscaling.enabled (lt (int $.Values.nodes.autoscaling.minReplicas) (int $quorum)) }}

@@ -239,7 +239,9 @@ public final class ExportFolder {
             return files.map(file -> file.getFileName().toString()).sorted().toList();
         } catch (IOException e) {
             throw new ExportException(
-                    root + " is no export: " + sub + " cannot be read; name a folder that autonet export wrote", e);
+                    root + " is no export: " + sub
+                            + " cannot be read; name a folder that autonet export or backup wrote",
+                    e);
         }
     }
 
@@ -299,7 +301,9 @@ public final class ExportFolder {
             return Files.readString(root.resolve(name), StandardCharsets.UTF_8);
         } catch (IOException e) {
             throw new ExportException(
-                    root + " is no export: " + name + " cannot be read; name a folder that autonet export wrote", e);
+                    root + " is no export: " + name
+                            + " cannot be read; name a folder that autonet export or backup wrote",
+                    e);
         }
     }
 }

@@ -111,7 +111,8 @@ public final class Session implements AutoCloseable {
                     .orElseGet(() -> CliException.unanswered(
                             "UNAVAILABLE",
                             address + " accepted the connection and ended it",
-                            "try again; a gateway with TLS needs --ca, and --client-certificate if it asks who calls"));
+                            "try again, and see that this is the port for gRPC, not for HTTP; a gateway with TLS needs --ca, "
+                                    + "and --client-certificate if it asks who calls"));
         }
         return cause instanceof RuntimeException known ? known : new IllegalStateException(cause);
     }

@@ -94,7 +94,8 @@ public final class ClusterCommand implements Runnable {
                 throw new UserError(
                         "OPERATOR_TOKEN_MISSING",
                         file + " cannot be read",
-                        "name the settings of a node that runs on this machine with --config, as the user that it runs as",
+                        "name the settings of a node that runs on this machine with --config, or its folder in "
+                                + "AUTONET_DATA_DIR, as the user that it runs as",
                         e);
             }
         }
