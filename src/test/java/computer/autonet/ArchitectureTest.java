@@ -220,6 +220,7 @@ class ArchitectureTest {
             "codec",
             "protocol",
             "base",
+            "javax.net",
             "com.google.protobuf",
             "com.google.rpc",
             "org.apache.pekko",
