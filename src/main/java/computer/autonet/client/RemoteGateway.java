@@ -64,7 +64,6 @@ import computer.autonet.v1.TryMessageRequest;
 import computer.autonet.v1.TryMessageResponse;
 import computer.autonet.v1.WatchRequest;
 import computer.autonet.v1.WatchResponse;
-import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor.MethodType;
 import io.grpc.health.v1.HealthCheckRequest;
@@ -90,6 +89,12 @@ public final class RemoteGateway implements GatewayApi, AutoCloseable {
     /** How long the first request for a connection waits: as long as the kernel does before it repeats one. */
     private static final int CONNECT_MILLIS = 1_000;
 
+    /** A lost node is left after six of these, if another answers at its address (WORK-27). */
+    private static final long TICK_MILLIS = 500;
+
+    /** Long enough for four requests for a connection. */
+    private static final Duration PROBE = Duration.ofSeconds(10);
+
     /** No answer is as large; keeps a hostile node from filling the memory. */
     private static final int MAX_ANSWER = 64 << 20;
 
@@ -98,11 +103,11 @@ public final class RemoteGateway implements GatewayApi, AutoCloseable {
 
     static final String SERVICE = "autonet.v1.GatewayService";
 
-    private final ManagedChannel channel;
+    private final Failover channel;
     private final Calls calls;
     private final Submitting submitting;
 
-    private RemoteGateway(ManagedChannel channel, Duration patience) {
+    private RemoteGateway(Failover channel, Duration patience) {
         this.channel = channel;
         this.calls = new Calls(channel, patience, new Metadata());
         this.submitting = new Submitting(calls, patience);
@@ -122,14 +127,16 @@ public final class RemoteGateway implements GatewayApi, AutoCloseable {
 
     private static RemoteGateway at(OkHttpChannelBuilder channel, Duration patience) {
         // A watch says nothing while nothing happens: one whose network was cut would wait without end without these.
-        return new RemoteGateway(
-                channel.socketFactory(new Redialling(CONNECT_MILLIS))
-                        .keepAliveTime(SILENCE_SECONDS, TimeUnit.SECONDS)
-                        .keepAliveTimeout(SIGN_SECONDS, TimeUnit.SECONDS)
-                        .flowControlWindow(WINDOW)
-                        .maxInboundMessageSize(MAX_ANSWER)
-                        .build(),
-                patience);
+        channel.socketFactory(new Redialling(CONNECT_MILLIS))
+                .keepAliveTime(SILENCE_SECONDS, TimeUnit.SECONDS)
+                .keepAliveTimeout(SIGN_SECONDS, TimeUnit.SECONDS)
+                .flowControlWindow(WINDOW)
+                .maxInboundMessageSize(MAX_ANSWER);
+        var failover = new Failover(
+                channel::build,
+                probed -> serves(new Calls(probed, PROBE, new Metadata())),
+                Timer.MACHINE.after(TICK_MILLIS));
+        return new RemoteGateway(failover, patience);
     }
 
     /** gRPC looks a name up again whenever it connects, but takes none that no URI may hold, such as {@code my_node}. */
@@ -156,6 +163,10 @@ public final class RemoteGateway implements GatewayApi, AutoCloseable {
 
     @Override
     public CompletionStage<Boolean> serves() {
+        return serves(calls);
+    }
+
+    private static CompletionStage<Boolean> serves(Calls calls) {
         return calls.ask(
                         "grpc.health.v1.Health",
                         "Check",
@@ -329,6 +340,6 @@ public final class RemoteGateway implements GatewayApi, AutoCloseable {
     /** Ends all calls. */
     @Override
     public void close() {
-        channel.shutdownNow();
+        channel.close();
     }
 }

@@ -1,0 +1,225 @@
+package computer.autonet.client;
+
+import io.grpc.CallOptions;
+import io.grpc.Channel;
+import io.grpc.ClientCall;
+import io.grpc.ConnectivityState;
+import io.grpc.ForwardingClientCall.SimpleForwardingClientCall;
+import io.grpc.ForwardingClientCallListener.SimpleForwardingClientCallListener;
+import io.grpc.ManagedChannel;
+import io.grpc.Metadata;
+import io.grpc.MethodDescriptor;
+import io.grpc.MethodDescriptor.MethodType;
+import io.grpc.Status;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A channel that leaves a silent connection as soon as another one to the same address answers (WORK-27). A machine that is lost closes
+ * no connection, and gRPC's keepalive cannot tell it from a slow one in less than ten seconds. A node that is only slow is as slow on
+ * the second connection, so its callers stay.
+ *
+ * <p>Time is counted in ticks, so that a pause of this program is not taken for the node's silence.
+ */
+final class Failover extends Channel implements AutoCloseable {
+    /** Of silence, before the node is asked for its health. A tick later a second connection is. */
+    private static final int PROBE_TICKS = 2;
+
+    /** That the first connection has left when the second has answered. */
+    private static final int GRACE_TICKS = 2;
+
+    /** Keepalive ends a dead connection about then. */
+    private static final int MOST_GRACE_TICKS = 32;
+
+    private final Supplier<ManagedChannel> dial;
+    private final Function<Channel, CompletionStage<Boolean>> serves;
+    private final Executor nextTick;
+
+    /** Also those that were left and still carry a watch or a blob. */
+    private final List<ManagedChannel> open = new ArrayList<>();
+
+    private Connection current;
+    private boolean closed;
+
+    /** @param serves asks for the node's health; ends within seconds */
+    Failover(Supplier<ManagedChannel> dial, Function<Channel, CompletionStage<Boolean>> serves, Executor nextTick) {
+        this.dial = dial;
+        this.serves = serves;
+        this.nextTick = nextTick;
+        this.current = new Connection(dialled(), GRACE_TICKS);
+    }
+
+    private ManagedChannel dialled() {
+        open.removeIf(ManagedChannel::isTerminated);
+        ManagedChannel channel = dial.get();
+        open.add(channel);
+        return channel;
+    }
+
+    /** Streams in one direction are left alone: a watch is silent by right, and a blob may fill a slow line for long. */
+    @Override
+    public synchronized <Q, A> ClientCall<Q, A> newCall(MethodDescriptor<Q, A> method, CallOptions options) {
+        ClientCall<Q, A> call = current.channel.newCall(method, options);
+        boolean awaited = method.getType() == MethodType.UNARY || method.getType() == MethodType.BIDI_STREAMING;
+        return awaited ? new Awaited<>(call, current) : call;
+    }
+
+    @Override
+    public synchronized String authority() {
+        return current.channel.authority();
+    }
+
+    /** Ends all calls. */
+    @Override
+    public synchronized void close() {
+        closed = true;
+        open.forEach(ManagedChannel::shutdownNow);
+    }
+
+    private record Spare(ManagedChannel channel, CompletableFuture<Boolean> serves) {}
+
+    /** Ticks while a call waits on it. What is not concurrent by its type changes under the lock of the outer object. */
+    private final class Connection {
+        private final ManagedChannel channel;
+        private final Set<Awaited<?, ?>> waiting = ConcurrentHashMap.newKeySet();
+        private final AtomicBoolean heard = new AtomicBoolean();
+        private volatile int graceTicks;
+        private boolean ticking;
+        private int silentTicks;
+        private int overtakenTicks;
+        private @Nullable Spare spare;
+
+        Connection(ManagedChannel channel, int graceTicks) {
+            this.channel = channel;
+            this.graceTicks = graceTicks;
+        }
+
+        void awaits(Awaited<?, ?> call) {
+            waiting.add(call);
+            synchronized (Failover.this) {
+                if (!ticking) {
+                    ticking = true;
+                    heard.set(false);
+                    nextTick.execute(this::tick);
+                }
+            }
+        }
+
+        void answered() {
+            heard.set(true);
+            graceTicks = GRACE_TICKS;
+        }
+
+        private void tick() {
+            synchronized (Failover.this) {
+                ticking = !closed && !waiting.isEmpty() && !channel.isShutdown();
+                if (heard.getAndSet(false) || !ticking || channel.getState(false) != ConnectivityState.READY) {
+                    silentTicks = 0;
+                    dropSpare();
+                } else if (++silentTicks == PROBE_TICKS) {
+                    probe();
+                } else if (silentTicks > PROBE_TICKS) {
+                    trySpare();
+                }
+                if (ticking) {
+                    nextTick.execute(this::tick);
+                }
+            }
+            if (channel.isShutdown()) {
+                waiting.forEach(Awaited::abandon);
+            }
+        }
+
+        /** A refusal is a sign of life, too. After no answer in time the count begins anew, with another probe. */
+        private void probe() {
+            serves.apply(channel).whenComplete((any, failure) -> heard.set(true));
+        }
+
+        private void trySpare() {
+            Spare tried = spare;
+            if (tried == null) {
+                ManagedChannel other = dialled();
+                spare = new Spare(
+                        other,
+                        serves.apply(other).exceptionally(failure -> false).toCompletableFuture());
+            } else if (tried.serves.isDone() && !tried.serves.join()) {
+                dropSpare();
+            } else if (tried.serves.isDone() && ++overtakenTicks > graceTicks) {
+                spare = null;
+                // Twice the time, in case that a long request on a slow line has held the probe up.
+                current = new Connection(tried.channel, Math.min(2 * graceTicks, MOST_GRACE_TICKS));
+                channel.shutdown();
+            }
+        }
+
+        private void dropSpare() {
+            if (spare != null) {
+                spare.channel.shutdownNow();
+            }
+            spare = null;
+            overtakenTicks = 0;
+        }
+    }
+
+    /** A call whose answer is due. It can be ended from another thread than its caller's, which gRPC's own cannot. */
+    private static final class Awaited<Q, A> extends SimpleForwardingClientCall<Q, A> {
+        private final Connection connection;
+        private volatile boolean abandoned;
+
+        Awaited(ClientCall<Q, A> call, Connection connection) {
+            super(call);
+            this.connection = connection;
+        }
+
+        @Override
+        public synchronized void start(Listener<A> listener, Metadata headers) {
+            connection.awaits(this);
+            super.start(
+                    new SimpleForwardingClientCallListener<>(listener) {
+                        @Override
+                        public void onMessage(A message) {
+                            connection.answered();
+                            super.onMessage(message);
+                        }
+
+                        @Override
+                        public void onClose(Status status, Metadata trailers) {
+                            connection.waiting.remove(Awaited.this);
+                            boolean left = abandoned && status.getCode() == Status.Code.CANCELLED;
+                            super.onClose(
+                                    left ? Status.UNAVAILABLE.withDescription(status.getDescription()) : status,
+                                    trailers);
+                        }
+                    },
+                    headers);
+        }
+
+        @Override
+        public synchronized void sendMessage(Q message) {
+            if (!abandoned) {
+                super.sendMessage(message);
+            }
+        }
+
+        @Override
+        public synchronized void halfClose() {
+            if (!abandoned) {
+                super.halfClose();
+            }
+        }
+
+        synchronized void abandon() {
+            abandoned = true;
+            cancel("the connection fell silent, and another one answers", null);
+        }
+    }
+}
