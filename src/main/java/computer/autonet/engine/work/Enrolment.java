@@ -1,6 +1,7 @@
 package computer.autonet.engine.work;
 
 import computer.autonet.base.Amount;
+import computer.autonet.base.Asset;
 import computer.autonet.base.Causes;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
@@ -235,7 +236,24 @@ final class Enrolment {
             entered = true;
             return Duty.NOTHING;
         }
-        return able(situation.project()).thenCompose(able -> prepared(info, account, situation));
+        return context.network()
+                .law()
+                .thenAccept(
+                        law -> requireFunds(account, situation.project().terms().minimumStake(context.role(), law)))
+                .thenCompose(funded -> able(situation.project()))
+                .thenCompose(able -> prepared(info, account, situation));
+    }
+
+    /** Before anything dear: a node that an autoscaler adds has no ATN, and would load its engine and time a training at each try. */
+    private void requireFunds(AccountState account, Amount least) {
+        Amount balance = account.balance(Asset.ATN);
+        Amount needed = stake.of(least);
+        if (!balance.covers(least) && !balance.covers(needed)) {
+            throw new RefusedException(
+                    Code.INSUFFICIENT_FUNDS.name(),
+                    "balance " + balance + " ATN, needed " + needed + " ATN",
+                    "add " + needed.minus(balance) + " ATN and retry");
+        }
     }
 
     private boolean hasStake(AccountState account) {

@@ -156,6 +156,17 @@ class HostileNumbersTest {
         }
     }
 
+    /** It would be found too slow if it timed the recipe. */
+    @Test
+    void work25WhoCannotPayItsStakeTimesNothing() {
+        try (var town = new Town(1, 2, 3)) {
+            town.trainer.stepTime = Duration.ofMillis(501);
+            town.engine().solver(Town.key(99), town.project, Town.STAKE, Town.stripes(3, 400), Duties.OWED);
+            town.awaitEvent("INSUFFICIENT_FUNDS: balance 0 ATN, needed 2000 ATN; add 2000 ATN and retry");
+            assertThat(town.events).noneMatch(event -> event.contains("steps of a round"));
+        }
+    }
+
     /** Attack: the same against seats, which repeat what all solvers of a round have trained. */
     @Test
     void work25NoCoordinatorStakesThatCannotRepeatAllSolversInHalfOfTheTimeToSeal() {
