@@ -129,9 +129,9 @@ public final class Certifier implements AutoCloseable {
                         new CertifiedLogs(genesis, new NetworkLogs(network), followed.marks(), readers));
                 examiner = read;
             }
-            for (var next = followed.next(); next.isPresent(); next = followed.next()) {
-                read.take(next.get().certificate());
-                followed.taken();
+            for (var next = followed.next(); !next.isEmpty(); next = followed.next()) {
+                read.take(next);
+                followed.taken(next.size());
                 idleUntilMillis = 0;
             }
             busySinceMillis = network.timer().millis();
@@ -173,7 +173,7 @@ public final class Certifier implements AutoCloseable {
     private void act(SigningKey member, Genesis genesis, FollowedCommittee followed, Examiner read) {
         CommitteeState state = followed.state();
         Identity who = member.identity();
-        if (followed.next().isPresent() || !state.electorate().contains(who)) {
+        if (followed.isAhead() || !state.electorate().contains(who)) {
             return;
         }
         Optional<Candidate> open = state.certification().open();
@@ -220,7 +220,7 @@ public final class Certifier implements AutoCloseable {
         if (last.entries() >= MANY_ENTRIES
                 && until > readUntilMillis
                 && state.certification().open().isEmpty()
-                && followed.next().isEmpty()) {
+                && !followed.isAhead()) {
             readUntilMillis = until;
             read.logs().next(state.certification().number(), until, state.beacon(), judged(state));
         }

@@ -16,6 +16,7 @@ import computer.autonet.protocol.committee.SignedCertificate;
 import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.law.Parameter;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -74,19 +75,25 @@ final class Examiner {
         verdict = new Verdict(certificate.id(), true);
     }
 
-    /** CERT-10: goes on to a certificate, from what was read for it where that was done here. */
-    void take(Certificate certificate) {
+    /** CERT-10: goes on to the last of these certificates, and reads each log once for all of them. */
+    void take(List<Certificate> certificates) {
         Examined known = examined;
         if (known != null
-                && known.certificate().equals(certificate.id())
+                && known.certificate()
+                        .equals(certificates.get(certificates.size() - 1).id())
                 && known.checked().part().isPresent()) {
             logs.take(known.batch(), known.checked().part().get());
         } else {
-            logs.follow(Batches.read(network, certificate.batch())
-                    .orElseThrow(() -> new IllegalStateException("blob " + certificate.batch() + " of certificate "
-                            + certificate.number() + " is gone; have a node that has it join")));
+            logs.follow(
+                    certificates.stream().map(this::batch).reduce(Batch::then).orElseThrow());
         }
         examined = null;
+    }
+
+    private Batch batch(Certificate certificate) {
+        return Batches.read(network, certificate.batch())
+                .orElseThrow(() -> new IllegalStateException("blob " + certificate.batch() + " of certificate "
+                        + certificate.number() + " is gone; have a node that has it join"));
     }
 
     /** @param drawn the logs that members on this machine are to judge; those that anybody objects to are judged, too */

@@ -7,6 +7,7 @@ import computer.autonet.client.Replica;
 import computer.autonet.client.Subscription;
 import computer.autonet.codec.SealedEntry;
 import computer.autonet.protocol.committee.Beacon;
+import computer.autonet.protocol.committee.Certificate;
 import computer.autonet.protocol.committee.CommitteeEvent;
 import computer.autonet.protocol.committee.CommitteeState;
 import computer.autonet.protocol.committee.SignedCertificate;
@@ -14,8 +15,9 @@ import computer.autonet.protocol.genesis.Genesis;
 import computer.autonet.protocol.process.Event;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
-import java.util.Optional;
+import java.util.List;
 
 /** The committee's log as it grows: its state, and each certificate and beacon once. */
 final class FollowedCommittee implements AutoCloseable {
@@ -27,6 +29,9 @@ final class FollowedCommittee implements AutoCloseable {
      * entry of the committee is one, and a member could write as many as it takes.
      */
     private static final Duration MARKS_KEPT = Duration.ofDays(30);
+
+    /** Whoever follows certificates keeps a hash of each of their messages until it has read all their logs: some 30 MB. */
+    private static final long ENTRIES_AT_ONCE = 200_000;
 
     /**
      * A proposal that was certified or dropped.
@@ -58,11 +63,7 @@ final class FollowedCommittee implements AutoCloseable {
         CommitteeState state = state();
         for (Event event : entry.draft().events()) {
             if (event instanceof CommitteeEvent.Proposed next) {
-                long certified = state.certification()
-                        .last()
-                        .map(last -> last.certificate().entries())
-                        .orElse(0L);
-                proposedEntries = next.certificate().entries() - certified;
+                proposedEntries = next.certificate().entries();
             } else if (event instanceof CommitteeEvent.Dropped) {
                 decided = new Decided(entry.draft().timestampMillis(), proposedEntries);
             } else if (event instanceof CommitteeEvent.Certified) {
@@ -104,13 +105,27 @@ final class FollowedCommittee implements AutoCloseable {
         return beacons.contains(beacon);
     }
 
-    /** The next certificate that was not taken yet. */
-    synchronized Optional<SignedCertificate> next() {
-        return Optional.ofNullable(certificates.peek());
+    /** Whether a certificate was not taken yet. */
+    synchronized boolean isAhead() {
+        return !certificates.isEmpty();
     }
 
-    synchronized void taken() {
-        certificates.remove();
+    /** The next certificates that were not taken yet: as many as name about {@link #ENTRIES_AT_ONCE} new entries together. */
+    synchronized List<Certificate> next() {
+        List<Certificate> some = new ArrayList<>();
+        long entries = 0;
+        for (var all = certificates.iterator(); all.hasNext() && entries < ENTRIES_AT_ONCE; ) {
+            Certificate next = all.next().certificate();
+            some.add(next);
+            entries += next.entries();
+        }
+        return some;
+    }
+
+    synchronized void taken(int count) {
+        for (int i = 0; i < count; i++) {
+            certificates.remove();
+        }
     }
 
     @Override

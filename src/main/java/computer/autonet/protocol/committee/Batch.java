@@ -4,6 +4,7 @@ import computer.autonet.base.Hash;
 import computer.autonet.base.ProcessId;
 import computer.autonet.base.Tables;
 import computer.autonet.protocol.law.Law;
+import java.util.Map;
 import java.util.SortedMap;
 
 /**
@@ -18,5 +19,14 @@ public record Batch(
         Hash network, long number, long atMillis, Beacon beacon, Law law, SortedMap<ProcessId, LogHead> logs) {
     public Batch {
         logs = Tables.copyOf(logs);
+    }
+
+    /** What the next batch would be if this one had not been certified: with the newest head of each log that either names. */
+    public Batch then(Batch next) {
+        SortedMap<ProcessId, LogHead> both = logs;
+        for (Map.Entry<ProcessId, LogHead> log : next.logs.entrySet()) {
+            both = Tables.with(both, log.getKey(), log.getValue());
+        }
+        return new Batch(next.network, next.number, next.atMillis, next.beacon, next.law, both);
     }
 }

@@ -16,6 +16,7 @@ import computer.autonet.client.GatewayApi;
 import computer.autonet.client.NetworkClient;
 import computer.autonet.client.NodeGateway;
 import computer.autonet.codec.BatchCodec;
+import computer.autonet.codec.Ids;
 import computer.autonet.protocol.account.AccountCommand;
 import computer.autonet.protocol.account.AccountEvent;
 import computer.autonet.protocol.committee.Batch;
@@ -29,12 +30,14 @@ import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.process.Event;
 import computer.autonet.testkit.Patience;
 import computer.autonet.v1.ListProcessesRequest;
+import computer.autonet.v1.ReadEntriesRequest;
 import java.lang.reflect.Proxy;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -205,8 +208,8 @@ class CertifierTest extends ThreeMembers {
         propose(
                 member,
                 new Certificate(
-                        1,
-                        none.parent(),
+                        state().certification().number(),
+                        state().certification().parent(),
                         none.logRoot(),
                         none.stateRoot(),
                         none.withdrawalRoot(),
@@ -238,9 +241,14 @@ class CertifierTest extends ThreeMembers {
 
     @Test
     void cert04WhoCertifiedAfterALongRestCertifiesWhatFollowsAtOnce() {
+        certifiedByTwo(10_000L, 3_600_000L, 10_000L);
+    }
+
+    /** A payment and its certificate after each pause. */
+    private void certifiedByTwo(long... pauses) {
         // The third never signs: a signature that comes too late is refused, after which a machine looks again anyway.
         Certifier machine = byHand(client, members.get(0), members.get(1));
-        for (long pause : List.of(10_000L, 3_600_000L, 10_000L)) {
+        for (long pause : pauses) {
             long number = state().certification().number();
             network.pass(pause);
             client.forgetClock();
@@ -260,29 +268,56 @@ class CertifierTest extends ThreeMembers {
         }
     }
 
-    /** Its member may not propose, so it reads for no other reason. */
-    @ParameterizedTest
-    @CsvSource({"10, 0", "5000, 1"})
-    void cert18AfterALargeProposalAMemberReadsTheLogsOnceBeforeTheNext(long entries, int readings) {
-        dropped(members.get(0), entries);
-        var listed = new AtomicInteger();
+    /** Starts a machine, lets it catch up, and says how many such requests it has made. */
+    private int requestsAfterAStart(SigningKey member, Predicate<Object> counted) {
+        var requests = new AtomicInteger();
         var node = new NodeGateway(network, materializer);
         var counting = (GatewayApi) Proxy.newProxyInstance(
                 GatewayApi.class.getClassLoader(), new Class<?>[] {GatewayApi.class}, (proxy, method, arguments) -> {
-                    if (arguments != null
-                            && arguments[0] instanceof ListProcessesRequest request
-                            && request.getWithRevisions()) {
-                        listed.incrementAndGet();
+                    if (arguments != null && counted.test(arguments[0])) {
+                        requests.incrementAndGet();
                     }
                     return method.invoke(node, arguments);
                 });
-        Certifier machine = byHand(new NetworkClient(counting), members.get(0));
+        Certifier machine = byHand(new NetworkClient(counting), member);
         // The first turn only begins to follow the committee's log.
         machine.turn();
         Patience.await("it has the committee's log", 15, network::allCaughtUp);
         machine.turn();
         machine.turn();
-        assertThat(listed).hasValue(readings);
+        return requests.get();
+    }
+
+    @Test
+    void cert10AMachineThatStartsDoesNotReadALogAgainForEachCertificate() {
+        certifiedByTwo(LongStream.generate(() -> 10_000).limit(12).toArray());
+        var committee = Ids.toProto(ProcessId.committee(genesis.networkId()));
+        assertThat(requestsAfterAStart(
+                        members.get(2),
+                        request -> request instanceof ReadEntriesRequest read
+                                && read.getProcess().equals(committee)))
+                .as("once, unless certificates arrive while it reads, and once for a proposal")
+                .isBetween(1, 8);
+
+        pay();
+        long number = state().certification().number();
+        turns(
+                byHand(client, members.toArray(SigningKey[]::new)),
+                "the next certificate",
+                () -> state().certification().number() > number);
+    }
+
+    /** Its member may not propose, so it reads for no other reason. */
+    @ParameterizedTest
+    @CsvSource({"1999, 0", "2000, 1"})
+    void cert18AfterALargeProposalAMemberReadsTheLogsOnceBeforeTheNext(long entries, int readings) {
+        certifiedByTwo(10_000);
+        client.forgetClock();
+        dropped(members.get(0), entries);
+        assertThat(requestsAfterAStart(
+                        members.get(0),
+                        request -> request instanceof ListProcessesRequest list && list.getWithRevisions()))
+                .isEqualTo(readings);
     }
 
     /** Attack: the proposer takes the batch back when it is agreed to, so that no member can be started again. */
