@@ -59,9 +59,9 @@ public final class ClusterMembers {
     }
 
     private CompletionStage<ListMembersResponse> look() {
-        return regions.all(system, PATIENCE)
-                .thenApply(Optional::of)
-                .exceptionally(silent -> Optional.empty())
+        return regions.census(PATIENCE)
+                .thenApply(census -> Optional.of(census.shards())
+                        .filter(all -> census.unanswered().isEmpty()))
                 .thenApply(this::told);
     }
 

@@ -4,17 +4,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import computer.autonet.cli.GatewayLogSource;
 import computer.autonet.client.NodeGateway;
+import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.testkit.Local;
 import computer.autonet.testkit.Patience;
 import computer.autonet.testkit.Payments;
 import computer.autonet.testkit.TestCassandra;
 import computer.autonet.testkit.ThreeNodes;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -42,15 +45,59 @@ class TakeoverTest {
     private Path folder;
 
     @Test
-    void nodesKilledInTurnAreTakenOverWithinTwentySecondsAndJoinAgainAndAllLeaveAtOnce() throws Exception {
+    void nodesKilledInTurnAreTakenOverAndJoinAgainAndAllLeaveAtOnce() throws Exception {
         System.out.println(run(folder, "takeover", 2));
     }
 
-    /**
-     * @param takeovers how many nodes are killed, one after the other
-     * @return what it measured
-     */
-    static String run(Path folder, String keyspace, int takeovers) throws Exception {
+    @Test
+    void host28ShardsThatArePlacedAsANodeDiesDoNotWaitForIt() throws Exception {
+        Path changed = Files.createDirectory(folder.resolve("changed"));
+        // Longer than the test waits.
+        Files.writeString(changed.resolve("application.conf"), "pekko.cluster.sharding.updating-state-timeout = 10m");
+        var usual = new ThreeNodes.Place("127.0.0.1", List.of());
+        var oldest = new ThreeNodes.Place("127.0.0.1", List.of(), List.of(changed));
+        String cassandra = "127.0.0.1:" + TestCassandra.shared().port();
+        try (ThreeNodes cluster = ThreeNodes.start(folder, cassandra, "placing", List.of(oldest, usual, usual), false);
+                var stranger = new Local()) {
+            cluster.whole();
+            var client = stranger.client(stranger.gateway("127.0.0.1", cluster.gateways.get(0)));
+            var first = new Payments(client, cluster.keys(0).signer("proposer"));
+            first.await(1, TRAFFIC_SECONDS);
+            first.stop();
+            List<SigningKey> payers = Stream.of(
+                            "proposer", "aggregator", "solver-1", "solver-2", "coordinator-1", "coordinator-2")
+                    .<SigningKey>map(cluster.keys(1)::signer)
+                    .toList();
+
+            long killed = System.nanoTime();
+            cluster.nodes.get(2).kill();
+            List<Payments> fromNewShards =
+                    payers.stream().map(payer -> new Payments(client, payer)).toList();
+            for (Payments payments : fromNewShards) {
+                payments.await(1, 15);
+            }
+            Payments.stop(fromNewShards);
+            System.out.println("new shards answered after "
+                    + Payments.longest(fromNewShards, killed).toMillis() + " ms");
+        }
+    }
+
+    /** From each kill until all processes answered again, and from the signal until all had left. */
+    record Measured(List<Long> answeredMillis, long leftMillis) {
+        long medianMillis() {
+            List<Long> sorted = answeredMillis.stream().sorted().toList();
+            return (sorted.get((sorted.size() - 1) / 2) + sorted.get(sorted.size() / 2)) / 2;
+        }
+
+        @Override
+        public String toString() {
+            return "entities answered again after " + answeredMillis + " ms, median " + medianMillis()
+                    + ", all left after " + leftMillis + " ms";
+        }
+    }
+
+    /** @param takeovers how many nodes are killed, one after the other */
+    static Measured run(Path folder, String keyspace, int takeovers) throws Exception {
         var telling = new ThreeNodes.Place("127.0.0.1", List.of("env", "AUTONET_LOG=INFO"));
         String cassandra = "127.0.0.1:" + TestCassandra.shared().port();
         try (ThreeNodes cluster =
@@ -100,8 +147,7 @@ class TakeoverTest {
                     GatewayLogSource.of(new NodeGateway(gateway, stranger.materializer())),
                     folder.resolve("export"),
                     payments);
-            return "entities answered again after " + millis + " ms, all left after "
-                    + cluster.leave().toMillis() + " ms";
+            return new Measured(millis, cluster.leave().toMillis());
         }
     }
 }

@@ -123,6 +123,12 @@ public final class ClusterCommand implements Runnable {
         return names;
     }
 
+    /** Nothing if all shards have answered. */
+    private static Optional<List<String>> unanswered(GetClusterResponse cluster) {
+        return Optional.of(List.<String>copyOf(cluster.getUnansweredKindsList()))
+                .filter(kinds -> !kinds.isEmpty());
+    }
+
     private static int processes(List<HostedShard> shards) {
         return shards.stream().mapToInt(HostedShard::getProcesses).sum();
     }
@@ -170,6 +176,7 @@ public final class ClusterCommand implements Runnable {
                     .with("processes", processes(cluster.getShardsList()))
                     .with("law lag millis", cluster.getLawLagMillis())
                     .with("certified lag millis", certified == 0 ? Optional.empty() : Optional.of(certified))
+                    .with("kinds not fully counted", unanswered(cluster))
                     .with("members", members));
             return 0;
         }
@@ -197,7 +204,9 @@ public final class ClusterCommand implements Runnable {
             GetClusterResponse cluster = await(operator.cluster());
             Map<String, String> names = names(cluster);
             List<Report> rows = kind == null ? byKind(cluster, names) : byShard(cluster, names, kind);
-            output.print(new Report().with("shards", rows));
+            output.print(new Report()
+                    .with("kinds not fully counted", unanswered(cluster))
+                    .with("shards", rows));
             return 0;
         }
     }

@@ -32,6 +32,9 @@ final class ShardBalance {
                 missing.add(name + " has not joined yet");
             }
         });
+        if (cluster.getUnansweredKindsCount() > 0) {
+            missing.add("not all shards answer (" + String.join(", ", cluster.getUnansweredKindsList()) + ")");
+        }
         Set<String> takers = cluster.getMembersList().stream()
                 .filter(member -> member.getHosts() && member.getStatus().equals("up"))
                 .map(ClusterMember::getAddress)

@@ -23,6 +23,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.StreamSupport;
 import org.apache.pekko.actor.Address;
 import org.apache.pekko.actor.ExtendedActorSystem;
@@ -35,7 +36,7 @@ import org.apache.pekko.cluster.typed.Cluster;
 /** A node's cluster as its operator sees it: who is in it, who hosts and holds what, and how far readers are behind (NODE-13). */
 record ClusterView(ActorSystem<?> system, ProcessRegions regions, FollowedLaws laws, NetworkClient client)
         implements OperatorEndpoint.ClusterNode {
-    private static final Duration PATIENCE = Duration.ofSeconds(20);
+    private static final Duration PATIENCE = Duration.ofSeconds(10);
 
     @Override
     public CompletionStage<GetClusterResponse> cluster() {
@@ -62,9 +63,11 @@ record ClusterView(ActorSystem<?> system, ProcessRegions regions, FollowedLaws l
         var answer = GetClusterResponse.newBuilder()
                 .addAllMembers(members)
                 .setLawLagMillis(laws.lag().toMillis());
-        return regions.everywhere(system, PATIENCE)
-                .thenAccept(shards -> answer.addAllShards(
-                        shards.stream().map(ClusterView::shard).toList()))
+        return regions.census(PATIENCE)
+                .thenAccept(census -> {
+                    census.shards().forEach(shard -> answer.addShards(shard(shard)));
+                    census.unanswered().forEach(kind -> answer.addUnansweredKinds(kind.label()));
+                })
                 .thenCompose(done -> leases())
                 .thenAccept(leases -> answer.addAllLeases(
                         leases.stream().map(ClusterView::lease).toList()))
@@ -86,6 +89,8 @@ record ClusterView(ActorSystem<?> system, ProcessRegions regions, FollowedLaws l
     private CompletionStage<Optional<Long>> certifiedMillis() {
         return client.committee()
                 .thenApply(seen -> seen.state().certification().last().map(SignedCertificate::atMillis))
+                .toCompletableFuture()
+                .orTimeout(PATIENCE.toMillis(), TimeUnit.MILLISECONDS)
                 .exceptionally(unanswered -> Optional.empty());
     }
 

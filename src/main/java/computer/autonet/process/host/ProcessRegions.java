@@ -4,7 +4,6 @@ import com.typesafe.config.Config;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
-import computer.autonet.base.Tables;
 import computer.autonet.port.Blobs;
 import computer.autonet.port.Fencing;
 import computer.autonet.protocol.crypto.SignatureScheme;
@@ -134,6 +133,7 @@ public final class ProcessRegions implements Routes {
             regions.keys.put(kind.kind(), kind.key());
             regions.regions.put(kind.kind(), sharding.init(entity));
         }
+        PlacementRetries.start(system, settings.role());
         RegionWatch.start(system, regions.regions.values());
         EmptyRegions.endWhenLeaving(
                 system.classicSystem(),
@@ -241,42 +241,43 @@ public final class ProcessRegions implements Routes {
      */
     public record HostedShard(Kind kind, int shard, Address node, int processes) {}
 
-    /** Every shard of the cluster; fails if the nodes do not answer in time. */
-    public CompletionStage<List<HostedShard>> everywhere(ActorSystem<?> system, Duration patience) {
-        return gathered(kind -> placement(system, Tables.at(keys, kind), patience));
+    /**
+     * The shards of the cluster, as far as they have answered.
+     *
+     * @param unanswered kinds of which some or all are missing
+     */
+    public record Census(List<HostedShard> shards, List<Kind> unanswered) {}
+
+    /** Asks all nodes, also from one that hosts nothing. */
+    public CompletionStage<Census> census(Duration patience) {
+        List<CompletableFuture<Census>> kinds = keys.keySet().stream()
+                .sorted()
+                .map(kind -> census(kind, patience).toCompletableFuture())
+                .toList();
+        return CompletableFuture.allOf(kinds.toArray(CompletableFuture[]::new))
+                .thenApply(all -> new Census(
+                        kinds.stream()
+                                .flatMap(kind -> kind.join().shards().stream())
+                                .toList(),
+                        kinds.stream()
+                                .flatMap(kind -> kind.join().unanswered().stream())
+                                .toList()));
     }
 
-    /** The same, also on a node that hosts nothing; fails, too, if what is found is not all that there is. */
-    public CompletionStage<List<HostedShard>> all(ActorSystem<?> system, Duration patience) {
+    private CompletionStage<Census> census(Kind kind, Duration patience) {
         var question = new ShardRegion.GetClusterShardingStats(
                 FiniteDuration.create(patience.toMillis(), TimeUnit.MILLISECONDS));
-        return gathered(kind -> Patterns.ask(Adapter.toClassic(region(kind)), question, patience)
+        return Patterns.ask(Adapter.toClassic(region(kind)), question, patience)
                 .thenApply(ShardRegion.ClusterShardingStats.class::cast)
-                .thenApply(ProcessRegions::complete));
+                .thenApply(stats -> new Census(shards(kind, stats), isComplete(stats) ? List.of() : List.of(kind)))
+                .exceptionally(late -> new Census(List.of(), List.of(kind)));
     }
 
     /** A coordinator that gets no answer from a node names none. */
-    private static ShardRegion.ClusterShardingStats complete(ShardRegion.ClusterShardingStats stats) {
-        if (stats.getRegions().isEmpty()
-                || stats.getRegions().values().stream()
-                        .anyMatch(region -> !region.getFailed().isEmpty())) {
-            throw new IllegalStateException("some nodes or shards do not say what they host");
-        }
-        return stats;
-    }
-
-    private CompletionStage<List<HostedShard>> gathered(
-            Function<Kind, CompletionStage<ShardRegion.ClusterShardingStats>> placement) {
-        List<CompletableFuture<List<HostedShard>>> kinds = keys.keySet().stream()
-                .sorted()
-                .map(kind -> placement
-                        .apply(kind)
-                        .thenApply(stats -> shards(kind, stats))
-                        .toCompletableFuture())
-                .toList();
-        return CompletableFuture.allOf(kinds.toArray(CompletableFuture[]::new))
-                .thenApply(all ->
-                        kinds.stream().flatMap(kind -> kind.join().stream()).toList());
+    private static boolean isComplete(ShardRegion.ClusterShardingStats stats) {
+        return !stats.getRegions().isEmpty()
+                && stats.getRegions().values().stream()
+                        .allMatch(region -> region.getFailed().isEmpty());
     }
 
     private static List<HostedShard> shards(Kind kind, ShardRegion.ClusterShardingStats stats) {

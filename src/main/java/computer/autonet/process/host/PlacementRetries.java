@@ -1,0 +1,41 @@
+package computer.autonet.process.host;
+
+import java.time.Duration;
+import org.apache.pekko.actor.ActorRef;
+import org.apache.pekko.actor.ActorSelection;
+import org.apache.pekko.actor.ReceiveTimeout;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.Props;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apache.pekko.cluster.ClusterEvent.MemberRemoved;
+import org.apache.pekko.cluster.typed.Cluster;
+import org.apache.pekko.cluster.typed.Subscribe;
+
+/**
+ * Has shard coordinators repeat what waits for a member that is gone (HOST-28). A coordinator records each placement with the other
+ * members, in a small cluster with all of them, and places nothing else meanwhile. Pekko waits for a removed member until
+ * {@code updating-state-timeout}, which must be long, since it also bounds writes to the database. So the wait is timed out early.
+ */
+final class PlacementRetries {
+    /** For the replicator to hear of the removal, too. */
+    private static final Duration DELAY = Duration.ofMillis(100);
+
+    private PlacementRetries() {}
+
+    /** @param role of the members that host */
+    static void start(ActorSystem<?> system, String role) {
+        ActorSelection underWay = system.classicSystem().actorSelection("/system/sharding/" + role + "Replicator/*");
+        Runnable timeOut = () -> underWay.tell(ReceiveTimeout.getInstance(), ActorRef.noSender());
+        Behavior<MemberRemoved> watch = Behaviors.setup(context -> {
+            Cluster.get(system).subscriptions().tell(Subscribe.create(context.getSelf(), MemberRemoved.class));
+            return Behaviors.receiveMessage(removed -> {
+                if (removed.member().hasRole(role)) {
+                    system.scheduler().scheduleOnce(DELAY, timeOut, system.executionContext());
+                }
+                return Behaviors.same();
+            });
+        });
+        system.systemActorOf(watch, "autonet-placement-retries", Props.empty());
+    }
+}
