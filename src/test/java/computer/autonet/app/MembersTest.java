@@ -81,6 +81,9 @@ class MembersTest {
             }
             // Those who meet anew meet with it.
             cluster.nodes.get(1).kill();
+            assertThat(Printed.by("cluster", "show", "--config", cluster.settings(0) + ""))
+                    .as("it answers while a member does not")
+                    .containsPattern("(?s)kinds not fully counted.*account.*members");
             // LEASE-08: it finds them by their leases where no seed is left.
             Files.writeString(
                     cluster.settings(1),
@@ -92,7 +95,7 @@ class MembersTest {
             assertThat(Main.run("cluster", "drain", "--config", cluster.settings(2) + ""))
                     .isZero();
             assertThat(cluster.nodes.get(2).status(1)).isZero();
-            assertThat(cluster.nodes.get(2).text()).contains("stopped");
+            assertThat(cluster.nodes.get(2).text()).containsSubsequence("hands over the shards of blobs", "stopped");
             awaitGone(cluster, "c");
         }
     }
@@ -216,11 +219,21 @@ class MembersTest {
             assertThat(Main.run("cluster", "show", "--config", settings.toString()))
                     .as("a gateway does not know who hosts what")
                     .isEqualTo(2);
+            countedByKindAndShard(cluster);
             shownToAll("http://127.0.0.1:" + http + "/v1/ListMembers");
             gateway.terminate();
             assertThat(gateway.status(60)).isZero();
         }
         awaitGone(cluster, "g");
+    }
+
+    private static void countedByKindAndShard(ThreeNodes cluster) throws Exception {
+        var counted = Pattern.compile("autonet_shard_entities\\{kind=\"account\",shard=\"\\d+\"} [1-9]");
+        long deadline = Patience.until(60);
+        while (!counted.matcher(cluster.metrics(0) + cluster.metrics(1) + cluster.metrics(2))
+                .find()) {
+            Patience.pauseBefore(deadline, "a node counts an account");
+        }
     }
 
     /** GATE-27, at a node that hosts nothing. */

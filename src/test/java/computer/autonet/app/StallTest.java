@@ -102,6 +102,7 @@ class StallTest {
                     .as("charged of %s, which was to miss %s rounds at most", key, times)
                     .isLessThanOrEqualTo(most);
         });
+        TinyProject.requireCommitteeChargedNoneBut(client, stopped.keySet());
         assertThat(cluster.metrics(ASKED))
                 .containsPattern("(?m)^autonet_atn_total\\{flow=\"staked\"} [1-9]")
                 .containsPattern("(?m)^autonet_atn_total\\{flow=\"earned\"} [1-9]");

@@ -12,12 +12,15 @@ import computer.autonet.base.Identity;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
 import computer.autonet.client.NetworkClient;
+import computer.autonet.codec.SealedEntry;
 import computer.autonet.engine.work.Recipes;
 import computer.autonet.port.ModelSpec;
 import computer.autonet.port.TrainingPlan;
 import computer.autonet.protocol.account.AccountCommand;
+import computer.autonet.protocol.committee.CommitteeEvent;
 import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.learning.Parameters;
+import computer.autonet.protocol.process.Event;
 import computer.autonet.protocol.process.Receipt;
 import computer.autonet.protocol.project.PhaseTimes;
 import computer.autonet.protocol.project.ProjectCommand;
@@ -26,8 +29,12 @@ import computer.autonet.protocol.project.ProjectTerms;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
 
 /**
  * A project of few steps per round, founded and funded by the owner of a made network.
@@ -100,5 +107,23 @@ public record TinyProject(int rounds, int solvers, int coordinators, PhaseTimes 
                         .isEqualTo(Amount.ZERO);
             }
         });
+        requireCommitteeChargedNoneBut(client, gone);
+    }
+
+    /** Coordinators have a second stake, on the network's committee. */
+    public static void requireCommitteeChargedNoneBut(NetworkClient client, Set<Identity> gone) {
+        ProcessId committee =
+                ProcessId.committee(Local.await(client.network(), SECONDS).id());
+        List<String> charges = new CopyOnWriteArrayList<>();
+        Consumer<SealedEntry> note = entry -> {
+            List<Event> events = entry.draft().events();
+            if (events.stream()
+                    .anyMatch(event ->
+                            event instanceof CommitteeEvent.Charged charged && !gone.contains(charged.member()))) {
+                charges.add(Instant.ofEpochMilli(entry.draft().timestampMillis()) + " " + events);
+            }
+        };
+        Local.await(client.entries(committee, () -> 0, note), SECONDS);
+        assertThat(charges).as("charges on the network's committee").isEmpty();
     }
 }

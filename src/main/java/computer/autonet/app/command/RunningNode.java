@@ -186,6 +186,14 @@ final class RunningNode {
         TerminalLog.silenceLibraries();
         leave(work, console);
         work.close();
+        if (node.awareness().surroundings().up() > 1) {
+            long seconds = config.getDuration("autonet.overlay.leave-time").toSeconds();
+            console.say(
+                    "leaving",
+                    "hands over the shards of blobs that only it has, for at most " + seconds
+                            + " s (autonet.overlay.leave-time), then its processes and leases",
+                    event -> event.with("seconds", seconds));
+        }
         node.close();
         end(console);
     }
@@ -209,7 +217,11 @@ final class RunningNode {
         if (node.gateway().isPresent() || !output.json()) {
             lines.put("gateway", node.gateway().map(RunningNode::text).orElse("none"));
         }
-        node.http().ifPresent(at -> lines.put("http", "http://" + text(at)));
+        String scheme = config.getString("autonet.gateway.tls").isEmpty() ? "http://" : "https://";
+        node.http().ifPresent(at -> {
+            lines.put("http", scheme + text(at));
+            lines.put("console", scheme + text(at) + "/console/");
+        });
         node.operator().ifPresent(at -> lines.put("operator", text(at)));
         node.metricsAddress().ifPresent(at -> lines.put("metrics", "http://" + text(at) + "/metrics"));
         if (!jobs.isEmpty()) {

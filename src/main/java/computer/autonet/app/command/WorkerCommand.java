@@ -318,8 +318,8 @@ public final class WorkerCommand implements Callable<Integer> {
         }
 
         @Override
-        public void moved(ProcessId project, MemberKey member, ProjectWork.Flow flow, Amount amount) {
-            console.moved(project, member, flow, amount);
+        public void moved(ProcessId holder, MemberKey member, ProjectWork.Flow flow, Amount amount) {
+            console.moved(holder, member, flow, amount);
         }
 
         @Override

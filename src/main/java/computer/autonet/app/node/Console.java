@@ -98,14 +98,15 @@ public record Console(OutputOptions output) implements ProjectWork.Listener {
 
     /** Only a charge needs anybody's attention; the rest stands in the metrics and in the account. */
     @Override
-    public void moved(ProcessId project, MemberKey member, ProjectWork.Flow flow, Amount amount) {
+    public void moved(ProcessId holder, MemberKey member, ProjectWork.Flow flow, Amount amount) {
         if (flow == ProjectWork.Flow.CHARGED) {
             String who = member.role().label() + " " + member.identity().brief();
             say(
                     "charged",
-                    who + " " + amount.toTokens(4) + " ATN of its stake for project "
-                            + project.hash().brief() + "; docs/spec/stake.md says for what",
-                    event -> event.with("project", project)
+                    who + " " + amount.toTokens(4) + " ATN of its stake for "
+                            + holder.kind().label() + " " + holder.hash().brief()
+                            + "; docs/spec/stake.md says for what",
+                    event -> event.with(holder.kind().label(), holder)
                             .with("role", member.role().label())
                             .with("who", member.identity())
                             .with("amount", amount));

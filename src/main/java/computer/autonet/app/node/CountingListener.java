@@ -40,9 +40,9 @@ public record CountingListener(Metrics metrics, ProjectWork.Listener next) imple
     }
 
     @Override
-    public void moved(ProcessId project, MemberKey member, ProjectWork.Flow flow, Amount amount) {
+    public void moved(ProcessId holder, MemberKey member, ProjectWork.Flow flow, Amount amount) {
         metrics.add("autonet.atn", "flow", label(flow), new BigDecimal(amount.toString()).doubleValue());
-        next.moved(project, member, flow, amount);
+        next.moved(holder, member, flow, amount);
     }
 
     static String label(ProjectWork.Flow flow) {

@@ -358,6 +358,7 @@ public final class Node implements AutoCloseable {
                         () -> laws.get().knownUntilMillis() > 0,
                         () -> laws.lacking().isEmpty(),
                         this::hosted,
+                        regions.host().settings().shards(),
                         this::certifiedMillis,
                         () -> NodeFiles.certificatesEnd(config))
                 .register(metrics);

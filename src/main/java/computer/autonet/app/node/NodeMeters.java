@@ -1,6 +1,7 @@
 package computer.autonet.app.node;
 
 import computer.autonet.adapter.metrics.Metrics;
+import computer.autonet.base.Kind;
 import computer.autonet.engine.awareness.Awareness;
 import computer.autonet.engine.survival.Survival;
 import computer.autonet.gateway.GatewayEndpoint;
@@ -8,13 +9,13 @@ import computer.autonet.gateway.Wires;
 import computer.autonet.process.host.ProcessRegions;
 import java.time.Instant;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 
 /** The metrics that a node offers to Prometheus (docs/spec/node.md). */
 record NodeMeters(
@@ -25,6 +26,7 @@ record NodeMeters(
         BooleanSupplier knowsLaws,
         BooleanSupplier ready,
         Supplier<List<ProcessRegions.HostedShard>> hosted,
+        int shardsPerKind,
         LongSupplier certifiedMillis,
         Supplier<Optional<Instant>> certificatesEnd) {
     private static final double MILLIS = 1_000;
@@ -119,9 +121,22 @@ record NodeMeters(
         metrics.table(
                 "autonet.shard.entities",
                 "Processes in this node's memory, of one kind and in one shard",
-                () -> hosting.shards.stream()
-                        .collect(Collectors.toMap(
-                                shard -> Map.of("kind", shard.kind().label(), "shard", shard.shard() + ""),
-                                ProcessRegions.HostedShard::processes)));
+                () -> byShard(hosting.shards));
+    }
+
+    /** Also the shards that are elsewhere, so that no series begins or ends when one moves. */
+    private Map<Map<String, String>, Integer> byShard(List<ProcessRegions.HostedShard> here) {
+        Map<Map<String, String>, Integer> rows = new HashMap<>();
+        for (Kind kind : Kind.all()) {
+            for (int shard = 0; shard < shardsPerKind; shard++) {
+                rows.put(labels(kind, shard), 0);
+            }
+        }
+        here.forEach(shard -> rows.put(labels(shard.kind(), shard.shard()), shard.processes()));
+        return rows;
+    }
+
+    private static Map<String, String> labels(Kind kind, int shard) {
+        return Map.of("kind", kind.label(), "shard", shard + "");
     }
 }

@@ -12,6 +12,7 @@ import computer.autonet.engine.work.Duties;
 import computer.autonet.engine.work.WorkEngine;
 import computer.autonet.port.Keys;
 import computer.autonet.protocol.account.AccountEvent;
+import computer.autonet.protocol.committee.CommitteeEvent;
 import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.process.Event;
 import computer.autonet.protocol.project.MemberKey;
@@ -19,6 +20,7 @@ import computer.autonet.protocol.project.ProjectEvent;
 import computer.autonet.protocol.project.ProjectState;
 import computer.autonet.protocol.project.RoundSummary;
 import computer.autonet.protocol.project.Stage;
+import computer.autonet.protocol.role.Role;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -29,11 +31,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
@@ -69,8 +71,12 @@ public final class ProjectWork implements AutoCloseable {
         /** It cannot be worked for yet; called when the reason changes. */
         void waiting(ProcessId project, String why);
 
-        /** One of this node's participants has staked, was charged, or is paid. */
-        void moved(ProcessId project, MemberKey member, Flow flow, Amount amount);
+        /**
+         * One of this node's participants has staked, was charged, or is paid.
+         *
+         * @param holder of its stake: a project, or for a coordinator's charge also the network's committee
+         */
+        void moved(ProcessId holder, MemberKey member, Flow flow, Amount amount);
     }
 
     /** Where a participant's ATN go. */
@@ -88,7 +94,11 @@ public final class ProjectWork implements AutoCloseable {
     private final Executor executor;
     private final Listener listener;
     private final int most;
-    private final List<Subscription> sponsors = new CopyOnWriteArrayList<>();
+
+    /** Of the sponsors' accounts and the committee. */
+    private final List<Subscription> watches = new ArrayList<>();
+
+    private final AtomicBoolean followsCommittee = new AtomicBoolean();
 
     /** Projects worked for and not complete, with the watch of those that are founded. */
     private final Map<ProcessId, Optional<Subscription>> underWay = new HashMap<>();
@@ -131,11 +141,37 @@ public final class ProjectWork implements AutoCloseable {
     public void sponsor(Hash address) {
         client.network().whenComplete((network, failure) -> {
             if (failure == null) {
-                sponsors.add(client.watch(network.owned(Kind.ACCOUNT, address), 0, this::founded));
+                keep(client.watch(network.owned(Kind.ACCOUNT, address), 0, this::founded));
             } else if (!closed) {
                 later(() -> sponsor(address));
             }
         });
+    }
+
+    private void keep(Subscription watch) {
+        synchronized (this) {
+            if (!closed) {
+                watches.add(watch);
+                return;
+            }
+        }
+        watch.close();
+    }
+
+    /** A coordinator has a stake there, too (WORK-16). */
+    private void followCommittee() {
+        client.network()
+                .thenAcceptBoth(client.committee(), (network, seen) -> {
+                    ProcessId committee = ProcessId.committee(network.id());
+                    keep(client.watch(
+                            committee,
+                            seen.nextSlot(),
+                            entry -> entry.draft().events().forEach(event -> count(committee, event))));
+                })
+                .exceptionally(unanswered -> {
+                    later(this::followCommittee);
+                    return null;
+                });
     }
 
     private void founded(SealedEntry entry) {
@@ -228,6 +264,9 @@ public final class ProjectWork implements AutoCloseable {
             pause(project, already.reason());
         }
         follow(project, nextSlot);
+        if (jobs.stream().anyMatch(job -> job.role() == Role.COORDINATOR) && !followsCommittee.getAndSet(true)) {
+            followCommittee();
+        }
         for (Job job : jobs) {
             try {
                 start(job, project, founded.terms().rounds());
@@ -282,19 +321,21 @@ public final class ProjectWork implements AutoCloseable {
         listener.stopped(project, why);
     }
 
-    private void count(ProcessId project, Event event) {
+    private void count(ProcessId holder, Event event) {
         if (event instanceof ProjectEvent.Joined joined) {
-            count(project, new MemberKey(joined.role(), joined.identity()), Flow.STAKED, joined.stake());
+            count(holder, new MemberKey(joined.role(), joined.identity()), Flow.STAKED, joined.stake());
         } else if (event instanceof ProjectEvent.Charged charged) {
-            count(project, charged.member(), Flow.CHARGED, charged.amount());
+            count(holder, charged.member(), Flow.CHARGED, charged.amount());
+        } else if (event instanceof CommitteeEvent.Charged charged) {
+            count(holder, new MemberKey(Role.COORDINATOR, charged.member()), Flow.CHARGED, charged.amount());
         } else if (event instanceof ProjectEvent.AttemptEnded attempt) {
-            attempt.earnings().forEach(earning -> count(project, earning.member(), Flow.EARNED, earning.amount()));
+            attempt.earnings().forEach(earning -> count(holder, earning.member(), Flow.EARNED, earning.amount()));
         }
     }
 
-    private void count(ProcessId project, MemberKey member, Flow flow, Amount amount) {
+    private void count(ProcessId holder, MemberKey member, Flow flow, Amount amount) {
         if (participants.contains(member)) {
-            listener.moved(project, member, flow, amount);
+            listener.moved(holder, member, flow, amount);
         }
     }
 
@@ -316,7 +357,7 @@ public final class ProjectWork implements AutoCloseable {
                 left.get(1, TimeUnit.SECONDS);
             } catch (TimeoutException notYet) {
                 List<String> owed = engine.owed();
-                if (!owed.equals(before)) {
+                if (!owed.isEmpty() && !owed.equals(before)) {
                     told.accept(owed);
                     before = owed;
                 }
@@ -339,9 +380,10 @@ public final class ProjectWork implements AutoCloseable {
 
     @Override
     public void close() {
-        List<Subscription> open = new ArrayList<>(sponsors);
+        List<Subscription> open = new ArrayList<>();
         synchronized (this) {
             closed = true;
+            open.addAll(watches);
             underWay.values().forEach(watch -> watch.ifPresent(open::add));
             underWay.clear();
         }

@@ -1,14 +1,19 @@
 package computer.autonet.app.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.typesafe.config.ConfigFactory;
+import computer.autonet.adapter.keystore.TlsAuthority;
+import computer.autonet.app.Main;
 import computer.autonet.app.node.JoinNotice;
 import computer.autonet.app.node.Node;
+import computer.autonet.client.Trust;
 import computer.autonet.testkit.Forked;
 import computer.autonet.testkit.Local;
 import computer.autonet.testkit.Patience;
+import computer.autonet.testkit.Printed;
 import computer.autonet.testkit.SingleNode;
 import java.io.IOException;
 import java.net.URI;
@@ -18,10 +23,13 @@ import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
+import javax.net.ssl.SSLContext;
 import org.apache.pekko.actor.Address;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -65,6 +73,7 @@ class NodeCommandTest {
                             "autonet_rounds_total{outcome=\"published\"} 0.0",
                             "autonet_rounds_total{outcome=\"void\"} 0.0")
                     .contains("autonet_projects_total{outcome=\"joined\"} 0.0")
+                    .contains("autonet_shard_entities{kind=\"task\",shard=\"15\"} 0.0")
                     .contains("autonet_requests_refused_total{limit=\"address\"} 0.0")
                     .contains(
                             "autonet_submissions_total{outcome=\"BAD_SIGNATURE\"} 0.0",
@@ -205,6 +214,35 @@ class NodeCommandTest {
             assertThat(limit.waitFor()).isZero();
             awaitMetric(metrics, "autonet_journal_answers 0.0");
             assertThat(read(metrics)).contains("autonet_serving 0.0");
+            assertThat(get(metrics.replace("/metrics", "/ready")).statusCode()).isEqualTo(503);
+            assertThat(get(metrics.replace("/metrics", "/alive")).statusCode()).isEqualTo(200);
+        }
+    }
+
+    @Test
+    void gate26_aNodeWithTlsServesTheClientsOfItsAuthorityAndNoOthers() throws Exception {
+        int port = Local.freePort();
+        Path config = SingleNode.config(folder, "closed", port, port);
+        Printed.by("network", "certify", "--network", folder + "/closed", "--node", "a", "--host", "127.0.0.1");
+        Path authority = folder.resolve("closed/authority/ca.crt");
+        Path alice = folder.resolve("alice");
+        TlsAuthority.create(folder.resolve("clients"), "clients")
+                .issue(alice, "alice", List.of("alice"), Duration.ofDays(1));
+        Files.writeString(config, """
+                autonet.http.port = 0
+                autonet.gateway { tls = "%1$s/closed/a.tls", client-ca = "%1$s/clients/ca.crt" }
+                """.formatted(folder), StandardOpenOption.APPEND);
+        try (Forked node = fork(config)) {
+            awaitMetric(node.await("metrics", LIMIT_SECONDS), "autonet_serving 1.0");
+            String gateway = "--gateway=" + node.await("gateway", LIMIT_SECONDS);
+            assertThat(Printed.by("status", gateway, "--ca=" + authority, "--client-certificate=" + alice))
+                    .contains("closed");
+            assertThat(Main.run("status", gateway, "--ca=" + authority)).isNotZero();
+
+            String console = node.await("console", LIMIT_SECONDS);
+            assertThat(get(console, Trust.in(authority, Optional.of(alice))).body())
+                    .contains("<title>");
+            assertThatThrownBy(() -> get(console, Trust.in(authority))).isInstanceOf(IOException.class);
         }
     }
 
@@ -290,10 +328,16 @@ class NodeCommandTest {
     }
 
     private static String read(String address) throws Exception {
+        return get(address).body();
+    }
+
+    private static HttpResponse<String> get(String address) throws Exception {
+        return get(address, SSLContext.getDefault());
+    }
+
+    private static HttpResponse<String> get(String address, SSLContext tls) throws Exception {
         var request = HttpRequest.newBuilder(URI.create(address)).build();
-        return HttpClient.newHttpClient()
-                .send(request, HttpResponse.BodyHandlers.ofString())
-                .body();
+        return HttpClient.newBuilder().sslContext(tls).build().send(request, HttpResponse.BodyHandlers.ofString());
     }
 
     private Forked fork(Path config) throws IOException {

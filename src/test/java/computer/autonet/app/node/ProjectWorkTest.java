@@ -46,6 +46,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -246,12 +247,49 @@ class ProjectWorkTest {
         }
     }
 
-    private void openARound(ProcessId project, SigningKey proposer) {
+    @Test
+    void node15_aChargeForSilenceOnTheNetworksCommitteeIsToldToo() throws Exception {
+        ProcessId project =
+                new TinyProject(1, 1, 3, PhaseTimes.each(60_000), Optional.of(OWNER.identity())).found(client, OWNER);
+        var coordinator = Job.of(Role.COORDINATOR, "me", Stake.USUAL, Optional.empty());
+        var inReach = new AtomicBoolean(true);
+        try (var own = new WorkEngine(
+                        client,
+                        new PyTorchTrainer(PyTorchTrainer.defaultCache()),
+                        new WorkFolder(folder),
+                        threads,
+                        inReach::get,
+                        WorkListener.NONE);
+                var silent = new ProjectWork(
+                        client, own, new Mine(), List.of(coordinator), threads, new Told(told, moved))) {
+            silent.project(project);
+            assertThat(moved.poll(SECONDS, TimeUnit.SECONDS)).startsWith("COORDINATOR STAKED");
+            inReach.set(false);
+            engine.aggregator(OWNER, project, Stake.USUAL, Duties.OWED);
+            gather(project, OWNER);
+            Patience.await(
+                    "a beacon waits for it alone",
+                    SECONDS,
+                    () -> Local.await(client.committee(), SECONDS)
+                            .state()
+                            .awaited()
+                            .equals(List.of(ME.identity())));
+            assertThat(network.tickNext()).isTrue();
+
+            assertThat(moved.poll(SECONDS, TimeUnit.SECONDS)).isEqualTo("COORDINATOR CHARGED 5");
+        }
+    }
+
+    private void gather(ProcessId project, SigningKey proposer) {
         join(project, proposer, Role.PROPOSER);
         join(project, OTHERS.get(0), Role.SOLVER);
         // They also give the beacon that says who proposes.
         OTHERS.subList(1, OTHERS.size())
                 .forEach(coordinator -> engine.coordinator(coordinator, project, Stake.USUAL, Duties.OWED));
+    }
+
+    private void openARound(ProcessId project, SigningKey proposer) {
+        gather(project, proposer);
         var opened = new CompletableFuture<Boolean>();
         try (var watch = client.watch(project, 0, entry -> {
             if (entry.draft().events().stream().anyMatch(ProjectEvent.RoundOpened.class::isInstance)) {
