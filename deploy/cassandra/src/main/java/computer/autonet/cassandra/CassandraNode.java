@@ -38,7 +38,21 @@ public final class CassandraNode {
         Thread parent = new Thread(CassandraNode::endWithParent, "parent-watch");
         parent.setDaemon(true);
         parent.start();
+        coarsenTimers();
         CassandraDaemon.main(new String[0]);
+    }
+
+    /**
+     * Idle workers of Cassandra look for work every few microseconds, which under a light load takes as much of the processor as the
+     * work. Linux may let the timers of this thread, and of all that it starts, run a millisecond late (proc(5), timerslack_ns).
+     */
+    private static void coarsenTimers() {
+        try {
+            Path thread = Files.readSymbolicLink(Path.of("/proc/thread-self")).getFileName();
+            Files.writeString(Path.of("/proc").resolve(thread).resolve("timerslack_ns"), "1000000");
+        } catch (IOException notLinux) {
+            // It works the same with exact timers.
+        }
     }
 
     private static void endWithParent() {
