@@ -20,6 +20,8 @@ for (const [view, colorScheme, width] of [['light', 'light', 1280], ['dark', 'da
   page.setDefaultTimeout(240_000);
   page.on('pageerror', error => problems.push(error.message));
   page.on('request', request => request.url().startsWith(base) || problems.push(`asks ${request.url()}`));
+  // Infer changes nothing, but its inputs are too long for an address.
+  page.on('request', request => request.method() === 'GET' || request.url().endsWith('/Infer') || problems.push(`writes ${request.url()}`));
   page.on('response', response => response.status() < 400 || problems.push(`${response.status()} ${response.url()}`));
   for (let at = 0; at < wanted.length; at += 2) {
     // The page before stays until the next is read, and may have the same texts.

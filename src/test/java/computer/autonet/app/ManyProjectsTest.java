@@ -2,25 +2,14 @@ package computer.autonet.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.typesafe.config.Config;
-import com.typesafe.config.ConfigFactory;
-import computer.autonet.adapter.training.PyTorchTrainer;
-import computer.autonet.adapter.work.WorkFolder;
-import computer.autonet.app.node.Job;
 import computer.autonet.app.node.Node;
 import computer.autonet.app.node.ProjectWork;
-import computer.autonet.app.settings.Settings;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Asset;
 import computer.autonet.base.BlobId;
-import computer.autonet.base.Hash;
-import computer.autonet.base.Identity;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
 import computer.autonet.engine.work.Recipes;
-import computer.autonet.engine.work.Stake;
-import computer.autonet.engine.work.WorkEngine;
-import computer.autonet.engine.work.WorkListener;
 import computer.autonet.port.ModelSpec;
 import computer.autonet.port.TrainingPlan;
 import computer.autonet.protocol.account.AccountCommand;
@@ -31,19 +20,12 @@ import computer.autonet.protocol.project.PhaseTimes;
 import computer.autonet.protocol.project.ProjectCommand;
 import computer.autonet.protocol.project.ProjectTerms;
 import computer.autonet.protocol.project.RoundSummary;
-import computer.autonet.protocol.role.Role;
-import computer.autonet.testkit.FirstGenesis;
 import computer.autonet.testkit.Local;
 import computer.autonet.testkit.Patience;
+import computer.autonet.testkit.WorkingNode;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.TreeMap;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -56,19 +38,12 @@ class ManyProjectsTest {
     private static final int PROJECTS = 100;
     private static final int MINUTES = 5;
     private static final Amount REWARD = Amount.ofTokens(10);
-    private static final Amount FUNDS = Amount.ofTokens(1_000_000);
 
     /** Nobody is silent here; a busy machine is slow, though. */
     private static final PhaseTimes PHASES = PhaseTimes.each(300_000);
 
     @TempDir
     private Path folder;
-
-    private record Player(Role role, Ed25519Key key) {}
-
-    private static Ed25519Key key(String name) {
-        return Ed25519Key.ofSeed(Hash.digest("many/" + name).toArray());
-    }
 
     @Test
     void allProjectsFinishAndTheirProcessesLeaveMemory() throws Exception {
@@ -77,53 +52,15 @@ class ManyProjectsTest {
 
     /** @return what was measured */
     static String run(Path folder) throws Exception {
-        var owner = key("owner");
-        List<Player> players = List.of(
-                new Player(Role.PROPOSER, key("proposer")),
-                new Player(Role.AGGREGATOR, key("aggregator")),
-                new Player(Role.SOLVER, key("solver-1")),
-                new Player(Role.SOLVER, key("solver-2")),
-                new Player(Role.COORDINATOR, key("coordinator-1")),
-                new Player(Role.COORDINATOR, key("coordinator-2")),
-                new Player(Role.COORDINATOR, key("coordinator-3")));
-        var allocations = new TreeMap<Identity, Amount>();
-        allocations.put(owner.identity(), FUNDS);
-        players.forEach(player -> allocations.put(player.key().identity(), FUNDS));
-        var genesis =
-                FirstGenesis.of("many", 10_080, allocations, key("treasury").identity(), List.of(owner.identity()));
-
-        Config file = ConfigFactory.parseString("autonet.process.idle-timeout = 5s");
-        Config config = Settings.load(
-                file,
-                Map.of("data-dir", folder.resolve("node") + "", "gateway.port", 0, "operator.port", -1),
-                Map.of());
-        var trainer = new PyTorchTrainer(PyTorchTrainer.defaultCache());
-        ExecutorService threads = Executors.newFixedThreadPool(2);
         long began = System.nanoTime();
-        try (Node node = Node.start(config, genesis, trainer)) {
-            List<Job> jobs = new ArrayList<>();
-            for (Player player : players) {
-                String name = player.role().label() + "-" + jobs.size();
-                node.keys().add(name, player.key());
-                var data = new Job.Data("digits", 1, jobs.size() % 2, 2, "iid");
-                jobs.add(Job.of(player.role(), name, Stake.USUAL, Optional.of(data)));
-            }
-            var complete = new CountDownLatch(PROJECTS);
-            var engine = new WorkEngine(
-                    node.client(),
-                    node.trainer(),
-                    new WorkFolder(folder.resolve("work")),
-                    threads,
-                    node.awareness()::fresh,
-                    WorkListener.NONE);
-            try (var work =
-                    new ProjectWork(node.client(), engine, node.keys(), jobs, threads, new Counting(complete))) {
-                work.sponsor(owner.identity().address());
-                found(node, owner);
-                assertThat(complete.await(MINUTES, TimeUnit.MINUTES))
-                        .as("%s of %s projects left", complete.getCount(), PROJECTS)
-                        .isTrue();
-            }
+        var complete = new CountDownLatch(PROJECTS);
+        try (var working = new WorkingNode(folder, "autonet.process.idle-timeout = 5s", new Counting(complete))) {
+            Node node = working.node;
+            found(node, WorkingNode.OWNER);
+            assertThat(complete.await(MINUTES, TimeUnit.MINUTES))
+                    .as("%s of %s projects left", complete.getCount(), PROJECTS)
+                    .isTrue();
+            working.stopWork();
             String measured = PROJECTS + " projects in " + (System.nanoTime() - began) / 1_000_000_000 + " s, "
                     + entities(node) + " processes in memory";
             long deadline = Patience.until(120);
@@ -133,8 +70,6 @@ class ManyProjectsTest {
                 never.await(1, TimeUnit.SECONDS);
             }
             return measured + ", " + entities(node) + " when idle";
-        } finally {
-            threads.shutdownNow();
         }
     }
 
@@ -164,7 +99,7 @@ class ManyProjectsTest {
                     2,
                     3,
                     1,
-                    List.of(key("proposer").identity()),
+                    List.of(WorkingNode.PROPOSER),
                     5,
                     PHASES,
                     false);

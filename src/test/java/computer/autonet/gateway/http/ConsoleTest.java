@@ -7,12 +7,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import computer.autonet.app.node.Console;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Asset;
 import computer.autonet.base.Hash;
 import computer.autonet.base.HostPort;
 import computer.autonet.base.ProcessId;
 import computer.autonet.base.Tables;
+import computer.autonet.cli.OutputOptions;
 import computer.autonet.client.NetworkClient;
 import computer.autonet.client.NodeGateway;
 import computer.autonet.client.RemoteGateway;
@@ -30,8 +32,12 @@ import computer.autonet.protocol.problem.Plan;
 import computer.autonet.protocol.problem.ProblemCommand;
 import computer.autonet.protocol.problem.ProblemTerms;
 import computer.autonet.protocol.problem.Reducer;
+import computer.autonet.protocol.project.PhaseTimes;
 import computer.autonet.testkit.Forked;
 import computer.autonet.testkit.Local;
+import computer.autonet.testkit.PacedRounds;
+import computer.autonet.testkit.TinyProject;
+import computer.autonet.testkit.WorkingNode;
 import java.io.BufferedReader;
 import java.io.File;
 import java.io.IOException;
@@ -54,6 +60,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import picocli.CommandLine;
+import picocli.CommandLine.Model.CommandSpec;
 
 /** What people see of a network in their browser. */
 @Tag("slow")
@@ -154,6 +162,28 @@ class ConsoleTest {
                             "#/process/" + project,
                             "accuracy by round|loss by round|On the 200 examples"))
                     .isEqualTo("passed: 3\n");
+        }
+    }
+
+    @Test
+    void http10AProjectIsFoundByItsIdAndItsPageShowsARoundAsItIsPublished() throws Exception {
+        var output = new OutputOptions();
+        new CommandLine(CommandSpec.create()).addMixin("output", output);
+        try (var working = new WorkingNode(directory, "autonet.http.port = 0", new Console(output))) {
+            NetworkClient client = working.node.client();
+            ProcessId project = new TinyProject(2, 2, 3, PhaseTimes.each(300_000), Optional.of(WorkingNode.PROPOSER))
+                    .found(client, WorkingNode.OWNER, 1);
+            String address =
+                    "http://127.0.0.1:" + working.node.http().orElseThrow().getPort();
+            try (var rounds = new PacedRounds(client, WorkingNode.OWNER, project, Duration.ZERO)) {
+                rounds.await();
+                assertThat(run(
+                                "/console-rounds.mjs",
+                                () -> rounds.begin(1),
+                                address,
+                                project.hash().toHex()))
+                        .isEqualTo("passed\n");
+            }
         }
     }
 

@@ -1,0 +1,85 @@
+package computer.autonet.testkit;
+
+import com.typesafe.config.ConfigFactory;
+import computer.autonet.adapter.training.PyTorchTrainer;
+import computer.autonet.adapter.work.WorkFolder;
+import computer.autonet.app.node.Job;
+import computer.autonet.app.node.Node;
+import computer.autonet.app.node.ProjectWork;
+import computer.autonet.app.settings.Settings;
+import computer.autonet.base.Amount;
+import computer.autonet.base.Hash;
+import computer.autonet.base.Identity;
+import computer.autonet.engine.work.Stake;
+import computer.autonet.engine.work.WorkEngine;
+import computer.autonet.engine.work.WorkListener;
+import computer.autonet.protocol.crypto.Ed25519Key;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+
+/** One node in this JVM, with all the participants that a round needs. They work for each project of {@link #OWNER}. */
+public final class WorkingNode implements AutoCloseable {
+    public static final Ed25519Key OWNER = key("owner");
+
+    /** The only one, so projects name it as their judge. */
+    public static final Identity PROPOSER = key("proposer").identity();
+
+    private static final Amount FUNDS = Amount.ofTokens(1_000_000);
+    private static final List<String> PARTICIPANTS = List.of(
+            "proposer", "aggregator", "solver-1", "solver-2", "coordinator-1", "coordinator-2", "coordinator-3");
+
+    public final Node node;
+    private final ExecutorService threads = Executors.newFixedThreadPool(2);
+    private final ProjectWork work;
+
+    /** @param settings as in a file */
+    public WorkingNode(Path folder, String settings, ProjectWork.Listener listener) {
+        var allocations = new TreeMap<Identity, Amount>();
+        allocations.put(OWNER.identity(), FUNDS);
+        PARTICIPANTS.forEach(name -> allocations.put(key(name).identity(), FUNDS));
+        node = Node.start(
+                Settings.load(
+                        ConfigFactory.parseString(settings),
+                        Map.of("data-dir", folder.resolve("node") + "", "gateway.port", 0, "operator.port", -1),
+                        Map.of()),
+                FirstGenesis.of("working", 10_080, allocations, key("treasury").identity(), List.of(OWNER.identity())),
+                new PyTorchTrainer(PyTorchTrainer.defaultCache()));
+        List<Job> jobs = new ArrayList<>();
+        for (String name : PARTICIPANTS) {
+            node.keys().add(name, key(name));
+            var data = new Job.Data("digits", 1, jobs.size() % 2, 2, "iid");
+            jobs.add(Job.of(Job.role(name.replaceFirst("-.*", "")), name, Stake.USUAL, Optional.of(data)));
+        }
+        var engine = new WorkEngine(
+                node.client(),
+                node.trainer(),
+                new WorkFolder(folder.resolve("work")),
+                threads,
+                node.awareness()::fresh,
+                WorkListener.NONE);
+        work = new ProjectWork(node.client(), engine, node.keys(), jobs, threads, listener);
+        work.sponsor(OWNER.identity().address());
+    }
+
+    private static Ed25519Key key(String name) {
+        return Ed25519Key.ofSeed(Hash.digest("working/" + name).toArray());
+    }
+
+    /** The node goes on. */
+    public void stopWork() {
+        work.close();
+    }
+
+    @Override
+    public void close() {
+        work.close();
+        node.close();
+        threads.shutdownNow();
+    }
+}
