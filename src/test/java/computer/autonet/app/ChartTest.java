@@ -89,6 +89,20 @@ class ChartTest {
                 });
     }
 
+    /** The level "restricted" asks for neither. */
+    @Test
+    void noPodOfOursCanWriteItsRootAndOnlyTheOperatorHasAToken() throws Exception {
+        List<JsonNode> objects =
+                rendered("gateways.replicas=2,operator.enabled=true", "backup.schedule=@daily,backup.claim=backups");
+        assertThat(objects.stream().flatMap(object -> object.findParents("containers").stream()))
+                .hasSize(5)
+                .allMatch(pod -> pod.at("/containers/0/securityContext/readOnlyRootFilesystem")
+                        .asBoolean())
+                .filteredOn(pod -> pod.path("automountServiceAccountToken").asBoolean(true))
+                .extracting(pod -> pod.path("serviceAccountName").asText())
+                .containsExactly("autonet-operator");
+    }
+
     @Test
     void neitherAReplacedTrialDatabaseNorABackupThatHangsIsWaitedForWithoutAnEnd() throws Exception {
         List<JsonNode> objects = rendered("cassandra.trial.enabled=true,backup.schedule=@daily,backup.claim=backups");

@@ -203,6 +203,22 @@ class ControlPlaneTest {
         kubernetes.does("helm", "uninstall", "later", "--namespace=" + SPACE);
     }
 
+    @Test
+    void aRollbackBringsTheEarlierImageBack() throws Exception {
+        String[] image = {
+            "--namespace=" + SPACE,
+            "get",
+            "statefulset/back-autonet",
+            "--output=jsonpath={.spec.template.spec.containers[0].image}"
+        };
+        assertThat(helm("install", "back", "--set=image.tag=good").text()).contains("STATUS: deployed");
+        assertThat(helm("upgrade", "back", "--set=image.tag=bad").text()).contains("STATUS: deployed");
+        assertThat(kubectl(image)).endsWith(":bad");
+        kubernetes.does("helm", "rollback", "back", "--namespace=" + SPACE);
+        assertThat(kubectl(image)).endsWith(":good");
+        kubernetes.does("helm", "uninstall", "back", "--namespace=" + SPACE);
+    }
+
     private static String cluster(String spec) throws Exception {
         Path file = folder.resolve("cluster.yaml");
         Files.writeString(file, """

@@ -46,10 +46,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -87,6 +89,21 @@ class RestoreTest {
         return writing("restore", backup, name);
     }
 
+    private void aChangedLogIsRefused() throws IOException {
+        Path log;
+        try (Stream<Path> logs = Files.list(folder.resolve("backups/one/log"))) {
+            log = logs.max(Comparator.comparingLong(file -> file.toFile().length()))
+                    .orElseThrow();
+        }
+        byte[] written = Files.readAllBytes(log);
+        byte[] changed = written.clone();
+        changed[changed.length - 1] ^= 1;
+        Files.write(log, changed);
+        assertThat(SingleNode.refused(writing("import", "backups/one", "second")))
+                .contains("\nEXPORT_UNUSABLE: ", "does not hold");
+        Files.write(log, written);
+    }
+
     private String[] writing(String command, String backup, String name) throws IOException {
         Path settings = folder.resolve(name + ".conf");
         Files.writeString(settings, "autonet.data-dir = \"" + folder.resolve(name) + "\"");
@@ -120,6 +137,7 @@ class RestoreTest {
         assertThat(SingleNode.refused(restoring("backups/part", "second")))
                 .contains("\nEXPORT_UNUSABLE: ", "only some of the network's processes", "count twice");
         assertThat(SingleNode.refused(restoring("backups/one", "first"))).contains("\nJOURNAL_NOT_EMPTY: ");
+        aChangedLogIsRefused();
 
         // Its end is missing: the disk takes no blobs.
         Path inTheWay = folder.resolve("second/blobs");

@@ -15,7 +15,6 @@ import computer.autonet.v1.SpreadBlob;
 import computer.autonet.v1.StatBlobRequest;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CountDownLatch;
@@ -115,7 +114,20 @@ class SpreadBlobsTest {
             assertThat(nodes(Local.await(gateways.get(0).statBlob(asked), SECONDS)
                             .getBlobs(0)))
                     .isEqualTo(3);
-            assertThat(cluster.leave()).isLessThan(Duration.ofSeconds(60));
+
+            // STOR-12: nobody repairs here, so the last node has what the others gave it as they left.
+            for (int leaving = 2; leaving > 0; leaving--) {
+                int others = leaving;
+                await("it knows who is left", () -> known(gateways.get(others)) == others);
+                cluster.nodes.get(leaving).terminate();
+                assertThat(cluster.nodes.get(leaving).status(SECONDS)).isZero();
+            }
+            await("it is alone", () -> known(gateways.get(0)) == 0);
+            assertThat(Local.await(gateways.get(0).statBlob(asked), SECONDS)
+                            .getBlobs(0)
+                            .getKeepersList())
+                    .extracting(SpreadBlob.Keeper::getShard)
+                    .containsExactlyInAnyOrder(0, 1, 2);
         }
     }
 }
