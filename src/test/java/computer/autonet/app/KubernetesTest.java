@@ -3,8 +3,6 @@ package computer.autonet.app;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import computer.autonet.adapter.cassandra.CassandraServer;
 import computer.autonet.app.node.NodeKeystore;
 import computer.autonet.base.Hash;
@@ -20,6 +18,7 @@ import computer.autonet.protocol.project.PhaseTimes;
 import computer.autonet.testkit.Guide;
 import computer.autonet.testkit.Kubernetes;
 import computer.autonet.testkit.Local;
+import computer.autonet.testkit.MetricsAdapter;
 import computer.autonet.testkit.PacedRounds;
 import computer.autonet.testkit.Patience;
 import computer.autonet.testkit.Payments;
@@ -67,11 +66,13 @@ class KubernetesTest {
     /** Between a sender's payments. */
     private static final long PAUSE_MILLIS = 1_000;
 
+    /** For 99 of 100 payments during a change; docs/measurements.md compares. */
+    private static final Duration WRITE_BOUND = Duration.ofSeconds(5);
+
     /** So that two cores have time left for nodes that start. */
     private static final Duration BETWEEN_ROUNDS = Duration.ofSeconds(20);
 
-    /** Each look at the shards starts a JVM. */
-    private static final long BETWEEN_LOOKS_SECONDS = 4;
+    private static final long BETWEEN_LOOKS_SECONDS = 2;
 
     private static final long API_AWAY_SECONDS = 120;
     private static final long CUT_SECONDS = 40;
@@ -178,8 +179,8 @@ class KubernetesTest {
                 cassandra: {replicationFactor: 1, keyspace: kubernetes}
                 nodes:
                   keystores: true
-                  # Two cores for all of this have no time for thorough compilation.
-                  environment: {JDK_JAVA_OPTIONS: "-XX:TieredStopAtLevel=1"}
+                  # Two cores for all of this have no time for thorough compilation, and large pages save a quarter of a start.
+                  environment: {JDK_JAVA_OPTIONS: "-XX:TieredStopAtLevel=1 -XX:+UseTransparentHugePages"}
                   resources: {requests: {cpu: 100m, memory: 1Gi}, limits: {memory: 1500Mi}}
                   settings: |
                     # Five nodes on two cores hear one another seconds late.
@@ -217,7 +218,8 @@ class KubernetesTest {
         long waited = Payments.almostAll(senders, begun).toMillis();
         System.out.println(what + " after " + took + " s, rounds " + before + " to " + rounds.published()
                 + ", 99 of 100 payments within " + waited + " ms, all within "
-                + Payments.longest(senders, begun).toMillis() + " ms");
+                + Payments.longest(senders, begun).toMillis() + " ms, "
+                + Payments.slowerThan(WRITE_BOUND, senders, begun) + " took over " + WRITE_BOUND.toSeconds() + " s");
         assertThat(senders).as("payments given up until %s", what).allMatch(sender -> sender.failed() == 0);
     }
 
@@ -345,7 +347,7 @@ class KubernetesTest {
             var gateway = stranger.gateway(service(), GATEWAY);
             NetworkClient client = stranger.client(gateway);
             ProcessId project = new TinyProject(ROUNDS, 3, 3, PHASES).found(client, owner, 1);
-            List<Payments> senders = senders(() -> stranger.client(gateway));
+            List<Payments> senders;
             String name = kubernetes.does(
                     "kubectl",
                     "-n",
@@ -358,12 +360,18 @@ class KubernetesTest {
             version = name.substring(name.lastIndexOf(':') + 1);
             try (var rounds = new PacedRounds(client, owner, project, BETWEEN_ROUNDS)) {
                 assertThat(guide.does("helm test")).contains("Succeeded");
+                assertThat(guide.does("cluster show")).contains(KILLED, CUT);
                 rounds.await();
                 step("the first round is published", begun);
+                senders = senders(() -> stranger.client(gateway));
+                for (Payments sender : senders) {
+                    sender.await(2, 60);
+                }
                 during("all replaced one by one", senders, rounds, 3, () -> {
                     guide.does("image.tag=VERSION");
                     refusesEviction(0);
                     rolledOut();
+                    even(addresses(NODES));
                 });
                 during("two more", senders, rounds, 2, () -> {
                     guide.does("kubectl scale statefulset");
@@ -371,30 +379,34 @@ class KubernetesTest {
                     // It made its own.
                     assertThat(guide.does("key list")).contains("solver-1");
                     rolledOut();
-                    even(MOST_NODES);
+                    even(addresses(MOST_NODES));
                 });
                 during("two less, by the operator", senders, rounds, 1, () -> {
                     guide.does("kubectl apply -f");
                     guide.does("operator.enabled=true");
                     guide.does("kubectl scale autonetcluster", "--replicas=" + NODES);
                     gone();
+                    even(addresses(NODES));
                 });
                 TinyProject.requireChargedNoneBut(client, project, Set.of());
                 during("one killed", senders, rounds, 1, () -> {
+                    kubernetes.kill(address(KILLED));
                     kubernetes.does("kubectl", "-n", SPACE, "delete", "pod", KILLED, "--grace-period=0", "--force");
                     ready(KILLED);
                     guide.does("kubectl wait autonetcluster", "--for=jsonpath={.status.ready}=" + NODES);
+                    even(addresses(NODES));
                 });
                 assertThat(guide.does("kubectl get autonetclusters")).contains("autonet ");
                 String cut = address(CUT);
+                List<String> all = addresses(NODES);
                 // The API server answers nobody, and nobody needs it, not even a node that is cut off and comes back.
                 during("one cut off, and no API server", senders, rounds, 2, () -> {
                     kubernetes.signal("apiserver", "STOP");
                     long until = System.nanoTime() + TimeUnit.SECONDS.toNanos(API_AWAY_SECONDS);
                     kubernetes.cut(cut, CUT_SECONDS);
+                    even(all);
                     TimeUnit.NANOSECONDS.sleep(until - System.nanoTime());
                     kubernetes.signal("apiserver", "CONT");
-                    even(NODES);
                 });
                 assertThat(rounds.published()).isEqualTo(ROUNDS);
             }
@@ -488,34 +500,41 @@ class KubernetesTest {
                 .collect(Collectors.toSet());
     }
 
-    /** A minute after a change all nodes are there, and each hosts as many shards as any other, within a tenth. */
-    private static void even(int nodes) throws Exception {
+    private static List<String> addresses(int nodes) throws Exception {
+        List<String> all = new ArrayList<>();
+        for (int node = 0; node < nodes; node++) {
+            all.add(address("autonet-" + node));
+        }
+        return all;
+    }
+
+    /** Waits until each node hosts as many shards as any other, within a tenth, and says how long that took. */
+    private static void even(List<String> nodes) throws Exception {
         long begun = System.nanoTime();
         long deadline = Patience.until(60);
         while (true) {
-            Kubernetes.Ran shown = guide.tries("cluster show", "--json");
-            int[] shards = shown.status() == 0 ? shards(shown.text()) : new int[0];
-            if (shards.length == nodes) {
-                IntSummaryStatistics all = Arrays.stream(shards).summaryStatistics();
-                if (all.getMax() - all.getMin() <= Math.max(1, UNEVEN * all.getAverage())) {
-                    step("shards " + Arrays.toString(shards), begun);
-                    return;
-                }
+            int[] shards = new int[nodes.size()];
+            for (int node = 0; node < shards.length; node++) {
+                shards[node] = shards(nodes.get(node));
+            }
+            IntSummaryStatistics all = Arrays.stream(shards).summaryStatistics();
+            if (all.getMin() > 0 && all.getMax() - all.getMin() <= Math.max(1, UNEVEN * all.getAverage())) {
+                step("shards " + Arrays.toString(shards), begun);
+                return;
             }
             assertThat(System.nanoTime())
-                    .as("shards %s, after %s", Arrays.toString(shards), shown.text())
+                    .as("shards %s", Arrays.toString(shards))
                     .isLessThan(deadline);
             TimeUnit.SECONDS.sleep(BETWEEN_LOOKS_SECONDS);
         }
     }
 
-    /** Of each member. */
-    private static int[] shards(String shown) throws IOException {
-        // Java says first which options it has from the environment.
-        JsonNode members =
-                new ObjectMapper().readTree(shown.substring(shown.indexOf('{'))).get("members");
-        return IntStream.range(0, members.size())
-                .map(i -> members.get(i).get("shards").asInt())
-                .toArray();
+    /** By its metrics: {@code cluster show} would start a JVM for each look, and needs the API server. */
+    private static int shards(String node) throws Exception {
+        try {
+            return (int) MetricsAdapter.read(node, "autonet_shards");
+        } catch (IOException starting) {
+            return 0;
+        }
     }
 }

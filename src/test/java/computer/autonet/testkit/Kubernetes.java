@@ -208,6 +208,11 @@ public final class Kubernetes implements AutoCloseable {
         scriptDoes("cut", address, seconds + "");
     }
 
+    /** Ends the programs of a pod by SIGKILL. A pod that is only deleted, even by force, gets SIGTERM and time to leave. */
+    public void kill(String address) throws IOException, InterruptedException {
+        scriptDoes("kill", address);
+    }
+
     /** Has somebody enforce network policies, which before only exist; false if nobody is there who could. */
     public boolean enforcePolicies() throws IOException, InterruptedException {
         return Files.isExecutable(programs().resolve("kube-router"))

@@ -114,6 +114,12 @@ public final class Payments {
         return Duration.ofNanos(took.get(took.size() - 1));
     }
 
+    /** How many took longer than this, of how many. */
+    public static String slowerThan(Duration bound, List<Payments> all, long sinceNanos) {
+        List<Long> took = sortedNanos(all, sinceNanos);
+        return took.stream().filter(nanos -> nanos > bound.toNanos()).count() + " of " + took.size();
+    }
+
     private static List<Long> sortedNanos(List<Payments> all, long sinceNanos) {
         return all.stream()
                 .flatMap(payments -> List.copyOf(payments.answers).stream())
