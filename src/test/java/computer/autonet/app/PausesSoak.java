@@ -2,18 +2,24 @@ package computer.autonet.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import computer.autonet.base.ProcessId;
 import computer.autonet.cli.GatewayLogSource;
+import computer.autonet.client.NetworkClient;
 import computer.autonet.client.NodeGateway;
+import computer.autonet.protocol.project.PhaseTimes;
 import computer.autonet.testkit.Campaign;
+import computer.autonet.testkit.Course;
 import computer.autonet.testkit.Forked;
 import computer.autonet.testkit.Local;
 import computer.autonet.testkit.Payments;
 import computer.autonet.testkit.TestCassandra;
 import computer.autonet.testkit.ThreeNodes;
+import computer.autonet.testkit.TinyProject;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.FutureTask;
@@ -23,12 +29,17 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Three nodes on processors that others keep busy, one of which stands still for two seconds again and again. None is given
- * up for that, and one that is killed is taken over while the pauses go on.
+ * Three nodes on processors that others keep busy, one of which stands still for two seconds again and again. A project trains
+ * meanwhile. No node is given up for that and nobody is charged, and one that is killed is taken over while the pauses go on.
  */
 @Tag("soak")
 class PausesSoak {
-    private static final int PAUSES = 10;
+    private static final int ROUNDS = 2;
+    private static final PhaseTimes PHASES = PhaseTimes.each(120_000);
+
+    /** Ten minutes. */
+    private static final int MOST_PAUSES = 200;
+
     private static final long PAUSE_MILLIS = 2_000;
     private static final Duration ANSWER_AGAIN = Duration.ofSeconds(20);
 
@@ -54,22 +65,34 @@ class PausesSoak {
 
     private static String run(Path folder, String keyspace, SplittableRandom random) throws Exception {
         List<Process> busy = new ArrayList<>();
-        try (ThreeNodes cluster = ThreeNodes.onLoopback(folder, TestCassandra.shared(), keyspace, false);
+        try (ThreeNodes cluster = ThreeNodes.onLoopback(folder, TestCassandra.shared(), keyspace, true);
                 var stranger = new Local()) {
             List<Payments> payments = new ArrayList<>();
             for (int node = 0; node < ThreeNodes.NAMES.size(); node++) {
                 var client = stranger.client(stranger.gateway("127.0.0.1", cluster.gateways.get(node)));
                 payments.add(new Payments(client, cluster.keys(node).signer("proposer")));
             }
+            int victim = random.nextInt(ThreeNodes.NAMES.size());
+            var gateway = stranger.gateway("127.0.0.1", cluster.gateways.get((victim + 1) % ThreeNodes.NAMES.size()));
+            NetworkClient asking = stranger.client(gateway);
+            ProcessId project =
+                    new TinyProject(ROUNDS, 4, 3, PHASES).found(asking, TinyProject.owner(cluster.network("")));
             for (int core = 0; core < Runtime.getRuntime().availableProcessors(); core++) {
                 busy.add(new ProcessBuilder("sh", "-c", "while :; do :; done").start());
             }
-            for (int pause = 0; pause < PAUSES; pause++) {
-                pause(cluster.nodes.get(random.nextInt(ThreeNodes.NAMES.size())), random);
+            int pauses = 0;
+            try (var course = new Course(asking, project)) {
+                for (; !course.over.isDone(); pauses++) {
+                    assertThat(pauses)
+                            .as("pauses, with %s rounds published", course.published.size())
+                            .isLessThan(MOST_PAUSES);
+                    pause(cluster.nodes.get(random.nextInt(ThreeNodes.NAMES.size())), random);
+                }
+                assertThat(course.published).as(course.over.join()).hasSize(ROUNDS);
             }
             assertThat(cluster.said(GIVEN_UP)).as("nodes given up").isZero();
+            TinyProject.requireChargedNoneBut(asking, project, Set.of());
 
-            int victim = random.nextInt(ThreeNodes.NAMES.size());
             long killed = System.nanoTime();
             cluster.nodes.get(victim).kill();
             var takeover = new FutureTask<>(() -> cluster.answerAgain(stranger, victim, killed, Payments::payees));
@@ -80,15 +103,14 @@ class PausesSoak {
             }
             Duration answered = takeover.get();
             assertThat(answered).isLessThan(ANSWER_AGAIN);
-            cluster.again(victim);
             busy.forEach(Process::destroyForcibly);
+            cluster.again(victim);
             Payments.stop(payments);
             Payments.check(
-                    GatewayLogSource.of(new NodeGateway(
-                            stranger.gateway("127.0.0.1", cluster.gateways.get(0)), stranger.materializer())),
+                    GatewayLogSource.of(new NodeGateway(gateway, stranger.materializer())),
                     folder.resolve("export"),
                     payments);
-            return PAUSES + " pauses, taken over after " + answered.toMillis() + " ms";
+            return ROUNDS + " rounds under " + pauses + " pauses, taken over after " + answered.toMillis() + " ms";
         } finally {
             busy.forEach(Process::destroyForcibly);
         }
