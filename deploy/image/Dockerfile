@@ -7,6 +7,7 @@ RUN mv /unpacked/*/lib /unpacked/*/LICENSE /unpacked/*/NOTICE /unpacked/*/share/
 COPY deploy/image/run /autonet/run
 # The numbers of trained models repeat only so; see the launcher.
 ENV OMP_NUM_THREADS=1 MKL_NUM_THREADS=1 ATEN_CPU_CAPABILITY=default MKL_CBWR=COMPATIBLE ONEDNN_MAX_CPU_ISA=SSE41
+ENV AUTONET_DATA_DIR=/data
 USER 10001:10001
 WORKDIR /autonet
 EXPOSE 9090 9092 9093 25520

@@ -36,6 +36,7 @@ final class Image {
                 .setWorkingDirectory(AbsoluteUnixPath.get("/autonet"))
                 // The numbers of trained models repeat only so; see the launcher.
                 .setEnvironment(Map.of(
+                        "AUTONET_DATA_DIR", "/data",
                         "PATH", "/jre/bin",
                         "LANG", "C.UTF-8",
                         "OMP_NUM_THREADS", "1",
