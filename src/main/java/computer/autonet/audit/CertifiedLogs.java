@@ -241,6 +241,7 @@ public final class CertifiedLogs {
                                                     entry.draft().slot())));
                             marks.check(entry.draft(), log.state());
                         } else {
+                            log.requireChained(entry);
                             log.follow(entry);
                         }
                         note(entry, notes);

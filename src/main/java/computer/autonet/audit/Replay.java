@@ -76,6 +76,13 @@ final class Replay<S, C extends Command, E extends Event> {
         state = kernel.evolve(state, entry.draft(), entry.hash());
     }
 
+    /** Only then does a head that others have signed stand for all entries before it. */
+    void requireChained(SealedEntry entry) throws Broken {
+        if (!entry.previous().equals(state.head())) {
+            throw broken(entry.draft().slot(), "the hash chain is broken: previous is not the entry before");
+        }
+    }
+
     /** What the next entry takes over from a computation. */
     Optional<Computation> computation(SealedEntry entry) {
         return kernel.computation(state, entry.draft());
@@ -101,9 +108,7 @@ final class Replay<S, C extends Command, E extends Event> {
         if (!named.equals(inForce)) {
             throw broken(draft.slot(), "it was decided by " + named + ", and in force was " + inForce);
         }
-        if (!entry.previous().equals(state.head())) {
-            throw broken(draft.slot(), "the hash chain is broken: previous is not the entry before");
-        }
+        requireChained(entry);
         if (draft.timestampMillis() < state.timestampMillis() || draft.epoch() < state.epoch()) {
             throw broken(draft.slot(), "time or epoch goes back");
         }

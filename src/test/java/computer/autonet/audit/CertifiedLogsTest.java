@@ -359,6 +359,33 @@ class CertifiedLogsTest {
                 .contains(owner);
     }
 
+    /** Attack: a node exchanges an entry and keeps the last one, whose hash the certificate names. */
+    @Test
+    void cert10WhoOnlyFollowsALogStillChecksItsHashChain() {
+        for (int paid = 0; paid < 2; paid++) {
+            pay(3);
+            network.settle();
+        }
+        List<Bytes> log = new ArrayList<>(network.entries(other, 0));
+        int slot = log.size() - 2;
+        log.set(
+                slot,
+                EntryCodec.seal(other, EntryCodec.read(other, log.get(slot)).draft(), Hash.digest("elsewhere"))
+                        .stored());
+        var exchanged = new RelayedLogs(network) {
+            @Override
+            public List<Bytes> entries(ProcessId process, long fromSlot) {
+                return process.equals(other)
+                        ? log.subList((int) fromSlot, log.size())
+                        : super.entries(process, fromSlot);
+            }
+        };
+        assertThat(logs(exchanged)
+                        .check(next(logs(network), 1).batch(), any -> false)
+                        .broken())
+                .contains(other);
+    }
+
     @Test
     void cert05ALogThatWasDoubtedIsJudgedFromThenOnAndStillFollowedIfItIsCertified() {
         LogSource forged = forged();
