@@ -65,12 +65,12 @@ final class Failover extends Channel implements AutoCloseable {
         return channel;
     }
 
-    /** Streams in one direction are left alone: a watch is silent by right, and a blob may fill a slow line for long. */
+    /** Streams in one direction are not awaited: a watch is silent by right, and a blob may fill a slow line for long. */
     @Override
     public synchronized <Q, A> ClientCall<Q, A> newCall(MethodDescriptor<Q, A> method, CallOptions options) {
         ClientCall<Q, A> call = current.channel.newCall(method, options);
         boolean awaited = method.getType() == MethodType.UNARY || method.getType() == MethodType.BIDI_STREAMING;
-        return awaited ? new Awaited<>(call, current) : call;
+        return new Call<>(call, current, awaited);
     }
 
     @Override
@@ -90,7 +90,7 @@ final class Failover extends Channel implements AutoCloseable {
     /** Ticks while a call waits on it. What is not concurrent by its type changes under the lock of the outer object. */
     private final class Connection {
         private final ManagedChannel channel;
-        private final Set<Awaited<?, ?>> waiting = ConcurrentHashMap.newKeySet();
+        private final Set<Call<?, ?>> waiting = ConcurrentHashMap.newKeySet();
         private final AtomicBoolean heard = new AtomicBoolean();
         private volatile int graceTicks;
         private boolean ticking;
@@ -103,7 +103,7 @@ final class Failover extends Channel implements AutoCloseable {
             this.graceTicks = graceTicks;
         }
 
-        void awaits(Awaited<?, ?> call) {
+        void awaits(Call<?, ?> call) {
             waiting.add(call);
             synchronized (Failover.this) {
                 if (!ticking) {
@@ -135,7 +135,7 @@ final class Failover extends Channel implements AutoCloseable {
                 }
             }
             if (channel.isShutdown()) {
-                waiting.forEach(Awaited::abandon);
+                waiting.forEach(Call::abandon);
             }
         }
 
@@ -170,19 +170,23 @@ final class Failover extends Channel implements AutoCloseable {
         }
     }
 
-    /** A call whose answer is due. It can be ended from another thread than its caller's, which gRPC's own cannot. */
-    private static final class Awaited<Q, A> extends SimpleForwardingClientCall<Q, A> {
+    /** Tells its connection of each answer. It can be ended from another thread than its caller's, which gRPC's own cannot. */
+    private static final class Call<Q, A> extends SimpleForwardingClientCall<Q, A> {
         private final Connection connection;
+        private final boolean awaited;
         private volatile boolean abandoned;
 
-        Awaited(ClientCall<Q, A> call, Connection connection) {
+        Call(ClientCall<Q, A> call, Connection connection, boolean awaited) {
             super(call);
             this.connection = connection;
+            this.awaited = awaited;
         }
 
         @Override
         public synchronized void start(Listener<A> listener, Metadata headers) {
-            connection.awaits(this);
+            if (awaited) {
+                connection.awaits(this);
+            }
             super.start(
                     new SimpleForwardingClientCallListener<>(listener) {
                         @Override
@@ -193,7 +197,7 @@ final class Failover extends Channel implements AutoCloseable {
 
                         @Override
                         public void onClose(Status status, Metadata trailers) {
-                            connection.waiting.remove(Awaited.this);
+                            connection.waiting.remove(Call.this);
                             boolean left = abandoned && status.getCode() == Status.Code.CANCELLED;
                             super.onClose(
                                     left ? Status.UNAVAILABLE.withDescription(status.getDescription()) : status,
