@@ -34,11 +34,11 @@ final class Image {
                 .setCreationTime(Instant.EPOCH)
                 .setUser(USER)
                 .setWorkingDirectory(AbsoluteUnixPath.get("/autonet"))
-                // The numbers of trained models repeat only so; see the launcher.
                 .setEnvironment(Map.of(
                         "AUTONET_DATA_DIR", "/data",
                         "PATH", "/jre/bin",
                         "LANG", "C.UTF-8",
+                        // The numbers of trained models repeat only so; see the launcher.
                         "OMP_NUM_THREADS", "1",
                         "MKL_NUM_THREADS", "1",
                         "ATEN_CPU_CAPABILITY", "default",

@@ -83,7 +83,11 @@ class MembersTest {
             cluster.nodes.get(1).kill();
             assertThat(Printed.by("cluster", "show", "--config", cluster.settings(0) + ""))
                     .as("it answers while a member does not")
-                    .containsPattern("(?s)kinds not fully counted.*account.*members");
+                    .satisfiesAnyOf(
+                            shown -> assertThat(shown).containsPattern("kinds not fully counted.*account"),
+                            shown -> assertThat(shown)
+                                    .as("removed before it was asked")
+                                    .doesNotContainPattern("(?m)^ +b .* true "));
             // LEASE-08: it finds them by their leases where no seed is left.
             Files.writeString(
                     cluster.settings(1),

@@ -62,7 +62,10 @@ class SpreadBlobsTest {
         new Random(4).nextBytes(content);
         Path file = Files.write(folder.resolve("file"), content);
         BlobId id = BlobId.of(content);
-        try (ThreeNodes cluster = ThreeNodes.onLoopback(folder, TestCassandra.shared(), "spread", false);
+        var patient = new ThreeNodes.Place("127.0.0.1", List.of("env", "AUTONET_OVERLAY_LEAVE_TIME=60s"));
+        String cassandra = "127.0.0.1:" + TestCassandra.shared().port();
+        try (ThreeNodes cluster =
+                        ThreeNodes.start(folder, cassandra, "spread", List.of(patient, patient, patient), false);
                 var stranger = new Local()) {
             List<GatewayService> gateways = cluster.gateways.stream()
                     .<GatewayService>map(port -> stranger.gateway("127.0.0.1", port))

@@ -290,7 +290,10 @@ public final class ClusterCommand implements Runnable {
                     }
                 }
             }
-            output.print(new Report().with("moved", moved(before, after)).with("shards", compared(before, after)));
+            output.print(new Report()
+                    .with("kinds not fully counted before", unanswered(before))
+                    .with("moved", moved(before, after))
+                    .with("shards", compared(before, after)));
             return 0;
         }
     }

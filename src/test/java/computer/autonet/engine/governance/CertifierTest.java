@@ -276,6 +276,8 @@ class CertifierTest extends ThreeMembers {
                 GatewayApi.class.getClassLoader(), new Class<?>[] {GatewayApi.class}, (proxy, method, arguments) -> {
                     if (arguments != null && counted.test(arguments[0])) {
                         requests.incrementAndGet();
+                        // Else certificates could arrive one by one, as fast as it reads.
+                        Patience.await("it has the committee's log", 15, network::allCaughtUp);
                     }
                     return method.invoke(node, arguments);
                 });
@@ -296,8 +298,8 @@ class CertifierTest extends ThreeMembers {
                         members.get(2),
                         request -> request instanceof ReadEntriesRequest read
                                 && read.getProcess().equals(committee)))
-                .as("once, unless certificates arrive while it reads, and once for a proposal")
-                .isBetween(1, 8);
+                .as("for those that it had at first, for the rest, and for proposals")
+                .isBetween(1, 6);
 
         pay();
         long number = state().certification().number();
