@@ -61,7 +61,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
-import picocli.CommandLine.Model.CommandSpec;
 
 /** What people see of a network in their browser. */
 @Tag("slow")
@@ -167,8 +166,7 @@ class ConsoleTest {
 
     @Test
     void http10AProjectIsFoundByItsIdAndItsPageShowsARoundAsItIsPublished() throws Exception {
-        var output = new OutputOptions();
-        new CommandLine(CommandSpec.create()).addMixin("output", output);
+        OutputOptions output = CommandLine.populateCommand(new Printing()).output;
         try (var working = new WorkingNode(directory, "autonet.http.port = 0", new Console(output))) {
             NetworkClient client = working.node.client();
             ProcessId project = new TinyProject(2, 2, 3, PhaseTimes.each(300_000), Optional.of(WorkingNode.PROPOSER))
@@ -185,6 +183,12 @@ class ConsoleTest {
                         .isEqualTo("passed\n");
             }
         }
+    }
+
+    /** Output goes where that of its command does. */
+    private static final class Printing {
+        @CommandLine.Mixin
+        OutputOptions output = new OutputOptions();
     }
 
     /** A demo of two rounds that goes on answering. */
