@@ -18,6 +18,7 @@ import java.util.concurrent.Flow.Publisher;
 import java.util.concurrent.Flow.Subscriber;
 import java.util.concurrent.Flow.Subscription;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** The shapes of a gRPC call that the API has, in the JDK's types. */
@@ -67,8 +68,18 @@ final class Calls {
     }
 
     <Q, A> CompletionStage<A> ask(MethodDescriptor<Q, A> method, Q request) {
+        return ask(method, request, answered -> {});
+    }
+
+    /** @param heard gets the answer's headers, before the stage completes */
+    <Q, A> CompletionStage<A> ask(MethodDescriptor<Q, A> method, Q request, Consumer<Metadata> heard) {
         ClientCall<Q, A> call = channel.newCall(method, bounded());
-        var answer = new OneAnswer<A>();
+        var answer = new OneAnswer<A>() {
+            @Override
+            public void onHeaders(Metadata answered) {
+                heard.accept(answered);
+            }
+        };
         call.start(answer, headers());
         // Two: a second answer would be a fault, and without room for it the end would not come.
         call.request(2);

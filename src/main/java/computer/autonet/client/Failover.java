@@ -13,6 +13,7 @@ import io.grpc.MethodDescriptor.MethodType;
 import io.grpc.Status;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -24,13 +25,16 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A channel that leaves a silent connection as soon as another one to the same address answers (WORK-27). A machine that is lost closes
- * no connection, and gRPC's keepalive cannot tell it from a slow one in less than ten seconds. A node that is only slow is as slow on
- * the second connection, so its callers stay.
+ * A channel that leaves a silent connection as soon as another node answers at the same address (WORK-27). A machine that is lost closes
+ * no connection, and gRPC's keepalive cannot tell it from a slow one in less than ten seconds. A busy node may answer a new connection
+ * seconds before an old one, so an answer of the same node is a reason to stay.
  *
  * <p>Time is counted in ticks, so that a pause of this program is not taken for the node's silence.
  */
 final class Failover extends Channel implements AutoCloseable {
+    /** Tells apart the nodes behind one address (GATE-12). */
+    static final Metadata.Key<String> INSTANCE = Metadata.Key.of("autonet-instance", Metadata.ASCII_STRING_MARSHALLER);
+
     /** Of silence, before the node is asked for its health. A tick later a second connection is. */
     private static final int PROBE_TICKS = 2;
 
@@ -41,7 +45,7 @@ final class Failover extends Channel implements AutoCloseable {
     private static final int MOST_GRACE_TICKS = 32;
 
     private final Supplier<ManagedChannel> dial;
-    private final Function<Channel, CompletionStage<Boolean>> serves;
+    private final Function<Channel, CompletionStage<Optional<String>>> serves;
     private final Executor nextTick;
 
     /** Also those that were left and still carry a watch or a blob. */
@@ -50,12 +54,15 @@ final class Failover extends Channel implements AutoCloseable {
     private Connection current;
     private boolean closed;
 
-    /** @param serves asks for the node's health; ends within seconds */
-    Failover(Supplier<ManagedChannel> dial, Function<Channel, CompletionStage<Boolean>> serves, Executor nextTick) {
+    /** @param serves asks for the node's health, and gives its {@link #INSTANCE} if it serves; ends within seconds */
+    Failover(
+            Supplier<ManagedChannel> dial,
+            Function<Channel, CompletionStage<Optional<String>>> serves,
+            Executor nextTick) {
         this.dial = dial;
         this.serves = serves;
         this.nextTick = nextTick;
-        this.current = new Connection(dialled(), GRACE_TICKS);
+        this.current = new Connection(dialled(), Optional.empty(), GRACE_TICKS);
     }
 
     private ManagedChannel dialled() {
@@ -85,20 +92,25 @@ final class Failover extends Channel implements AutoCloseable {
         open.forEach(ManagedChannel::shutdownNow);
     }
 
-    private record Spare(ManagedChannel channel, CompletableFuture<Boolean> serves) {}
+    private record Spare(ManagedChannel channel, CompletableFuture<Optional<String>> serves) {}
 
     /** Ticks while a call waits on it. What is not concurrent by its type changes under the lock of the outer object. */
     private final class Connection {
         private final ManagedChannel channel;
         private final Set<Call<?, ?>> waiting = ConcurrentHashMap.newKeySet();
         private final AtomicBoolean heard = new AtomicBoolean();
+
+        /** Who answered last. Before the first answer no node is known to be another one. */
+        private volatile Optional<String> instance;
+
         private volatile int graceTicks;
         private boolean ticking;
         private int silentTicks;
         private int overtakenTicks;
         private @Nullable Spare spare;
 
-        Connection(ManagedChannel channel, int graceTicks) {
+        Connection(ManagedChannel channel, Optional<String> instance, int graceTicks) {
+            this.instance = instance;
             this.channel = channel;
             this.graceTicks = graceTicks;
         }
@@ -127,7 +139,7 @@ final class Failover extends Channel implements AutoCloseable {
                     dropSpare();
                 } else if (++silentTicks == PROBE_TICKS) {
                     probe();
-                } else if (silentTicks > PROBE_TICKS) {
+                } else if (silentTicks > PROBE_TICKS && instance.isPresent()) {
                     trySpare();
                 }
                 if (ticking) {
@@ -150,13 +162,23 @@ final class Failover extends Channel implements AutoCloseable {
                 ManagedChannel other = dialled();
                 spare = new Spare(
                         other,
-                        serves.apply(other).exceptionally(failure -> false).toCompletableFuture());
-            } else if (tried.serves.isDone() && !tried.serves.join()) {
+                        serves.apply(other)
+                                .exceptionally(failure -> Optional.empty())
+                                .toCompletableFuture());
+            } else if (tried.serves.isDone()) {
+                compare(tried.channel, tried.serves.join());
+            }
+        }
+
+        private void compare(ManagedChannel other, Optional<String> serving) {
+            if (serving.isEmpty()) {
                 dropSpare();
-            } else if (tried.serves.isDone() && ++overtakenTicks > graceTicks) {
+            } else if (serving.equals(instance)) {
+                heard.set(true);
+            } else if (++overtakenTicks > graceTicks) {
                 spare = null;
                 // Twice the time, in case that a long request on a slow line has held the probe up.
-                current = new Connection(tried.channel, Math.min(2 * graceTicks, MOST_GRACE_TICKS));
+                current = new Connection(other, serving, Math.min(2 * graceTicks, MOST_GRACE_TICKS));
                 channel.shutdown();
             }
         }
@@ -189,6 +211,12 @@ final class Failover extends Channel implements AutoCloseable {
             }
             super.start(
                     new SimpleForwardingClientCallListener<>(listener) {
+                        @Override
+                        public void onHeaders(Metadata answered) {
+                            connection.instance = Optional.ofNullable(answered.get(INSTANCE));
+                            super.onHeaders(answered);
+                        }
+
                         @Override
                         public void onMessage(A message) {
                             connection.answered();
@@ -223,7 +251,7 @@ final class Failover extends Channel implements AutoCloseable {
 
         synchronized void abandon() {
             abandoned = true;
-            cancel("the connection fell silent, and another one answers", null);
+            cancel("the connection fell silent, and another node answers", null);
         }
     }
 }

@@ -64,6 +64,7 @@ import computer.autonet.v1.TryMessageRequest;
 import computer.autonet.v1.TryMessageResponse;
 import computer.autonet.v1.WatchRequest;
 import computer.autonet.v1.WatchResponse;
+import io.grpc.Channel;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor.MethodType;
 import io.grpc.health.v1.HealthCheckRequest;
@@ -73,9 +74,11 @@ import java.net.InetAddress;
 import java.net.URI;
 import java.net.UnknownHostException;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Flow.Publisher;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import javax.net.ssl.SSLContext;
 
 /** A gateway on another machine, over gRPC. It connects with the first call, and again whenever it must. */
@@ -132,10 +135,7 @@ public final class RemoteGateway implements GatewayApi, AutoCloseable {
                 .keepAliveTimeout(SIGN_SECONDS, TimeUnit.SECONDS)
                 .flowControlWindow(WINDOW)
                 .maxInboundMessageSize(MAX_ANSWER);
-        var failover = new Failover(
-                channel::build,
-                probed -> serves(new Calls(probed, PROBE, new Metadata())),
-                Timer.MACHINE.after(TICK_MILLIS));
+        var failover = new Failover(channel::build, RemoteGateway::servingInstance, Timer.MACHINE.after(TICK_MILLIS));
         return new RemoteGateway(failover, patience);
     }
 
@@ -163,15 +163,26 @@ public final class RemoteGateway implements GatewayApi, AutoCloseable {
 
     @Override
     public CompletionStage<Boolean> serves() {
-        return serves(calls);
+        return serves(calls, headers -> {});
     }
 
-    private static CompletionStage<Boolean> serves(Calls calls) {
+    static CompletionStage<Optional<String>> servingInstance(Channel channel) {
+        var headers = new Metadata();
+        return serves(new Calls(channel, PROBE, new Metadata()), headers::merge)
+                .thenApply(serves -> serves ? Optional.ofNullable(headers.get(Failover.INSTANCE)) : Optional.empty());
+    }
+
+    private static CompletionStage<Boolean> serves(Calls calls, Consumer<Metadata> heard) {
+        HealthCheckRequest request = HealthCheckRequest.getDefaultInstance();
         return calls.ask(
-                        "grpc.health.v1.Health",
-                        "Check",
-                        HealthCheckRequest.getDefaultInstance(),
-                        HealthCheckResponse.getDefaultInstance())
+                        Calls.method(
+                                "grpc.health.v1.Health",
+                                "Check",
+                                MethodType.UNARY,
+                                request,
+                                HealthCheckResponse.getDefaultInstance()),
+                        request,
+                        heard)
                 .thenApply(health -> health.getStatus() == HealthCheckResponse.ServingStatus.SERVING);
     }
 

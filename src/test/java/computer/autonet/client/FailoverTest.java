@@ -2,6 +2,7 @@ package computer.autonet.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import computer.autonet.gateway.LiveNode;
 import computer.autonet.testkit.Local;
 import computer.autonet.testkit.Patience;
 import io.grpc.Channel;
@@ -22,18 +23,22 @@ import io.grpc.okhttp.OkHttpServerBuilder;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** WORK-27, on real connections. The test makes the ticks, and says when each call and each probe is answered. */
 class FailoverTest {
@@ -47,7 +52,7 @@ class FailoverTest {
     private static final long SECONDS = 10;
 
     private final List<ManagedChannel> dialled = new ArrayList<>();
-    private final Map<Channel, CompletableFuture<Boolean>> probes = new HashMap<>();
+    private final Map<Channel, CompletableFuture<Optional<String>>> probes = new HashMap<>();
     private final Queue<Runnable> due = new ConcurrentLinkedQueue<>();
     private final Queue<ServerCall<HealthCheckRequest, HealthCheckResponse>> arrived = new ConcurrentLinkedQueue<>();
     private Server server;
@@ -56,7 +61,9 @@ class FailoverTest {
     /** A call that the server has, and has not answered. */
     private record Open(CompletableFuture<Status.Code> end, ServerCall<HealthCheckRequest, HealthCheckResponse> call) {
         void isAnswered() {
-            call.sendHeaders(new Metadata());
+            var headers = new Metadata();
+            headers.put(Failover.INSTANCE, instance(0));
+            call.sendHeaders(headers);
             call.sendMessage(HealthCheckResponse.getDefaultInstance());
             call.close(Status.OK, new Metadata());
             assertThat(Local.await(end, SECONDS)).isEqualTo(Status.Code.OK);
@@ -81,7 +88,9 @@ class FailoverTest {
                 .build()
                 .start();
         failover = new Failover(
-                this::dial, channel -> probes.compute(channel, (any, before) -> new CompletableFuture<>()), due::add);
+                () -> dial(server.getPort()),
+                channel -> probes.compute(channel, (any, before) -> new CompletableFuture<>()),
+                due::add);
     }
 
     @AfterEach
@@ -91,8 +100,8 @@ class FailoverTest {
         assertThat(dialled).allMatch(ManagedChannel::isShutdown);
     }
 
-    private ManagedChannel dial() {
-        ManagedChannel channel = OkHttpChannelBuilder.forAddress("127.0.0.1", server.getPort())
+    private ManagedChannel dial(int port) {
+        ManagedChannel channel = OkHttpChannelBuilder.forAddress("127.0.0.1", port)
                 .usePlaintext()
                 .build();
         dialled.add(channel);
@@ -122,12 +131,67 @@ class FailoverTest {
     }
 
     private void health(int connection, boolean serves) {
-        Objects.requireNonNull(probes.get(dialled.get(connection))).complete(serves);
+        probe(connection).complete(serves ? Optional.of(instance(connection)) : Optional.empty());
+    }
+
+    private CompletableFuture<Optional<String>> probe(int connection) {
+        return Objects.requireNonNull(probes.get(dialled.get(connection)));
+    }
+
+    private static String instance(int number) {
+        return "node " + number;
+    }
+
+    /** Of a node that has answered before. */
+    private Open askAgain() {
+        ask().isAnswered();
+        tick(1);
+        return ask();
+    }
+
+    @Test
+    void aBusyNodeThatAnswersOnlyNewConnectionsKeepsItsCallers() {
+        Open slow = askAgain();
+        tick(3);
+        probe(1).complete(Optional.of(instance(0)));
+        tick(4);
+        assertThat(dialled).extracting(ManagedChannel::isShutdown).containsExactly(false, true);
+        slow.isAnswered();
+    }
+
+    /** GATE-12. */
+    @Test
+    void aGatewayNamesOneInstanceOnAllConnectionsAndAnotherAfterARestart(@TempDir Path folder) throws IOException {
+        List<String> named = new ArrayList<>();
+        for (String run : List.of("first", "second")) {
+            try (var node = new LiveNode(Files.createDirectory(folder.resolve(run)))) {
+                named.add(instanceOf(node));
+                assertThat(named).endsWith(instanceOf(node));
+            }
+        }
+        assertThat(named).doesNotHaveDuplicates();
+    }
+
+    private String instanceOf(LiveNode node) {
+        ManagedChannel channel = dial(node.binding.address().getPort());
+        try {
+            return Local.await(RemoteGateway.servingInstance(channel), SECONDS).orElseThrow();
+        } finally {
+            channel.shutdownNow();
+        }
+    }
+
+    @Test
+    void theFirstAnswerOfAConnectionIsWaitedFor() {
+        Open first = ask();
+        tick(15);
+        assertThat(dialled).hasSize(1);
+        first.isAnswered();
     }
 
     @Test
     void aSilentConnectionIsLeftForOneThatAnswersAndItsCallerIsToldToRepeat() {
-        Open lost = ask();
+        Open lost = askAgain();
         tick(3);
         health(1, true);
         tick(3);
@@ -140,7 +204,7 @@ class FailoverTest {
 
     @Test
     void aSlowAnswerOfALivingNodeIsWaitedFor() {
-        Open slow = ask();
+        Open slow = askAgain();
         for (int probe = 0; probe < 10; probe++) {
             tick(2);
             health(0, false);
@@ -151,8 +215,8 @@ class FailoverTest {
     }
 
     @Test
-    void aNodeThatStoodStillKeepsItsCallersEvenIfItAnswersTheSecondConnectionFirst() {
-        Open stalled = ask();
+    void aNodeThatStoodStillKeepsItsCallersIfItAnswersSoonAfterAnother() {
+        Open stalled = askAgain();
         tick(15);
         health(1, true);
         tick(2);
@@ -164,7 +228,7 @@ class FailoverTest {
 
     @Test
     void aNodeThatDoesNotServeIsPassedOver() {
-        var unused = ask();
+        var unused = askAgain();
         tick(3);
         health(1, false);
         tick(2);
@@ -175,7 +239,7 @@ class FailoverTest {
 
     @Test
     void aRequestThatFillsASlowLineHasMoreTimeAtItsNextTry() {
-        var unused = ask();
+        var unused = askAgain();
         tick(3);
         health(1, true);
         tick(3);

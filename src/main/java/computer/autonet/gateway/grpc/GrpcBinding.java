@@ -19,6 +19,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
@@ -32,6 +33,7 @@ import org.apache.pekko.http.javadsl.model.HttpHeader;
 import org.apache.pekko.http.javadsl.model.HttpRequest;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.model.StatusCodes;
+import org.apache.pekko.http.javadsl.model.headers.RawHeader;
 import org.apache.pekko.http.javadsl.settings.ServerSettings;
 import org.apache.pekko.japi.function.Function;
 
@@ -138,6 +140,8 @@ public final class GrpcBinding {
                     }
                     """).withFallback(system.settings().config());
         var room = new PartialMessages();
+        HttpHeader instance =
+                RawHeader.create("autonet-instance", UUID.randomUUID().toString());
         Function<HttpRequest, CompletionStage<HttpResponse>> limited = request -> {
             var refused = wires.refusal(request)
                     .flatMap(problem -> refused(request, problem, system))
@@ -145,7 +149,7 @@ public final class GrpcBinding {
             return refused.isPresent()
                     ? refused.get()
                     : handler.apply(FrameGuard.limit(plainly(request), room))
-                            .thenCompose(response -> typed(request, response, system));
+                            .thenCompose(response -> typed(request, response.addHeader(instance), system));
         };
         return wires.secured(Http.get(system).newServerAt(host, port))
                 .withSettings(ServerSettings.create(config.resolve()))
