@@ -153,7 +153,13 @@ final class Failover extends Channel implements AutoCloseable {
 
         /** A refusal is a sign of life, too. After no answer in time the count begins anew, with another probe. */
         private void probe() {
-            serves.apply(channel).whenComplete((any, failure) -> heard.set(true));
+            serves.apply(channel).thenAccept(this::named).whenComplete((any, failure) -> heard.set(true));
+        }
+
+        void named(Optional<String> answering) {
+            if (answering.isPresent()) {
+                instance = answering;
+            }
         }
 
         private void trySpare() {
@@ -213,7 +219,7 @@ final class Failover extends Channel implements AutoCloseable {
                     new SimpleForwardingClientCallListener<>(listener) {
                         @Override
                         public void onHeaders(Metadata answered) {
-                            connection.instance = Optional.ofNullable(answered.get(INSTANCE));
+                            connection.named(Optional.ofNullable(answered.get(INSTANCE)));
                             super.onHeaders(answered);
                         }
 

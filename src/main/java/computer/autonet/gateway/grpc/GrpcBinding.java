@@ -146,10 +146,11 @@ public final class GrpcBinding {
             var refused = wires.refusal(request)
                     .flatMap(problem -> refused(request, problem, system))
                     .or(() -> unreadable(request, system));
-            return refused.isPresent()
+            CompletionStage<HttpResponse> answer = refused.isPresent()
                     ? refused.get()
                     : handler.apply(FrameGuard.limit(plainly(request), room))
-                            .thenCompose(response -> typed(request, response.addHeader(instance), system));
+                            .thenCompose(response -> typed(request, response, system));
+            return answer.thenApply(response -> response.addHeader(instance));
         };
         return wires.secured(Http.get(system).newServerAt(host, port))
                 .withSettings(ServerSettings.create(config.resolve()))
