@@ -22,12 +22,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import org.apache.pekko.NotUsed;
-import org.apache.pekko.actor.CoordinatedShutdown;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.AskPattern;
@@ -36,9 +34,6 @@ import org.apache.pekko.stream.javadsl.Source;
 
 /** Access to all processes of the network, wherever they run: submit, query, watch, list. */
 public final class Processes {
-    /** Before what failed at once is tried again. */
-    private static final long EARLY_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
-
     /** Each reads its whole log first. */
     private static final int WOKEN_AT_ONCE = 32;
 
@@ -56,7 +51,7 @@ public final class Processes {
         this.log = new ReadLog(system);
         this.beginnings = new StartedProcesses(log, regions.host());
         this.settings = regions.host().settings();
-        this.open = OpenRequests.of(system);
+        this.open = OpenRequests.of(system, settings.askAttempt());
     }
 
     /**
@@ -161,12 +156,11 @@ public final class Processes {
         return bounded(
                 id,
                 begun -> begun
-                        ? this.<Answer>attempt(
+                        ? this.<Answer>ask(
                                         id,
                                         replyTo -> new Request.Consult(question, replyTo),
                                         settings.askAttempt(),
-                                        System.nanoTime()
-                                                + settings.askDeadline().toNanos())
+                                        settings.askDeadline())
                                 .thenApply(answer -> answer instanceof Answer.Computed computed
                                         ? new Reply.Computed(computed.result())
                                         : new Reply.Refused(((Answer.Refused) answer).refusal()))
@@ -196,8 +190,11 @@ public final class Processes {
         return beginnings
                 .hasBegun(id)
                 .thenCompose(begun -> begun
-                        ? this.<Live>attempt(
-                                id, replyTo -> new Request.Await(slot, replyTo), settings.askAttempt(), deadlineNanos)
+                        ? this.<Live>ask(
+                                id,
+                                replyTo -> new Request.Await(slot, replyTo),
+                                settings.askAttempt(),
+                                Duration.ofNanos(deadlineNanos - System.nanoTime()))
                         : CompletableFuture.failedFuture(
                                 new Unanswered(id, new IllegalArgumentException("it has no entry"))))
                 .thenApply(live ->
@@ -239,49 +236,21 @@ public final class Processes {
     }
 
     private CompletionStage<Answer> ask(ProcessId id, Function<ActorRef<Answer>, Request.Wire> request) {
-        return attempt(
-                id,
-                request,
-                settings.askFirst(),
-                System.nanoTime() + settings.askDeadline().toNanos());
+        return ask(id, request, settings.askFirst(), settings.askDeadline());
     }
 
-    /**
-     * One attempt after the other until the deadline: the first ones may be lost while regions find their shards or a node goes
-     * away. One that fails before its time found no region, or a node is gone that may have had the request: where this node is
-     * not stopping, somebody else hosts the process soon, or the node ends.
-     *
-     * @param longest wait of this attempt
-     */
-    private <T> CompletionStage<T> attempt(
-            ProcessId id, Function<ActorRef<T>, Request.Wire> request, Duration longest, long deadlineNanos) {
-        long askedNanos = System.nanoTime();
-        long waitNanos = Math.max(1, Math.min(deadlineNanos - askedNanos, longest.toNanos()));
-        return open.waitFor(AskPattern.<ShardingEnvelope<Request>, T>ask(
-                        regions.region(id.kind()),
-                        replyTo -> ProcessRegions.envelope(id, request.apply(replyTo)),
-                        Duration.ofNanos(waitNanos),
-                        system.scheduler()))
-                .exceptionallyCompose(failure -> {
-                    if (!(Causes.of(failure) instanceof TimeoutException)) {
-                        return CompletableFuture.failedFuture(Causes.of(failure));
-                    }
-                    long pauseNanos = Math.min(EARLY_PAUSE_NANOS, waitNanos - (System.nanoTime() - askedNanos));
-                    if (System.nanoTime() + Math.max(0, pauseNanos) >= deadlineNanos || isStopping()) {
-                        return CompletableFuture.failedFuture(new Unanswered(id, Causes.of(failure)));
-                    }
-                    Duration twice = longest.multipliedBy(2);
-                    Duration next = twice.compareTo(settings.askAttempt()) < 0 ? twice : settings.askAttempt();
-                    return pauseNanos <= 0
-                            ? attempt(id, request, next, deadlineNanos)
-                            : CompletableFuture.supplyAsync(
-                                            () -> attempt(id, request, next, deadlineNanos),
-                                            CompletableFuture.delayedExecutor(pauseNanos, TimeUnit.NANOSECONDS))
-                                    .thenCompose(again -> again);
-                });
-    }
-
-    private boolean isStopping() {
-        return CoordinatedShutdown.get(system).getShutdownReason().isPresent();
+    /** @param interval until the request is first repeated */
+    private <T> CompletionStage<T> ask(
+            ProcessId id, Function<ActorRef<T>, Request.Wire> request, Duration interval, Duration patience) {
+        Function<Duration, CompletionStage<T>> attempt = left -> AskPattern.<ShardingEnvelope<Request>, T>ask(
+                regions.region(id.kind()),
+                replyTo -> ProcessRegions.envelope(id, request.apply(replyTo)),
+                left,
+                system.scheduler());
+        return open.ask(attempt, interval, patience).exceptionallyCompose(failure -> {
+            Throwable cause = Causes.of(failure);
+            return CompletableFuture.failedFuture(
+                    cause instanceof TimeoutException ? new Unanswered(id, cause) : cause);
+        });
     }
 }
