@@ -17,6 +17,7 @@ import java.security.UnrecoverableKeyException;
 import java.security.cert.Certificate;
 import java.util.Base64;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import org.bouncycastle.crypto.InvalidCipherTextException;
@@ -143,6 +144,24 @@ public final class Pkcs12Keys implements KeyFiles.Store {
      */
     @Override
     public void add(String name, SigningKey key) {
+        addAll(Map.of(name, key));
+    }
+
+    /** The same for several, all or none. Faster than one by one, since each change of the file derives keys from the password. */
+    public void addAll(Map<String, SigningKey> added) {
+        added.keySet().forEach(Pkcs12Keys::requireName);
+        requireAscii("give the keystore an ASCII password with openssl pkcs12, or name another keystore");
+        underLock(() -> {
+            KeyStore store = loaded(KeyStore.getInstance(TYPE), Files.readAllBytes(file));
+            for (Map.Entry<String, SigningKey> one : added.entrySet()) {
+                put(store, one.getKey(), one.getValue());
+            }
+            write(store);
+            changed();
+        });
+    }
+
+    private static void requireName(String name) {
         if (!NAME.matcher(name).matches()) {
             throw new KeysException(
                     Reason.NAME_INVALID,
@@ -150,22 +169,18 @@ public final class Pkcs12Keys implements KeyFiles.Store {
                     "use up to 64 lower-case letters, digits, dots, dashes and underscores",
                     null);
         }
-        requireAscii("give the keystore an ASCII password with openssl pkcs12, or name another keystore");
-        underLock(() -> {
-            byte[] before = Files.readAllBytes(file);
-            KeyStore store = loaded(KeyStore.getInstance(TYPE), before);
-            if (store.containsAlias(name)) {
-                throw new KeysException(
-                        Reason.NAME_TAKEN,
-                        "there is an identity '" + name + "' in " + file,
-                        "choose another name; keys are never overwritten",
-                        null);
-            }
-            store.setKeyEntry(
-                    name, KeyForms.privateKey(key), password, new Certificate[] {KeyForms.certificate(name, key)});
-            write(store);
-            changed();
-        });
+    }
+
+    private void put(KeyStore store, String name, SigningKey key) throws IOException, GeneralSecurityException {
+        if (store.containsAlias(name)) {
+            throw new KeysException(
+                    Reason.NAME_TAKEN,
+                    "there is an identity '" + name + "' in " + file,
+                    "choose another name; keys are never overwritten",
+                    null);
+        }
+        store.setKeyEntry(
+                name, KeyForms.privateKey(key), password, new Certificate[] {KeyForms.certificate(name, key)});
     }
 
     private SealedKeys read() throws IOException, GeneralSecurityException {

@@ -232,7 +232,12 @@ public final class Node implements AutoCloseable {
             Optional<RestoreMark> restored = Restore.begun(config, system);
             NodeFiles.own(files.data(), system);
             Evaluators.keepIn(files.data().resolve("computed"));
-            Job.all(config).forEach(job -> NodeKeystore.signer(keys, job.identity()));
+            NodeKeystore.drawMissing(
+                    keys,
+                    Stream.concat(
+                                    Stream.of(NodeKeystore.OWN),
+                                    Job.all(config).stream().map(Job::identity))
+                            .toList());
             Ed25519Key own = NodeStorage.key(keys);
             OwnIdentities identities = OwnIdentities.claim(config, system, keys);
             Joining.start(system, config, seeds);

@@ -13,6 +13,9 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.SecureRandom;
 import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 
 /** A node's own keystore: created with a random password at the first start, opened with it afterwards. */
 public final class NodeKeystore {
@@ -84,11 +87,22 @@ public final class NodeKeystore {
 
     /** The named key; drawn and kept if it is not there yet. */
     public static SigningKey signer(Pkcs12Keys keys, String name) {
-        if (!keys.names().contains(name)) {
-            byte[] seed = new byte[32];
-            new SecureRandom().nextBytes(seed);
-            keys.add(name, Ed25519Key.ofSeed(seed));
-        }
+        drawMissing(keys, List.of(name));
         return keys.signer(name);
+    }
+
+    /** Draws and keeps a key for each of these names that has none. */
+    static void drawMissing(Pkcs12Keys keys, List<String> names) {
+        Map<String, SigningKey> drawn = new TreeMap<>();
+        for (String name : names) {
+            if (!keys.names().contains(name)) {
+                byte[] seed = new byte[32];
+                new SecureRandom().nextBytes(seed);
+                drawn.put(name, Ed25519Key.ofSeed(seed));
+            }
+        }
+        if (!drawn.isEmpty()) {
+            keys.addAll(drawn);
+        }
     }
 }

@@ -30,6 +30,7 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -212,6 +213,19 @@ class Pkcs12KeysTest {
         assertProblem(Reason.NAME_TAKEN, () -> store.add("alice", ed("second")));
         assertThat(Pkcs12Keys.open(file(), PASSWORD).signer("alice").owner())
                 .isEqualTo(ed("first").owner());
+    }
+
+    @Test
+    void severalKeysAreAddedAllOrNone() {
+        var store = Pkcs12Keys.create(file(), PASSWORD);
+        store.addAll(Map.of("bob", ed("first"), "carol", ed("second")));
+        assertProblem(
+                Reason.NAME_TAKEN,
+                () -> store.addAll(new TreeMap<>(Map.of("alice", ed("third"), "carol", ed("fourth")))));
+
+        var read = Pkcs12Keys.open(file(), PASSWORD);
+        assertThat(read.names()).containsExactly("bob", "carol");
+        assertThat(read.signer("carol").owner()).isEqualTo(ed("second").owner());
     }
 
     @Test
