@@ -63,8 +63,8 @@ class KubernetesTest {
 
     private static final int SENDERS = 64;
 
-    /** Between a sender's payments. */
-    private static final long PAUSE_MILLIS = 1_000;
+    /** Between a sender's payments. With a second, three nodes alone can take all of two slow cores (docs/measurements.md). */
+    private static final long PAUSE_MILLIS = Long.getLong("autonet.senders.pause-millis", 4_000);
 
     /** For 99 of 100 payments during a change; docs/measurements.md compares. */
     private static final Duration WRITE_BOUND = Duration.ofSeconds(5);
@@ -180,7 +180,7 @@ class KubernetesTest {
                 nodes:
                   keystores: true
                   # Two cores for all of this have no time for thorough compilation, and large pages save a quarter of a start.
-                  environment: {JDK_JAVA_OPTIONS: "-XX:TieredStopAtLevel=1 -XX:+UseTransparentHugePages"}
+                  environment: &quick {JDK_JAVA_OPTIONS: "-XX:TieredStopAtLevel=1 -XX:+UseTransparentHugePages"}
                   resources: {requests: {cpu: 100m, memory: 1Gi}, limits: {memory: 1500Mi}}
                   settings: |
                     # Five nodes on two cores hear one another seconds late.
@@ -192,6 +192,7 @@ class KubernetesTest {
                       { role = coordinator, identity = coordinator-1 }
                       { role = coordinator, identity = coordinator-2 }
                     ]
+                gateways: {environment: *quick}
                 """.formatted(owner.identity(), MOST_NODES, MOST_NODES));
         return values;
     }
@@ -266,6 +267,7 @@ class KubernetesTest {
 
     /** What an end that nobody expected needs: the last lines of all nodes, and what their libraries warned of. */
     private static void logs() throws Exception {
+        kubernetes.signal("apiserver", "CONT");
         System.out.println(kubernetes.does("kubectl", "-n", SPACE, "get", "pods,events"));
         for (int node = 0; node < MOST_NODES; node++) {
             System.out.println(kubernetes
@@ -373,17 +375,17 @@ class KubernetesTest {
                     rolledOut();
                     even(addresses(NODES));
                 });
-                during("two more", senders, rounds, 2, () -> {
+                during("two more", senders, rounds, 1, () -> {
                     guide.does("kubectl scale statefulset");
-                    ready("autonet-" + NODES);
-                    // It made its own.
-                    assertThat(guide.does("key list")).contains("solver-1");
                     rolledOut();
                     even(addresses(MOST_NODES));
                 });
-                during("two less, by the operator", senders, rounds, 1, () -> {
+                during("two less, by hand and by the operator", senders, rounds, 1, () -> {
+                    guide.does("kubectl scale statefulset", "--replicas=" + (MOST_NODES - 1));
                     guide.does("kubectl apply -f");
                     guide.does("operator.enabled=true");
+                    // The fourth made its own.
+                    assertThat(guide.does("key list")).contains("solver-1");
                     guide.does("kubectl scale autonetcluster", "--replicas=" + NODES);
                     gone();
                     even(addresses(NODES));
@@ -400,7 +402,7 @@ class KubernetesTest {
                 String cut = address(CUT);
                 List<String> all = addresses(NODES);
                 // The API server answers nobody, and nobody needs it, not even a node that is cut off and comes back.
-                during("one cut off, and no API server", senders, rounds, 2, () -> {
+                during("one cut off, and no API server", senders, rounds, 3, () -> {
                     kubernetes.signal("apiserver", "STOP");
                     long until = System.nanoTime() + TimeUnit.SECONDS.toNanos(API_AWAY_SECONDS);
                     kubernetes.cut(cut, CUT_SECONDS);
