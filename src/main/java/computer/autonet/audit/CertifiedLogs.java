@@ -6,11 +6,13 @@ import computer.autonet.base.Newest;
 import computer.autonet.base.ProcessId;
 import computer.autonet.base.Tables;
 import computer.autonet.codec.EntryCodec;
+import computer.autonet.codec.LogsSnapshot;
 import computer.autonet.codec.PayloadCodec;
 import computer.autonet.codec.SealedEntry;
 import computer.autonet.codec.StateCodec;
 import computer.autonet.protocol.committee.Batch;
 import computer.autonet.protocol.committee.Beacon;
+import computer.autonet.protocol.committee.Certificate;
 import computer.autonet.protocol.committee.CertifiedHeads;
 import computer.autonet.protocol.committee.LogHead;
 import computer.autonet.protocol.constitution.ConstitutionState;
@@ -80,7 +82,7 @@ public final class CertifiedLogs {
         LogHead head() {
             LogHead known = head;
             if (known == null) {
-                known = new LogHead(state.nextSlot(), state.head(), StateCodec.root(state));
+                known = headOf(state);
                 head = known;
             }
             return known;
@@ -162,6 +164,34 @@ public final class CertifiedLogs {
 
     public CertifiedHeads heads() {
         return heads;
+    }
+
+    private static LogHead headOf(ProcessState<?> state) {
+        return new LogHead(state.nextSlot(), state.head(), StateCodec.root(state));
+    }
+
+    /** @param number of the last certificate that was taken */
+    public LogsSnapshot snapshot(long number) {
+        List<LogsSnapshot.UnderWay> messages = new ArrayList<>();
+        underWay.forEach((way, open) ->
+                messages.add(new LogsSnapshot.UnderWay(way.source(), way.receiver(), List.copyOf(open))));
+        return new LogsSnapshot(number, List.copyOf(states.values()), messages);
+    }
+
+    /** CERT-19: begins at a certificate, before anything was read. Returns false and takes nothing if that has other states. */
+    public boolean restore(LogsSnapshot snapshot, Certificate certificate) {
+        Map<ProcessId, LogHead> all = new HashMap<>();
+        snapshot.states().forEach(state -> all.put(state.id(), headOf(state)));
+        CertifiedHeads found = CertifiedHeads.NONE.with(all);
+        if (!found.match(certificate)) {
+            return false;
+        }
+        heads = found;
+        snapshot.states().forEach(state -> states.put(state.id(), state));
+        snapshot.underWay()
+                .forEach(open ->
+                        underWay.put(new Way(open.source(), open.receiver()), new ArrayDeque<>(open.messages())));
+        return true;
     }
 
     /** CERT-05: from now on this log is judged, whoever is drawn for it. Otherwise most proposals would name it again. */

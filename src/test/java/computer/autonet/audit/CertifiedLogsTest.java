@@ -13,6 +13,7 @@ import computer.autonet.base.ProcessId;
 import computer.autonet.base.Tables;
 import computer.autonet.codec.BatchCodec;
 import computer.autonet.codec.EntryCodec;
+import computer.autonet.codec.LogsSnapshot;
 import computer.autonet.codec.SealedEntry;
 import computer.autonet.protocol.account.AccountCommand;
 import computer.autonet.protocol.account.AccountEvent;
@@ -89,6 +90,27 @@ class CertifiedLogsTest {
         assertThat(theirs.heads().entries(owner)).isEqualTo(network.log(owner).size());
         assertThatThrownBy(() -> certificate(theirs.heads(), second.batch()))
                 .isInstanceOf(IllegalArgumentException.class);
+    }
+
+    @Test
+    void cert19ASnapshotKeepsTheMessagesThatWereUnderWayAtItsCertificate() {
+        pay(3);
+        var mine = logs(network);
+        var first = next(mine, 1);
+        mine.take(first.batch(), first.part());
+        LogsSnapshot kept =
+                LogsSnapshot.decode(mine.snapshot(1).encode(Long.MAX_VALUE).orElseThrow());
+        assertThat(kept.encode(1_000)).as("beyond its bound").isEmpty();
+        assertThat(kept.underWay()).isNotEmpty();
+
+        var started = logs(network);
+        assertThat(started.restore(kept, certificate(CertifiedHeads.NONE, first.batch())))
+                .isTrue();
+        assertThat(started.heads()).isEqualTo(mine.heads());
+        network.settle();
+        Batch second = next(mine, 2).batch();
+        assertThat(second.logs()).containsKey(other);
+        assertThat(next(started, 2).batch()).isEqualTo(second);
     }
 
     private void adoptDearerSolvers() {

@@ -1,4 +1,4 @@
-/** Participants' unfinished work, kept in a folder. */
+/** Participants' unfinished work and snapshots, kept in files. */
 @NullMarked
 package computer.autonet.adapter.work;
 

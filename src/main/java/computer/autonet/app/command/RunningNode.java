@@ -1,6 +1,7 @@
 package computer.autonet.app.command;
 
 import com.typesafe.config.Config;
+import computer.autonet.adapter.work.SnapshotFile;
 import computer.autonet.adapter.work.WorkFolder;
 import computer.autonet.app.node.Console;
 import computer.autonet.app.node.CountingListener;
@@ -80,14 +81,20 @@ final class RunningNode {
             return thread;
         });
         NativeBulk.useForSealing();
+        Path data = Path.of(config.getString("autonet.data-dir"));
         var engine = new WorkEngine(
                 node.client(),
                 node.trainer(),
-                new WorkFolder(Path.of(config.getString("autonet.data-dir")).resolve("work")),
+                new WorkFolder(data.resolve("work")),
                 threads,
                 node.awareness()::fresh,
                 new WorkReporter(console, false));
-        var certifier = new Certifier(node.client(), engine::members, node.awareness()::fresh).start();
+        var certifier = new Certifier(
+                        node.client(),
+                        engine::members,
+                        node.awareness()::fresh,
+                        new SnapshotFile(data.resolve("certified.snapshot")))
+                .start();
         node.holdBack(certifier::busyMillis);
         var work = new ProjectWork(
                 node.client(), engine, node.keys(), jobs, threads, new CountingListener(node.metrics(), console));

@@ -2,6 +2,7 @@ package computer.autonet.app.command;
 
 import computer.autonet.adapter.keystore.Pkcs12KeyFiles;
 import computer.autonet.adapter.training.PyTorchTrainer;
+import computer.autonet.adapter.work.SnapshotFile;
 import computer.autonet.adapter.work.WorkFolder;
 import computer.autonet.app.node.Console;
 import computer.autonet.app.node.Job;
@@ -129,7 +130,10 @@ public final class WorkerCommand implements Callable<Integer> {
             NativeBulk.useForSealing();
             var engine = new WorkEngine(client, trainer, new WorkFolder(workDir), threads, outside::serving, doings);
             past.follow(client);
-            try (var certifier = new Certifier(client, engine::members, outside::serving).start();
+            // Workers may share the folder.
+            var snapshot =
+                    new SnapshotFile(workDir.resolve(keys.signer(job.identity()).identity() + ".snapshot"));
+            try (var certifier = new Certifier(client, engine::members, outside::serving, snapshot).start();
                     var work = new ProjectWork(client, engine, keys, List.of(job), threads, ending)) {
                 var stopped = new AtomicBoolean();
                 Runtime.getRuntime()

@@ -2,6 +2,7 @@ package computer.autonet.app.demo;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigValueFactory;
+import computer.autonet.adapter.work.SnapshotFile;
 import computer.autonet.adapter.work.WorkFolder;
 import computer.autonet.app.node.Node;
 import computer.autonet.app.node.NodeConfig;
@@ -229,7 +230,12 @@ final class Demo {
                             threads,
                             node.awareness()::fresh,
                             new Narrator(cast, screen));
-                    var certifier = new Certifier(node.client(), engine::members, node.awareness()::fresh).start();
+                    var certifier = new Certifier(
+                                    node.client(),
+                                    engine::members,
+                                    node.awareness()::fresh,
+                                    new SnapshotFile(dataDir.resolve("certified.snapshot")))
+                            .start();
                     var watch = node.client().watch(project, 0, attempts::follow)) {
                 lesson.start(engine, project, cast);
                 return finish(node, lesson, cast, project, attempts, table.show(attempts, options.rounds));

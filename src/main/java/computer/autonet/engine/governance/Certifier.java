@@ -12,6 +12,7 @@ import computer.autonet.base.Tables;
 import computer.autonet.client.NetworkClient;
 import computer.autonet.client.RefusedException;
 import computer.autonet.codec.BatchCodec;
+import computer.autonet.port.SnapshotStore;
 import computer.autonet.protocol.account.KeyUse;
 import computer.autonet.protocol.committee.Candidate;
 import computer.autonet.protocol.committee.Certificate;
@@ -71,6 +72,7 @@ public final class Certifier implements AutoCloseable {
     private int readers = 1;
 
     // Of that thread alone.
+    private final Snapshots snapshots;
     private @Nullable FollowedCommittee committee;
     private @Nullable Examiner examiner;
     /** When it began to follow the committee, by the network's clock. */
@@ -92,8 +94,14 @@ public final class Certifier implements AutoCloseable {
      *
      * @param members keys of those who have a seat, or want one
      * @param fresh whether what the network says can be relied on now
+     * @param store of this certifier alone (CERT-19)
      */
-    public Certifier(NetworkClient network, Supplier<? extends Collection<SigningKey>> members, BooleanSupplier fresh) {
+    public Certifier(
+            NetworkClient network,
+            Supplier<? extends Collection<SigningKey>> members,
+            BooleanSupplier fresh,
+            SnapshotStore store) {
+        this.snapshots = new Snapshots(store);
         this.network = network;
         this.members = members;
         this.fresh = fresh;
@@ -123,15 +131,23 @@ public final class Certifier implements AutoCloseable {
             FollowedCommittee followed = follow(genesis);
             Examiner read = examiner;
             if (read == null) {
+                snapshots.load(() -> NetworkLogs.await(network, network.committee())
+                        .state()
+                        .certification()
+                        .number());
                 read = new Examiner(
                         network,
                         followed,
                         new CertifiedLogs(genesis, new NetworkLogs(network), followed.marks(), readers));
                 examiner = read;
             }
+            if (!snapshots.restore(followed, read.logs())) {
+                return;
+            }
             for (var next = followed.next(); !next.isEmpty(); next = followed.next()) {
                 read.take(next);
                 followed.taken(next.size());
+                snapshots.saveIfDue(next, read.logs());
                 idleUntilMillis = 0;
             }
             busySinceMillis = network.timer().millis();

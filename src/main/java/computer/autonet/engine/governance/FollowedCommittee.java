@@ -18,6 +18,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Optional;
 
 /** The committee's log as it grows: its state, and each certificate and beacon once. */
 final class FollowedCommittee implements AutoCloseable {
@@ -122,8 +123,17 @@ final class FollowedCommittee implements AutoCloseable {
         return some;
     }
 
-    synchronized void taken(int count) {
-        for (int i = 0; i < count; i++) {
+    /** If the log has shown it, and it was not taken yet. */
+    synchronized Optional<Certificate> certificate(long number) {
+        return certificates.stream()
+                .map(SignedCertificate::certificate)
+                .filter(one -> one.number() == number)
+                .findFirst();
+    }
+
+    /** @param count of the oldest that were not taken before */
+    synchronized void taken(long count) {
+        for (long i = 0; i < count; i++) {
             certificates.remove();
         }
     }

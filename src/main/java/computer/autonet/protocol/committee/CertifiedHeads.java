@@ -29,10 +29,14 @@ public record CertifiedHeads(
     }
 
     public CertifiedHeads with(Batch batch) {
+        return with(batch.logs());
+    }
+
+    public CertifiedHeads with(Map<ProcessId, LogHead> grown) {
         SortedMap<ProcessId, Long> counts = entries;
         SortedMap<ProcessId, Hash> hashes = heads;
         SortedMap<ProcessId, Hash> roots = states;
-        for (Map.Entry<ProcessId, LogHead> log : batch.logs().entrySet()) {
+        for (Map.Entry<ProcessId, LogHead> log : grown.entrySet()) {
             counts = Tables.with(counts, log.getKey(), log.getValue().entries());
             hashes = Tables.with(hashes, log.getKey(), log.getValue().head());
             roots = Tables.with(roots, log.getKey(), log.getValue().stateRoot());
@@ -58,6 +62,11 @@ public record CertifiedHeads(
         CertifiedHeads after = before.with(batch);
         return new Certificate(
                 batch.number(), parent, root(after.heads), root(after.states), Certificate.NO_WITHDRAWALS, grown, blob);
+    }
+
+    /** Whether these are all the heads and states that a certificate has the roots of. */
+    public boolean match(Certificate certificate) {
+        return root(heads).equals(certificate.logRoot()) && root(states).equals(certificate.stateRoot());
     }
 
     private static Hash root(SortedMap<ProcessId, Hash> rows) {

@@ -2,6 +2,7 @@ package computer.autonet.engine.governance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import computer.autonet.adapter.work.SnapshotFile;
 import computer.autonet.audit.CertifiedLogs;
 import computer.autonet.audit.TimeMarks;
 import computer.autonet.base.Amount;
@@ -17,6 +18,8 @@ import computer.autonet.client.NetworkClient;
 import computer.autonet.client.NodeGateway;
 import computer.autonet.codec.BatchCodec;
 import computer.autonet.codec.Ids;
+import computer.autonet.codec.LogsSnapshot;
+import computer.autonet.port.SnapshotStore;
 import computer.autonet.protocol.account.AccountCommand;
 import computer.autonet.protocol.account.AccountEvent;
 import computer.autonet.protocol.committee.Batch;
@@ -28,17 +31,23 @@ import computer.autonet.protocol.committee.CommitteeState;
 import computer.autonet.protocol.committee.SignedCertificate;
 import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.process.Event;
+import computer.autonet.testkit.MemorySnapshot;
 import computer.autonet.testkit.Patience;
 import computer.autonet.v1.ListProcessesRequest;
 import computer.autonet.v1.ReadEntriesRequest;
+import java.io.IOException;
 import java.lang.reflect.Proxy;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -46,7 +55,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class CertifierTest extends ThreeMembers {
     private void certify(SigningKey... some) {
         for (SigningKey member : some) {
-            running.add(new Certifier(client, () -> List.of(member), () -> true).start());
+            running.add(new Certifier(client, () -> List.of(member), () -> true, new MemorySnapshot()).start());
         }
     }
 
@@ -270,6 +279,10 @@ class CertifierTest extends ThreeMembers {
 
     /** Starts a machine, lets it catch up, and says how many such requests it has made. */
     private int requestsAfterAStart(SigningKey member, Predicate<Object> counted) {
+        return requestsAfterAStart(member, new MemorySnapshot(), counted);
+    }
+
+    private int requestsAfterAStart(SigningKey member, SnapshotStore disk, Predicate<Object> counted) {
         var requests = new AtomicInteger();
         var node = new NodeGateway(network, materializer);
         var counting = (GatewayApi) Proxy.newProxyInstance(
@@ -281,7 +294,7 @@ class CertifierTest extends ThreeMembers {
                     }
                     return method.invoke(node, arguments);
                 });
-        Certifier machine = byHand(new NetworkClient(counting), member);
+        Certifier machine = byHand(new NetworkClient(counting), disk, member);
         // The first turn only begins to follow the committee's log.
         machine.turn();
         Patience.await("it has the committee's log", 15, network::allCaughtUp);
@@ -301,12 +314,75 @@ class CertifierTest extends ThreeMembers {
                 .as("for those that it had at first, for the rest, and for proposals")
                 .isBetween(1, 6);
 
+        certifiedByAll(new MemorySnapshot());
+    }
+
+    private void certifiedByAll(SnapshotStore disk) {
         pay();
         long number = state().certification().number();
         turns(
-                byHand(client, members.toArray(SigningKey[]::new)),
+                byHand(client, disk, members.toArray(SigningKey[]::new)),
                 "the next certificate",
                 () -> state().certification().number() > number);
+    }
+
+    /** How often a machine that starts reads the payer's log from its first entry. Its key has no seat, so it proposes nothing. */
+    private int wholeReadings(SnapshotStore disk) {
+        var payer = Ids.toProto(account(members.get(0)));
+        return requestsAfterAStart(
+                key("guest"),
+                disk,
+                request -> request instanceof ReadEntriesRequest read
+                        && read.getProcess().equals(payer)
+                        && read.getFromSlot() == 0);
+    }
+
+    @Test
+    void cert19AMachineThatStartsAgainReadsOnFromItsSnapshot(@TempDir Path folder) {
+        var disk = new SnapshotFile(folder.resolve("snapshot"));
+        certifiedByTwo(10_000, 10_000);
+        assertThat(wholeReadings(disk)).isOne();
+
+        certifiedByTwo(10_000);
+        assertThat(wholeReadings(disk)).isZero();
+        certifiedByAll(disk);
+        assertThat(wholeReadings(disk))
+                .as("the snapshot of a machine that began with one")
+                .isZero();
+    }
+
+    private static byte[] encoded(LogsSnapshot snapshot) {
+        return snapshot.encode(Long.MAX_VALUE).orElseThrow();
+    }
+
+    @Test
+    void cert19ASnapshotThatIsDamagedOrOfAnotherHistoryIsMadeAnew() {
+        var disk = new MemorySnapshot();
+        certifiedByTwo(10_000, 10_000);
+        assertThat(wholeReadings(disk)).isOne();
+        LogsSnapshot right = LogsSnapshot.decode(disk.load().orElseThrow());
+        byte[] flipped = encoded(right);
+        flipped[0] ^= 1;
+        Map<String, byte[]> useless = Map.of(
+                "empty", new byte[0],
+                "with a flipped bit", flipped,
+                "of the other certificate",
+                        encoded(new LogsSnapshot(3 - right.number(), right.states(), right.underWay())),
+                "newer than the network", encoded(new LogsSnapshot(3, right.states(), right.underWay())),
+                "without all states",
+                        encoded(new LogsSnapshot(right.number(), right.states().subList(0, 1), right.underWay())));
+        useless.forEach((what, snapshot) -> {
+            disk.replace(snapshot);
+            assertThat(wholeReadings(disk)).as(what).isOne();
+            assertThat(wholeReadings(disk)).as("after one %s", what).isZero();
+        });
+    }
+
+    @Test
+    void cert19AMachineThatCanNeitherReadNorWriteItsSnapshotCertifies(@TempDir Path folder) throws IOException {
+        Path inTheWay = Files.createDirectory(folder.resolve("snapshot"));
+        certifiedByTwo(10_000);
+        certifiedByAll(new SnapshotFile(inTheWay));
     }
 
     /** Its member may not propose, so it reads for no other reason. */

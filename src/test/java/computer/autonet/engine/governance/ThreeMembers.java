@@ -14,6 +14,7 @@ import computer.autonet.client.NodeGateway;
 import computer.autonet.codec.EntryCodec;
 import computer.autonet.codec.Ids;
 import computer.autonet.codec.SealedEntry;
+import computer.autonet.port.SnapshotStore;
 import computer.autonet.protocol.account.AccountCommand;
 import computer.autonet.protocol.account.KeyUse;
 import computer.autonet.protocol.committee.CommitteeCommand;
@@ -26,6 +27,7 @@ import computer.autonet.protocol.law.Parameter;
 import computer.autonet.protocol.process.Draft;
 import computer.autonet.protocol.process.Event;
 import computer.autonet.testkit.InMemoryNetwork;
+import computer.autonet.testkit.MemorySnapshot;
 import computer.autonet.testkit.Patience;
 import computer.autonet.v1.ReadEntriesRequest;
 import computer.autonet.v1.WatchRequest;
@@ -175,7 +177,11 @@ abstract class ThreeMembers {
 
     /** A machine that acts only when the test has it take a turn. */
     Certifier byHand(NetworkClient through, SigningKey... mine) {
-        var certifier = new Certifier(through, () -> List.of(mine), () -> true);
+        return byHand(through, new MemorySnapshot(), mine);
+    }
+
+    Certifier byHand(NetworkClient through, SnapshotStore disk, SigningKey... mine) {
+        var certifier = new Certifier(through, () -> List.of(mine), () -> true, disk);
         running.add(certifier);
         return certifier;
     }

@@ -29,6 +29,8 @@ import computer.autonet.v1.GetCoordinatorResponse;
 import computer.autonet.v1.GetNetworkResponse;
 import computer.autonet.v1.GetNonceRequest;
 import computer.autonet.v1.GetNonceResponse;
+import computer.autonet.v1.GetProcessRequest;
+import computer.autonet.v1.GetProcessResponse;
 import computer.autonet.v1.GetProjectRequest;
 import computer.autonet.v1.GetProjectResponse;
 import computer.autonet.v1.GetSolverRequest;
@@ -96,6 +98,13 @@ final class Doorway {
                         (head, state) -> GetProjectResponse.newBuilder()
                                 .setHead(head)
                                 .setProject((ProjectState) state)
+                                .build()));
+            case "getProcess" ->
+                call(() -> ask(
+                        Ids.fromProto(((GetProcessRequest) request).getProcess()),
+                        (head, state) -> GetProcessResponse.newBuilder()
+                                .setHead(head)
+                                .setState(state.toByteString())
                                 .build()));
             case "getAccount" ->
                 call(() -> ask(

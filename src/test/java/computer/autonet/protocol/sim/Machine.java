@@ -9,6 +9,7 @@ import computer.autonet.engine.work.SoftmaxTrainer;
 import computer.autonet.engine.work.Town;
 import computer.autonet.engine.work.WorkEngine;
 import computer.autonet.engine.work.WorkListener;
+import computer.autonet.testkit.MemorySnapshot;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -27,6 +28,7 @@ final class Machine {
     private final Map<Hash, byte[]> blobs;
     private final WorkListener listener;
     private final Town.Folder folder = new Town.Folder();
+    private final MemorySnapshot snapshot = new MemorySnapshot();
     private final long skewMillis;
     private final long trainingMillis;
     private final List<Consumer<WorkEngine>> staff = new ArrayList<>();
@@ -75,7 +77,7 @@ final class Machine {
         private final NetworkClient client = new NetworkClient(Doorway.of(world, blobs, this), Witness.NONE, this);
         private final WorkEngine engine = new WorkEngine(
                 client, new SoftmaxTrainer(after(trainingMillis)), folder, after(0), () -> true, listener);
-        private final Certifier certifier = new Certifier(client, engine::members, () -> true);
+        private final Certifier certifier = new Certifier(client, engine::members, () -> true, snapshot);
         private boolean up = true;
         private long entries;
         private long sinceMillis;
