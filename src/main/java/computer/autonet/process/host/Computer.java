@@ -19,9 +19,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
-import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 
@@ -29,9 +27,6 @@ import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 final class Computer {
     /** What a job may read at once: a program's code, or an image of its memory. */
     private static final int MAX_BLOB = 256 << 20;
-
-    /** Questions of one process that are computed at a time. */
-    private static final int MOST_TRIALS = 16;
 
     private static final Duration FIRST_PAUSE = Duration.ofMillis(200);
     private static final Duration LONGEST_PAUSE = Duration.ofSeconds(30);
@@ -41,7 +36,7 @@ final class Computer {
     private final Executor threads;
     private final ActorContext<Request> context;
     private final TimerScheduler<Request> timers;
-    private final AtomicInteger trials = new AtomicInteger();
+    private final Questions questions;
     private Duration pause = FIRST_PAUSE;
     private long ticket;
     private boolean busy;
@@ -50,6 +45,7 @@ final class Computer {
         this.id = placement.id();
         this.shelf = new Shelf(placement.host().blobs());
         this.threads = threads;
+        this.questions = new Questions(id);
         this.context = placement.context();
         this.timers = placement.timers();
     }
@@ -69,27 +65,21 @@ final class Computer {
                         failure == null ? "" : String.valueOf(Causes.of(failure))));
     }
 
-    /** Answers a question by a computation, of which nothing stays. */
-    void answer(Optional<Job> job, ActorRef<Answer> replyTo) {
+    /**
+     * Answers a question by a computation, of which nothing stays.
+     *
+     * @param entries of the log, from whose state the job was made
+     */
+    void answer(Request.Consult consult, long entries, Optional<Job> job) {
         if (job.isEmpty()) {
-            replyTo.tell(Answer.Refused.of(
-                    new Refusal(Code.NO_SUCH_PROCESS, id + " answers no questions", "ask a program that exists")));
-        } else if (trials.incrementAndGet() > MOST_TRIALS) {
-            trials.decrementAndGet();
-            replyTo.tell(Answer.Refused.of(new Refusal(
-                    Code.FULL, MOST_TRIALS + " questions to " + id.brief() + " wait", "ask again in a second")));
-        } else {
-            var unused = compute(job.get()).whenComplete((result, failure) -> {
-                trials.decrementAndGet();
-                replyTo.tell(
-                        failure == null
-                                ? new Answer.Computed((Bytes) result)
-                                : Answer.Refused.of(new Refusal(
-                                        Code.INVALID_ARGUMENT,
-                                        String.valueOf(Causes.of(failure).getMessage()),
-                                        "see what the program needs, and ask again")));
-            });
+            consult.replyTo()
+                    .tell(Answer.Refused.of(new Refusal(
+                            Code.NO_SUCH_PROCESS, id + " answers no questions", "ask a program that exists")));
+            return;
         }
+        var unused = questions
+                .answer(entries, consult.question(), () -> compute(job.get()))
+                .thenAccept(consult.replyTo()::tell);
     }
 
     private CompletionStage<Object> compute(Job job) {

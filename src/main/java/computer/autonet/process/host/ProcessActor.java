@@ -435,7 +435,7 @@ public class ProcessActor<S, C extends Command, E extends Event>
     }
 
     private Effect<JournalRecord, Hosted<S>> onConsult(Hosted<S> hosted, Request.Consult consult) {
-        computer.answer(kernel.trial(hosted.state(), consult.question()), consult.replyTo());
+        computer.answer(consult, hosted.state().nextSlot(), kernel.trial(hosted.state(), consult.question()));
         return Effect().none();
     }
 
