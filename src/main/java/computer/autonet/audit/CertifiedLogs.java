@@ -178,12 +178,12 @@ public final class CertifiedLogs {
         return new LogsSnapshot(number, List.copyOf(states.values()), messages);
     }
 
-    /** CERT-19: begins at a certificate, before anything was read. Returns false and takes nothing if that has other states. */
+    /** CERT-19: begins at a certificate, before anything was read. Returns false and takes nothing if the snapshot is not of it. */
     public boolean restore(LogsSnapshot snapshot, Certificate certificate) {
         Map<ProcessId, LogHead> all = new HashMap<>();
         snapshot.states().forEach(state -> all.put(state.id(), headOf(state)));
         CertifiedHeads found = CertifiedHeads.NONE.with(all);
-        if (!found.match(certificate)) {
+        if (!found.match(certificate) || !snapshot.hasAllUnderWay()) {
             return false;
         }
         heads = found;

@@ -8,12 +8,14 @@ import computer.autonet.protocol.process.ProcessState;
 import computer.autonet.v1.CertifiedSnapshot;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
- * What follows from all logs up to one certificate (CERT-19). The certificate's roots cover the states, and only a checksum the
- * messages, so a member takes none but its own.
+ * What follows from all logs up to one certificate (CERT-19). The certificate's roots cover the states, and so how many
+ * messages are under way. Only a checksum covers which they are, so a member takes none but its own.
  *
  * @param number of that certificate
  */
@@ -28,6 +30,17 @@ public record LogsSnapshot(long number, List<ProcessState<?>> states, List<Under
         public UnderWay {
             messages = List.copyOf(messages);
         }
+    }
+
+    /** Whether it has as many messages for each sender and receiver as the one has sent and the other has not received. */
+    public boolean hasAllUnderWay() {
+        Map<List<ProcessId>, Long> open = new HashMap<>();
+        for (ProcessState<?> state : states) {
+            state.sent().forEach((receiver, last) -> open.merge(List.of(state.id(), receiver), last, Long::sum));
+            state.received().forEach((source, last) -> open.merge(List.of(source, state.id()), -last, Long::sum));
+        }
+        underWay.forEach(way -> open.merge(List.of(way.source, way.receiver), (long) -way.messages.size(), Long::sum));
+        return open.values().stream().allMatch(missing -> missing == 0);
     }
 
     /** An {@code autonet.v1.CertifiedSnapshot} after its SHA-256; nothing if the states have more than so many bytes. */

@@ -25,6 +25,7 @@ import computer.autonet.testkit.Payments;
 import computer.autonet.testkit.TestCassandra;
 import computer.autonet.testkit.ThreeNodes;
 import computer.autonet.testkit.TinyProject;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -120,6 +121,8 @@ class ClusterTest {
             }
             paidOnce(client, project);
             certifiedSince(client, killedMillis);
+            Path snapshot = cluster.data(OTHER).resolve("certified.snapshot");
+            Patience.await("a member keeps what is certified (CERT-19)", 15, () -> Files.exists(snapshot));
             TinyProject.requireChargedNoneBut(client, project, identities(cluster.keys(VICTIM)));
             Payments.check(
                     GatewayLogSource.of(new NodeGateway(gateway, stranger.materializer())),

@@ -104,6 +104,10 @@ class CertifiedLogsTest {
         assertThat(kept.underWay()).isNotEmpty();
 
         var started = logs(network);
+        assertThat(started.restore(
+                        new LogsSnapshot(1, kept.states(), List.of()), certificate(CertifiedHeads.NONE, first.batch())))
+                .as("without them it would object to their receivers' logs")
+                .isFalse();
         assertThat(started.restore(kept, certificate(CertifiedHeads.NONE, first.batch())))
                 .isTrue();
         assertThat(started.heads()).isEqualTo(mine.heads());

@@ -229,7 +229,7 @@ public final class ThreeNodes implements AutoCloseable {
         }
     }
 
-    private Path data(int i) {
+    public Path data(int i) {
         return folder.resolve("data-" + NAMES.get(i));
     }
 

@@ -131,7 +131,7 @@ public final class Certifier implements AutoCloseable {
             FollowedCommittee followed = follow(genesis);
             Examiner read = examiner;
             if (read == null) {
-                snapshots.load(() -> NetworkLogs.await(network, network.committee())
+                snapshots.load(NetworkLogs.await(network, network.committee())
                         .state()
                         .certification()
                         .number());

@@ -7,7 +7,6 @@ import computer.autonet.protocol.committee.Certificate;
 import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -34,7 +33,7 @@ final class Snapshots {
     }
 
     /** @param nextNumber of the certificate that the network makes next */
-    void load(LongSupplier nextNumber) {
+    void load(long nextNumber) {
         loaded = Optional.empty();
         try {
             Optional<byte[]> kept = store.load();
@@ -44,8 +43,7 @@ final class Snapshots {
             // Also what the records of a state refuse, if another version wrote it.
             discard(String.valueOf(e.getMessage()));
         }
-        if (loaded.filter(snapshot -> snapshot.number() >= nextNumber.getAsLong())
-                .isPresent()) {
+        if (loaded.filter(snapshot -> snapshot.number() >= nextNumber).isPresent()) {
             discard("the network does not have its certificate");
         }
     }
