@@ -18,18 +18,18 @@ import java.util.List;
 final class ProjectReport {
     private ProjectReport() {}
 
-    /** A project as one of many; its id is whole, since other commands want it so. */
+    /** A project as one of many, in few columns. */
     static Report line(ProcessId id, ProjectState.Founded state, Law law) {
         return new Report()
-                .with("project", id.toString())
+                .with("project", id)
                 .with("name", state.terms().name())
                 .with(
                         "round",
                         Math.min(state.round(), state.terms().rounds()) + " of "
                                 + state.terms().rounds())
                 .with("published", state.models().size())
-                .with("data", data(state))
-                .with("truth", truth(state.terms()))
+                .with("training", training(state.terms()))
+                .with("truths", state.terms().truths())
                 .with("stage", stage(state, law));
     }
 
@@ -71,6 +71,14 @@ final class ProjectReport {
         return (terms.privateData() ? "at most " : Unit.SHARE.write(terms.workPay()) + " for work, ")
                 + Unit.SHARE.write(terms.usefulnessPay())
                 + " for what an update improves; that falls as the model converges, and the rest returns to the escrow";
+    }
+
+    /** {@link #data} in a word. */
+    private static String training(ProjectTerms terms) {
+        if (terms.privateData()) {
+            return "unchecked";
+        }
+        return terms.samples() == 0 ? "repeated" : "sampled";
     }
 
     private static String data(ProjectState.Founded state) {

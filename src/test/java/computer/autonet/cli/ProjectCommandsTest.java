@@ -152,7 +152,9 @@ class ProjectCommandsTest extends AtAShell {
         List<String> projects = List.of(project(), project());
         assertThat(ok("project", "list").out().lines().filter(line -> line.contains("project:")))
                 .hasSize(2)
-                .allSatisfy(line -> assertThat(line).containsPattern("digits +1 of 2 +0 .*waiting for proposers"));
+                .allSatisfy(line -> assertThat(line)
+                        .containsPattern(
+                                "project:[0-9a-f]{8} +digits +1 of 2 +0 +unchecked +3 +waiting for proposers"));
         assertThat(ok("project", "list", "--json").json().get("projects"))
                 .extracting(row -> row.get("project").asText())
                 .containsExactlyInAnyOrderElementsOf(projects);
