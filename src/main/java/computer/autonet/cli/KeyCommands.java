@@ -13,6 +13,7 @@ import computer.autonet.protocol.crypto.SignatureScheme;
 import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.program.ProgramState;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,6 +35,7 @@ import picocli.CommandLine.Spec;
         description = "Make and show identities, and register further keys of theirs.")
 final class KeyCommands implements Runnable {
     private static final int SEED_SIZE = 32;
+    private static final String NEW_PASSWORD = "AUTONET_NEW_KEYSTORE_PASSWORD";
 
     private final Equipment equipment;
 
@@ -48,7 +50,8 @@ final class KeyCommands implements Runnable {
     @Override
     public void run() {
         throw new ParameterException(
-                spec.commandLine(), "give a command: create, list, show, export, register, revoke or registered");
+                spec.commandLine(),
+                "give a command: create, list, show, export, password, register, revoke or registered");
     }
 
     /** The types of signing key. */
@@ -158,6 +161,32 @@ final class KeyCommands implements Runnable {
         } else {
             output.raw(pem);
         }
+        return 0;
+    }
+
+    @Command(
+            name = "password",
+            mixinStandardHelpOptions = true,
+            description = {
+                "Give the keystore another password.",
+                "The identities stay the same, and earlier copies of the file keep the old password."
+            },
+            footer = "Example: autonet key password --password-file old --new-password-file new")
+    int password(
+            @Mixin OutputOptions output,
+            @Mixin KeystoreOptions keystore,
+            @Option(
+                            names = "--new-password-file",
+                            paramLabel = "FILE",
+                            description = "File whose first line is the new password; else " + NEW_PASSWORD
+                                    + ", else you are asked.")
+                    @Nullable
+                    Path file) {
+        KeyFiles.Store store = keystore.open(equipment.keyFiles());
+        store.changePassword(Password.choose(file, "--new-password-file", NEW_PASSWORD, "the new", "New password: "));
+        output.print(new Report()
+                .with("keystore", keystore.keystore)
+                .with("identities", store.names().size()));
         return 0;
     }
 

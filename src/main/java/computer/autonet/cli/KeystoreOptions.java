@@ -7,7 +7,6 @@ import computer.autonet.protocol.program.ProgramState;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -64,7 +63,8 @@ public final class KeystoreOptions {
                     "there is no keystore at " + keystore,
                     "make one with " + Program.called() + " key create NAME, or name yours with --keystore");
         }
-        return files.open(keystore, password("Password of " + keystore + ": "));
+        return files.open(
+                keystore, Password.find(passwordFile, PASSWORD, "the keystore's", "Password of " + keystore + ": "));
     }
 
     /** Opens the keystore, or makes one. */
@@ -77,18 +77,9 @@ public final class KeystoreOptions {
         if (folder != null) {
             Files.createDirectories(folder);
         }
-        return files.create(keystore, newPassword());
-    }
-
-    /** Typed twice where it is typed: a slip would lock the keys for good. */
-    private char[] newPassword() {
-        boolean typed = passwordFile == null && System.getenv(PASSWORD) == null;
-        char[] first = password("Password for the new keystore " + keystore + ": ");
-        if (typed && !Arrays.equals(first, password("The same again: "))) {
-            throw CliException.users(
-                    "PASSWORD_DIFFERS", "the two passwords are not the same", "repeat the command; nothing was made");
-        }
-        return first;
+        String prompt = "Password for the new keystore " + keystore + ": ";
+        return files.create(
+                keystore, Password.choose(passwordFile, "--password-file", PASSWORD, "the keystore's", prompt));
     }
 
     SigningKey signer(KeyFiles files, String name) {
@@ -117,9 +108,5 @@ public final class KeystoreOptions {
                     "NAME_MISSING", keystore + " holds " + names.size() + " identities", "name one of " + names);
         }
         return names.get(0);
-    }
-
-    private char[] password(String prompt) {
-        return Password.find(passwordFile, PASSWORD, "the keystore's", prompt);
     }
 }

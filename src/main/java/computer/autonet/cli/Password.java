@@ -3,6 +3,7 @@ package computer.autonet.cli;
 import java.io.Console;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -19,14 +20,18 @@ public final class Password {
      * @throws CliException PASSWORD_MISSING if there is none
      */
     public static char[] find(@Nullable Path file, String variable, String whose, String prompt) {
+        return find(file, "--password-file", variable, whose, prompt);
+    }
+
+    /** The same where another flag names the file. */
+    static char[] find(@Nullable Path file, String flag, String variable, String whose, String prompt) {
         if (file != null) {
             try {
                 return notEmpty(firstLine(file), file.toString());
             } catch (TextFile.NoTextException e) {
                 throw CliException.users("PASSWORD_UNREADABLE", e.found(), e.remedy());
             } catch (IOException e) {
-                throw CliException.users(
-                        "PASSWORD_MISSING", file + " cannot be read", "name a readable --password-file");
+                throw CliException.users("PASSWORD_MISSING", file + " cannot be read", "name a readable " + flag);
             }
         }
         Optional<String> set = Optional.ofNullable(System.getenv(variable));
@@ -41,9 +46,22 @@ public final class Password {
             throw CliException.users(
                     "PASSWORD_MISSING",
                     "there is no terminal at which to type " + whose + " password",
-                    "give --password-file FILE or set " + variable);
+                    "give " + flag + " FILE or set " + variable);
         }
         return notEmpty(new String(typed), "the prompt");
+    }
+
+    /** A password that somebody chooses. It is typed twice where it is typed: a slip would lock the keys for good. */
+    static char[] choose(@Nullable Path file, String flag, String variable, String whose, String prompt) {
+        boolean typed = file == null && System.getenv(variable) == null;
+        char[] first = find(file, flag, variable, whose, prompt);
+        if (typed && !Arrays.equals(first, find(file, flag, variable, whose, "The same again: "))) {
+            throw CliException.users(
+                    "PASSWORD_DIFFERS",
+                    "the two passwords are not the same",
+                    "repeat the command; nothing was written");
+        }
+        return first;
     }
 
     /** What a password file says; nothing after its first line counts. */

@@ -14,6 +14,13 @@ public interface KeyFiles {
          */
         void add(String name, SigningKey key);
 
+        /**
+         * Encrypts all keys under another password, with which the file has to be opened anew.
+         *
+         * @throws KeysException with PASSWORD_NOT_ASCII or KEY_UNSUPPORTED, or an error of the file; it is unchanged then
+         */
+        void changePassword(char[] next);
+
         /** The public key as PEM (RFC 7468). */
         String publicPem(String name);
     }

@@ -42,6 +42,26 @@ class KeyCommandsTest extends AtAShell {
     }
 
     @Test
+    void aNewPasswordOpensTheSameIdentitiesAndTheOldOneNone() throws IOException {
+        ok("key", "create", "carol", "--type", "secp256k1");
+        String before = ok("key", "list").out();
+        Path next = Files.writeString(temp.resolve("next"), "M\u00fcller\n");
+        assertThat(shell.run("key", "password", "--new-password-file=" + next).err())
+                .startsWith("PASSWORD_NOT_ASCII: ");
+        assertThat(shell.run("key", "password", "--new-password-file=" + temp.resolve("none"))
+                        .err())
+                .startsWith("PASSWORD_MISSING: ")
+                .contains("--new-password-file");
+
+        Files.writeString(next, "another password\n");
+        assertThat(ok("key", "password", "--new-password-file=" + next).out()).containsPattern("identities +3");
+        assertThat(shell.run("key", "list").err()).startsWith("PASSWORD_WRONG: ");
+        assertThat(ok("key", "list", "--keystore=" + temp.resolve("keys.p12"), "--password-file=" + next)
+                        .out())
+                .isEqualTo(before);
+    }
+
+    @Test
     void aCommandThatNamesSeveralIdentitiesOpensTheKeystoreOnce() {
         int before = shell.opened();
         ok("mandate", "grant", "--as", "alice", "--to", "bob", "--only-to", "alice", "--cap", "1");

@@ -161,6 +161,23 @@ public final class Pkcs12Keys implements KeyFiles.Store {
         });
     }
 
+    @Override
+    public void changePassword(char[] next) {
+        requireAscii("give the keystore an ASCII password with openssl pkcs12");
+        var after = new Pkcs12Keys(file, next.clone());
+        after.requireAscii("choose another password");
+        underLock(() -> {
+            // Another program may have added a key.
+            changed();
+            KeyStore store = loaded(KeyStore.getInstance(TYPE), Files.readAllBytes(file));
+            for (String name : names()) {
+                store.deleteEntry(name);
+                after.put(store, name, signer(name));
+            }
+            after.write(store);
+        });
+    }
+
     private static void requireName(String name) {
         if (!NAME.matcher(name).matches()) {
             throw new KeysException(
