@@ -2,6 +2,35 @@
 rule_files: [alerts.yaml]
 evaluation_interval: 30s
 tests:
+  - name: a node that dies, one that is removed, and a target that is no node
+    interval: 30s
+    input_series:
+      - {series: 'up{job="j", instance="a"}', values: "1x20"}
+      - {series: 'autonet_serving{job="j", instance="a"}', values: "1x20"}
+      - {series: 'up{job="j", instance="dies"}', values: "1 1 0x18"}
+      - {series: 'autonet_serving{job="j", instance="dies"}', values: "1 1 stale"}
+      - {series: 'up{job="j", instance="removed"}', values: "1 1 0 stale"}
+      - {series: 'autonet_serving{job="j", instance="removed"}', values: "1 1 stale"}
+      - {series: 'up{job="j", instance="other"}', values: "0x20"}
+    alert_rule_test:
+      - {eval_time: 2m, alertname: AutonetNodeDown}
+      - eval_time: 10m
+        alertname: AutonetNodeDown
+        exp_alerts:
+          - exp_labels: {severity: critical, job: j, instance: dies}
+            exp_annotations: {summary: "dies has not answered Prometheus for two minutes"}
+      - {eval_time: 10m, alertname: AutonetAbsent}
+  - name: all nodes are gone
+    interval: 30s
+    input_series:
+      - {series: 'autonet_serving{instance="a"}', values: "1 1 stale"}
+    alert_rule_test:
+      - {eval_time: 2m, alertname: AutonetAbsent}
+      - eval_time: 4m
+        alertname: AutonetAbsent
+        exp_alerts:
+          - exp_labels: {severity: critical}
+            exp_annotations: {summary: "no node has answered Prometheus for two minutes"}
   - name: a node whose database stands still
     interval: 30s
     input_series:

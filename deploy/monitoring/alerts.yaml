@@ -2,6 +2,19 @@
 groups:
   - name: autonet
     rules:
+      - alert: AutonetAbsent
+        expr: absent(autonet_serving)
+        for: 2m
+        labels: {severity: critical}
+        annotations:
+          summary: "no node has answered Prometheus for two minutes"
+      # A node that was removed is no target any more, and so has no "up".
+      - alert: AutonetNodeDown
+        expr: up == 0 and on (job, instance) present_over_time(autonet_serving[7d])
+        for: 2m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.instance }} has not answered Prometheus for two minutes"
       - alert: AutonetNotServing
         expr: autonet_serving == 0
         for: 2m

@@ -42,7 +42,7 @@ class OperateTest {
     }
 
     private String inFolder(String word) {
-        return word.replaceFirst("^(network|network/.*|backups/.*|d[.]conf)$", folder + "/$1")
+        return word.replaceFirst("^(network|network/.*|backups/.*|d[.]conf|new[.]password)$", folder + "/$1")
                 .replaceFirst("^a[.]conf$", folder + "/d.conf")
                 .replace("HOST:9090", "127.0.0.1:" + gateway);
     }
@@ -95,6 +95,7 @@ class OperateTest {
                 }
                 """.formatted(
                         folder.resolve("data"), folder.resolve("network/cluster.tls"), gateway, Local.freePort()));
+        Files.writeString(folder.resolve("new.password"), "another password\n");
         String[] serve = {"node", "--config", folder.resolve("d.conf") + ""};
         try {
             for (String line : Guide.commands().stream()
