@@ -1,5 +1,7 @@
 package computer.autonet.app;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import computer.autonet.testkit.Campaign;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
@@ -11,14 +13,20 @@ import org.junit.jupiter.api.io.TempDir;
 class KillsSoak {
     private static final int KILLS = 8;
 
+    /** From a kill until all processes answer again. */
+    private static final long MEDIAN_MILLIS = 8_000;
+
     @TempDir
     private Path folder;
 
     @Test
     void nodesAreTakenOverHoweverOftenTheyAreKilled() throws Exception {
-        Campaign.run(
-                "kills",
-                seed -> TakeoverTest.run(folder.resolve(seed + ""), "kills" + seed, KILLS)
-                        .toString());
+        Campaign.run("kills", seed -> {
+            var measured = TakeoverTest.run(folder.resolve(seed + ""), "kills" + seed, KILLS);
+            assertThat(measured.medianMillis())
+                    .as("%s, on an idle machine", measured)
+                    .isLessThanOrEqualTo(MEDIAN_MILLIS);
+            return measured.toString();
+        });
     }
 }

@@ -13,11 +13,13 @@ import computer.autonet.base.Bytes;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
+import computer.autonet.base.Tables;
 import computer.autonet.client.NetworkClient;
 import computer.autonet.codec.EntryCodec;
 import computer.autonet.codec.SealedEntry;
 import computer.autonet.protocol.account.AccountCommand;
 import computer.autonet.protocol.crypto.SigningKey;
+import computer.autonet.protocol.process.Command;
 import computer.autonet.protocol.process.Input;
 import computer.autonet.protocol.process.Receipt;
 import java.nio.file.Path;
@@ -28,11 +30,14 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
 
 /** Small payments, one after the other, with the receipts of those that were acknowledged, to be found in the log later. */
 public final class Payments {
@@ -47,7 +52,7 @@ public final class Payments {
     private final ProcessId account;
     private final List<Receipt> acknowledged = Collections.synchronizedList(new ArrayList<>());
     private final CompletableFuture<Void> ended;
-    private final long pauseMillis;
+    private volatile long pauseMillis;
     private final List<Answer> answers = Collections.synchronizedList(new ArrayList<>());
     private final AtomicInteger failed = new AtomicInteger();
     private volatile boolean busy = true;
@@ -75,6 +80,10 @@ public final class Payments {
         return Hash.digest("payee " + number % PAYEES);
     }
 
+    private static AccountCommand payment(int number) {
+        return new AccountCommand.Transfer(payee(number), AMOUNT);
+    }
+
     /** A question to the account of each payee. */
     public static List<CompletionStage<?>> payees(NetworkClient client) {
         List<CompletionStage<?>> answers = new ArrayList<>();
@@ -89,7 +98,7 @@ public final class Payments {
             return CompletableFuture.completedFuture(null);
         }
         long asked = System.nanoTime();
-        return client.submit(payer, account, new AccountCommand.Transfer(payee(acknowledged.size()), AMOUNT))
+        return client.submit(payer, account, payment(acknowledged.size()))
                 .thenAccept(receipt -> {
                     long now = System.nanoTime();
                     answers.add(new Answer(now, now - asked));
@@ -127,6 +136,11 @@ public final class Payments {
                 .map(Answer::tookNanos)
                 .sorted()
                 .toList();
+    }
+
+    /** From its next answer on. */
+    public void pauseFor(long millis) {
+        pauseMillis = millis;
     }
 
     public int count() {
@@ -172,8 +186,8 @@ public final class Payments {
     }
 
     /**
-     * Exports the log, verifies it, and finds every acknowledged payment where its receipt says, no message twice, and in
-     * every process one writer after the other.
+     * Exports the log, verifies it, and finds every acknowledged payment where its receipt says, no message twice, no
+     * payment twice under another nonce, and in every process one writer after the other.
      */
     public static void check(LogSource source, Path export, List<Payments> all) throws Exception {
         new Exporter(source, note -> {}).write(export);
@@ -184,6 +198,7 @@ public final class Payments {
 
         Set<Hash> messages = new HashSet<>();
         Map<String, Hash> bySlot = new HashMap<>();
+        Map<ProcessId, NavigableSet<Long>> paid = new HashMap<>();
         for (ProcessId process : logs.processes()) {
             long epoch = 0;
             for (Bytes stored : logs.entries(process, 0)) {
@@ -195,6 +210,10 @@ public final class Payments {
                     assertThat(messages.add(signed.id()))
                             .as("message %s once", signed.id())
                             .isTrue();
+                    if (isPayment(signed.command())) {
+                        paid.computeIfAbsent(process, any -> new TreeSet<>())
+                                .add(entry.draft().slot());
+                    }
                 }
             }
         }
@@ -203,6 +222,21 @@ public final class Payments {
             for (Receipt receipt : payments.acknowledged) {
                 assertThat(bySlot).containsEntry(receipt.process() + "/" + receipt.slot(), receipt.entryHash());
             }
+            payments.requirePaidOnce(Tables.at(paid, payments.account));
         }
+    }
+
+    /** @param recorded slots of all payments from its account, of which those before and after its own are another sender's */
+    private void requirePaidOnce(NavigableSet<Long> recorded) {
+        long first = acknowledged.get(0).slot();
+        long last = acknowledged.get(count() - 1).slot();
+        // One that was given up may have been recorded.
+        assertThat(recorded.subSet(first, true, last, true).size())
+                .as("payments from %s", account)
+                .isBetween(count(), count() + failed());
+    }
+
+    private static boolean isPayment(Command command) {
+        return IntStream.range(0, PAYEES).anyMatch(number -> payment(number).equals(command));
     }
 }
