@@ -36,7 +36,7 @@ final class Computer {
     private final Executor threads;
     private final ActorContext<Request> context;
     private final TimerScheduler<Request> timers;
-    private final Questions questions;
+    private final Consultations consultations;
     private Duration pause = FIRST_PAUSE;
     private long ticket;
     private boolean busy;
@@ -45,7 +45,7 @@ final class Computer {
         this.id = placement.id();
         this.shelf = new Shelf(placement.host().blobs());
         this.threads = threads;
-        this.questions = new Questions(id);
+        this.consultations = new Consultations(id);
         this.context = placement.context();
         this.timers = placement.timers();
     }
@@ -77,7 +77,7 @@ final class Computer {
                             Code.NO_SUCH_PROCESS, id + " answers no questions", "ask a program that exists")));
             return;
         }
-        var unused = questions
+        var unused = consultations
                 .answer(entries, consult.question(), () -> compute(job.get()))
                 .thenAccept(consult.replyTo()::tell);
     }

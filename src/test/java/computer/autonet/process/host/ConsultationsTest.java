@@ -12,14 +12,14 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
 /** Which questions to a process begin a computation. */
-class QuestionsTest {
+class ConsultationsTest {
     private static final Bytes RESULT = Bytes.of(new byte[] {42});
 
-    private final Questions questions = new Questions(ProcessId.committee(People.GENESIS.networkId()));
+    private final Consultations consultations = new Consultations(ProcessId.committee(People.GENESIS.networkId()));
     private final List<CompletableFuture<Object>> begun = new ArrayList<>();
 
     private CompletableFuture<Answer> ask(long entries, int question) {
-        return questions
+        return consultations
                 .answer(entries, Bytes.of(new byte[] {(byte) question}), () -> {
                     var computation = new CompletableFuture<Object>();
                     begun.add(computation);
@@ -36,17 +36,17 @@ class QuestionsTest {
     @Test
     void proc28ARepeatedQuestionIsComputedOnceAlsoWhileOthersAreRefused() {
         var first = ask(1, 0);
-        for (int other = 1; other < Questions.MOST; other++) {
+        for (int other = 1; other < Consultations.MOST; other++) {
             assertThat(ask(1, other)).isNotDone();
         }
-        assertThat(refusal(ask(1, Questions.MOST))).isEqualTo(Code.FULL);
+        assertThat(refusal(ask(1, Consultations.MOST))).isEqualTo(Code.FULL);
         var repeated = ask(1, 0);
-        assertThat(begun).hasSize(Questions.MOST);
+        assertThat(begun).hasSize(Consultations.MOST);
 
         begun.get(0).complete(RESULT);
         assertThat(first).isCompletedWithValue(new Answer.Computed(RESULT));
         assertThat(repeated).isCompletedWithValue(new Answer.Computed(RESULT));
-        assertThat(ask(1, Questions.MOST)).as("there is room again").isNotDone();
+        assertThat(ask(1, Consultations.MOST)).as("there is room again").isNotDone();
     }
 
     @Test

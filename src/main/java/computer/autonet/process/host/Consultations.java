@@ -12,22 +12,22 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
 /** The questions to one process that are being computed (PROC-28). One thread asks at a time; any may end a computation. */
-final class Questions {
+final class Consultations {
     static final int MOST = 16;
 
     /** @param entries of the log when it was asked */
-    private record Question(long entries, Bytes text) {}
+    private record Asked(long entries, Bytes text) {}
 
     private final ProcessId id;
-    private final Map<Question, CompletionStage<Answer>> open = new ConcurrentHashMap<>();
+    private final Map<Asked, CompletionStage<Answer>> open = new ConcurrentHashMap<>();
 
-    Questions(ProcessId id) {
+    Consultations(ProcessId id) {
         this.id = id;
     }
 
     /** A caller repeats a question that takes long, and then waits for the computation that it has begun before. */
     CompletionStage<Answer> answer(long entries, Bytes text, Supplier<CompletionStage<Object>> computation) {
-        var question = new Question(entries, text);
+        var question = new Asked(entries, text);
         CompletionStage<Answer> same = open.get(question);
         if (same != null) {
             return same;
