@@ -376,6 +376,17 @@ class LauncherTest {
     }
 
     @Test
+    void aCampaignThatFailsEndsWithMavensStatus() throws Exception {
+        checkOutTheTestScripts();
+        Files.copy(Path.of("src/test/soak"), checkout.resolve("src/test/soak"), StandardCopyOption.COPY_ATTRIBUTES);
+        script("src/test/java/KillsSoak.java");
+        script("bin/sleep", QUICK_SLEEP);
+        script("bin/mvn", "exit 3");
+        assertThat(shell("PATH=\"$PWD/bin:$PATH\" timeout 60 src/test/soak kills >out || echo $?"))
+                .containsExactly("3");
+    }
+
+    @Test
     void campaignsAreListedFromTheirClassesEachWithWhatItTries() throws Exception {
         List<String> classes;
         try (Stream<Path> sources = Files.walk(Path.of("src/test/java"))) {
