@@ -79,18 +79,20 @@ final class OpenRequests {
 
     /** Whatever it had been asked has to be asked again, of those that take over. */
     void nodeIsGone() {
-        open.forEach(Open::lost);
+        open.forEach(Open::beginAgain);
     }
 
     private final class Open<T> {
         private final CompletableFuture<T> answer = new CompletableFuture<>();
         private final Function<Duration, CompletionStage<T>> attempt;
         private final long deadlineNanos;
+        private final Duration firstInterval;
         private final AtomicReference<Duration> interval;
         private @Nullable Cancellable timer;
 
         Open(Function<Duration, CompletionStage<T>> attempt, Duration interval, long deadlineNanos) {
             this.attempt = attempt;
+            this.firstInterval = interval;
             this.interval = new AtomicReference<>(interval);
             this.deadlineNanos = deadlineNanos;
         }
@@ -111,6 +113,12 @@ final class OpenRequests {
                     answer.completeExceptionally(Causes.of(failure));
                 }
             });
+        }
+
+        /** The next attempt may be lost, too: a region drops what waits for a shard that was moving. */
+        void beginAgain() {
+            interval.set(firstInterval);
+            lost();
         }
 
         void lost() {

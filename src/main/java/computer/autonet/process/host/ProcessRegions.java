@@ -128,7 +128,7 @@ public final class ProcessRegions implements Routes {
                             kind.kind().label(),
                             plans,
                             Cluster.get(system).selfMember().address(),
-                            EndedRegions.of(system.classicSystem(), kind.kind().label())))
+                            EndedRegions.of(system, kind.kind().label())))
                     .withStopMessage(new Local.Stop());
             regions.keys.put(kind.kind(), kind.key());
             regions.regions.put(kind.kind(), sharding.init(entity));

@@ -94,6 +94,15 @@ class OpenRequestsTest {
     }
 
     @Test
+    void host13TheIntervalsBeginAnewWhenANodeIsGone() {
+        var request = requests.ask(this::attempt, SECOND, LONG);
+        assertThat(List.of(pass(), pass())).containsExactly(1_000L, 2_000L);
+        requests.nodeIsGone();
+        assertThat(List.of(pass(), pass(), pass())).containsExactly(200L, 1_000L, 2_000L);
+        assertThat(request).isNotDone();
+    }
+
+    @Test
     void nothingIsRepeatedAfterTheDeadline() {
         var request = requests.ask(this::attempt, SECOND, Duration.ZERO);
         attempts.get(0).answer.completeExceptionally(new TimeoutException());

@@ -3,11 +3,13 @@ package computer.autonet.process.host;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
-import java.util.ArrayList;
+import computer.autonet.testkit.Patience;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.apache.pekko.actor.ActorRef;
 import org.apache.pekko.actor.ActorSystem;
+import org.apache.pekko.actor.typed.javadsl.Adapter;
 import org.apache.pekko.testkit.javadsl.TestKit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -17,8 +19,8 @@ class EndedRegionsTest {
             "regions",
             ConfigFactory.parseString("pekko.fail-mixed-versions = off")
                     .withFallback(ConfigFactory.defaultReference()));
-    private final List<ActorRef> told = new ArrayList<>();
-    private final EndedRegions ended = new EndedRegions(told::add);
+    private final List<ActorRef> told = new CopyOnWriteArrayList<>();
+    private final EndedRegions ended = new EndedRegions(Adapter.toTyped(system), "account", told::add);
 
     @AfterEach
     void stop() {
@@ -26,8 +28,18 @@ class EndedRegionsTest {
     }
 
     @Test
+    void host29WhoMovesShardsHearsOfARegionsEndBeforeTheNextMove() {
+        ActorRef stays = new TestKit(system).getRef();
+        ActorRef ends = new TestKit(system).getRef();
+        ended.look(Set.of(stays, ends), false);
+        system.stop(ends);
+        Patience.await("the end is told", 5, () -> !told.isEmpty());
+        assertThat(told).containsExactly(ends);
+    }
+
+    @Test
     void whoMovesShardsHearsOfARegionsEndUntilNothingMoves() {
-        ActorRef one = system.deadLetters();
+        ActorRef one = new TestKit(system).getRef();
         ActorRef other = new TestKit(system).getRef();
         ended.look(Set.of(one, other), true);
         assertThat(told).isEmpty();
