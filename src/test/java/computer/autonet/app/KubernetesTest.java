@@ -63,8 +63,11 @@ class KubernetesTest {
 
     private static final int SENDERS = 64;
 
-    /** Between a sender's payments. With a second, three nodes alone can take all of two slow cores (docs/measurements.md). */
-    private static final long PAUSE_MILLIS = Long.getLong("autonet.senders.pause-millis", 4_000);
+    /** Between a sender's payments. Three nodes then take most of two cores. */
+    private static final long PAUSE_MILLIS = 1_000;
+
+    /** The same while all nodes are replaced, and while there are more than three (docs/measurements.md). */
+    private static final long LONG_PAUSE_MILLIS = Long.getLong("autonet.senders.pause-millis", 2_000);
 
     /** For 99 of 100 payments during a change; docs/measurements.md compares. */
     private static final Duration WRITE_BOUND = Duration.ofSeconds(5);
@@ -73,6 +76,9 @@ class KubernetesTest {
     private static final Duration BETWEEN_ROUNDS = Duration.ofSeconds(20);
 
     private static final long BETWEEN_LOOKS_SECONDS = 2;
+
+    /** For so long after a kill shards may move. */
+    private static final long SETTLING_SECONDS = 60;
 
     private static final long API_AWAY_SECONDS = 120;
     private static final long CUT_SECONDS = 40;
@@ -391,13 +397,17 @@ class KubernetesTest {
                     even(addresses(NODES));
                 });
                 TinyProject.requireChargedNoneBut(client, project, Set.of());
+                senders.forEach(sender -> sender.pauseFor(PAUSE_MILLIS));
                 during("one killed", senders, rounds, 1, () -> {
+                    long settled = System.nanoTime() + TimeUnit.SECONDS.toNanos(SETTLING_SECONDS);
                     kubernetes.kill(address(KILLED));
                     kubernetes.does("kubectl", "-n", SPACE, "delete", "pod", KILLED, "--grace-period=0", "--force");
                     ready(KILLED);
                     guide.does("kubectl wait autonetcluster", "--for=jsonpath={.status.ready}=" + NODES);
+                    TimeUnit.NANOSECONDS.sleep(settled - System.nanoTime());
                     even(addresses(NODES));
                 });
+                TinyProject.requireChargedNoneBut(client, project, identities(KILLED));
                 assertThat(guide.does("kubectl get autonetclusters")).contains("autonet ");
                 String cut = address(CUT);
                 List<String> all = addresses(NODES);
@@ -490,7 +500,7 @@ class KubernetesTest {
     /** Each with an account and a connection of its own. */
     private static List<Payments> senders(Supplier<NetworkClient> clients) {
         return IntStream.range(0, SENDERS)
-                .mapToObj(number -> new Payments(clients.get(), sender(number), PAUSE_MILLIS))
+                .mapToObj(number -> new Payments(clients.get(), sender(number), LONG_PAUSE_MILLIS))
                 .toList();
     }
 
