@@ -39,7 +39,7 @@ public final class Parse {
             throw CliException.users(
                     "ID_INVALID",
                     "'" + text + "' names no process",
-                    "write KIND:HEX with at least eight digits, as tables show them");
+                    "write KIND:HEX with all 64 digits, as --json prints it; most commands also take the first eight");
         }
     }
 

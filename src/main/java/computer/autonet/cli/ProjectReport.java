@@ -18,10 +18,10 @@ import java.util.List;
 final class ProjectReport {
     private ProjectReport() {}
 
-    /** A project as one of many, in few columns. */
+    /** A project as one of many; its id is whole, since a worker wants it so. */
     static Report line(ProcessId id, ProjectState.Founded state, Law law) {
         return new Report()
-                .with("project", id)
+                .with("project", id.toString())
                 .with("name", state.terms().name())
                 .with(
                         "round",
@@ -29,7 +29,7 @@ final class ProjectReport {
                                 + state.terms().rounds())
                 .with("published", state.models().size())
                 .with("training", training(state.terms()))
-                .with("truths", state.terms().truths())
+                .with("test sets", state.terms().truths())
                 .with("stage", stage(state, law));
     }
 
@@ -78,7 +78,7 @@ final class ProjectReport {
         if (terms.privateData()) {
             return "unchecked";
         }
-        return terms.samples() == 0 ? "repeated" : "sampled";
+        return terms.samples() == 0 ? "checked" : "spot-checked";
     }
 
     private static String data(ProjectState.Founded state) {

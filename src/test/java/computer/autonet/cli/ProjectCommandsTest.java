@@ -154,7 +154,7 @@ class ProjectCommandsTest extends AtAShell {
                 .hasSize(2)
                 .allSatisfy(line -> assertThat(line)
                         .containsPattern(
-                                "project:[0-9a-f]{8} +digits +1 of 2 +0 +unchecked +3 +waiting for proposers"));
+                                "project:[0-9a-f]{64} +digits +1 of 2 +0 +unchecked +3 +waiting for proposers"));
         assertThat(ok("project", "list", "--json").json().get("projects"))
                 .extracting(row -> row.get("project").asText())
                 .containsExactlyInAnyOrderElementsOf(projects);
