@@ -169,7 +169,8 @@ final class KeyCommands implements Runnable {
             mixinStandardHelpOptions = true,
             description = {
                 "Give the keystore another password.",
-                "The identities stay the same, and earlier copies of the file keep the old password."
+                "The identities stay the same, and earlier copies of the file keep the old password.",
+                "Run it as the user who owns the file: afterwards only the caller can read it."
             },
             footer = "Example: autonet key password --password-file old --new-password-file new")
     int password(
@@ -184,9 +185,8 @@ final class KeyCommands implements Runnable {
                     Path file) {
         KeyFiles.Store store = keystore.open(equipment.keyFiles());
         store.changePassword(Password.choose(file, "--new-password-file", NEW_PASSWORD, "the new", "New password: "));
-        output.print(new Report()
-                .with("keystore", keystore.keystore)
-                .with("identities", store.names().size()));
+        output.print(new Report().with("keystore", keystore.keystore).with("password", "changed"));
+        output.progress("replace the old password wherever it is kept: a node needs the new one at its next start");
         return 0;
     }
 

@@ -54,7 +54,7 @@ class KeyCommandsTest extends AtAShell {
                 .contains("--new-password-file");
 
         Files.writeString(next, "another password\n");
-        assertThat(ok("key", "password", "--new-password-file=" + next).out()).containsPattern("identities +3");
+        assertThat(ok("key", "password", "--new-password-file=" + next).out()).containsPattern("password +changed");
         assertThat(shell.run("key", "list").err()).startsWith("PASSWORD_WRONG: ");
         assertThat(ok("key", "list", "--keystore=" + temp.resolve("keys.p12"), "--password-file=" + next)
                         .out())

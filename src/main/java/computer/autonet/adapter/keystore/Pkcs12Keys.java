@@ -165,7 +165,13 @@ public final class Pkcs12Keys implements KeyFiles.Store {
     public void changePassword(char[] next) {
         requireAscii("give the keystore an ASCII password with openssl pkcs12");
         var after = new Pkcs12Keys(file, next.clone());
-        after.requireAscii("choose another password");
+        if (!after.isAscii()) {
+            throw new KeysException(
+                    Reason.PASSWORD_NOT_ASCII,
+                    "the new password has characters outside of ASCII",
+                    "choose another one",
+                    null);
+        }
         underLock(() -> {
             // Another program may have added a key.
             changed();
@@ -237,10 +243,7 @@ public final class Pkcs12Keys implements KeyFiles.Store {
             if (e.getCause() instanceof UnrecoverableKeyException
                     || !isAscii() && String.valueOf(e.getMessage()).contains("wrong password")) {
                 throw new KeysException(
-                        Reason.PASSWORD_WRONG,
-                        "the password does not open " + file,
-                        "give the password that it was created with",
-                        e);
+                        Reason.PASSWORD_WRONG, "the password does not open " + file, "give its present password", e);
             }
             throw damaged(e);
         }
