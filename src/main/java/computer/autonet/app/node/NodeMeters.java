@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.function.ToDoubleFunction;
 
 /** The metrics that a node offers to Prometheus (docs/spec/node.md). */
 record NodeMeters(
@@ -101,14 +102,8 @@ record NodeMeters(
                 "autonet.journal.answers",
                 "1 if the journal answered its last probe",
                 () -> survival.health().journalAnswers() ? 1 : 0);
-        metrics.gauge(
-                "autonet.blobs.bytes",
-                "Taken by blobs",
-                () -> survival.health().disk().blobBytes());
-        metrics.gauge(
-                "autonet.blobs.free.bytes",
-                "Left on the blobs' disk",
-                () -> survival.health().disk().freeBytes());
+        metrics.gauge("autonet.blobs.bytes", "Taken by blobs", () -> ofDisk(Survival.Disk::blobBytes));
+        metrics.gauge("autonet.blobs.free.bytes", "Left on the blobs' disk", () -> ofDisk(Survival.Disk::freeBytes));
         var hosting = new Hosting();
         metrics.beforeScrapes(() -> hosting.shards = hosted.get());
         metrics.gauge(
@@ -138,5 +133,10 @@ record NodeMeters(
 
     private static Map<String, String> labels(Kind kind, int shard) {
         return Map.of("kind", kind.label(), "shard", shard + "");
+    }
+
+    /** No number while the disk has not answered: one would look like a full disk, or an empty one. */
+    private double ofDisk(ToDoubleFunction<Survival.Disk> figure) {
+        return survival.disk().map(figure::applyAsDouble).orElse(Double.NaN);
     }
 }
