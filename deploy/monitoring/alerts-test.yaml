@@ -88,7 +88,7 @@ tests:
         alertname: AutonetDiskFull
         exp_alerts:
           - exp_labels: {severity: warning, instance: a}
-            exp_annotations: {summary: "less than a tenth of the disk of a is left for blobs"}
+            exp_annotations: {summary: "blobs take over nine tenths of the room that a has for them"}
       - {eval_time: 4m, alertname: AutonetCharged}
       - eval_time: 12m
         alertname: AutonetCharged

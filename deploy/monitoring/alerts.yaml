@@ -49,7 +49,7 @@ groups:
         for: 10m
         labels: {severity: warning}
         annotations:
-          summary: "less than a tenth of the disk of {{ $labels.instance }} is left for blobs"
+          summary: "blobs take over nine tenths of the room that {{ $labels.instance }} has for them"
       - alert: AutonetCertificateEnds
         expr: autonet_tls_end_timestamp_seconds - time() < 14 * 86400
         labels: {severity: warning}
