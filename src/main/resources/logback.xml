@@ -8,7 +8,7 @@
     <filter class="ch.qos.logback.classic.filter.ThresholdFilter">
       <level>${AUTONET_LOG:-${autonet.terminal.level:-WARN}}</level>
     </filter>
-    <filter class="computer.autonet.app.node.StalledJournalFilter"/>
+    <filter class="computer.autonet.app.log.StalledJournalFilter"/>
     <encoder>
       <pattern>%d{HH:mm:ss} %-5level %msg%n</pattern>
     </encoder>
@@ -18,8 +18,8 @@
     <filter class="ch.qos.logback.classic.filter.ThresholdFilter">
       <level>${AUTONET_LOG:-ERROR}</level>
     </filter>
-    <filter class="computer.autonet.app.node.StalledJournalFilter"/>
-    <filter class="computer.autonet.app.node.JoinAdviceFilter"/>
+    <filter class="computer.autonet.app.log.StalledJournalFilter"/>
+    <filter class="computer.autonet.app.log.JoinAdviceFilter"/>
     <encoder>
       <pattern>%d{HH:mm:ss.SSS} %-5level %logger{24} %msg%n</pattern>
     </encoder>

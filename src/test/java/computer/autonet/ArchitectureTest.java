@@ -154,12 +154,12 @@ class ArchitectureTest {
 
     /** Actors of the host know nobody who reaches processes from outside. */
     @ArchTest
-    static final ArchRule hostDoesNotKnowTheDoor = noClasses()
+    static final ArchRule hostDoesNotKnowAccess = noClasses()
             .that()
             .resideInAPackage(ROOT + "process.host..")
             .should()
             .dependOnClassesThat()
-            .resideInAPackage(ROOT + "process.door..");
+            .resideInAPackage(ROOT + "process.access..");
 
     /** Whoever works honestly has no line of code from those who cheat. */
     @ArchTest
@@ -173,6 +173,31 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule roomsOfAppHaveNoCycles =
             slices().matching(ROOT + "app.(*)..").should().beFreeOfCycles();
+
+    @ArchTest
+    static final ArchRule cliFeaturesHaveNoCycles =
+            slices().matching(ROOT + "cli.(*)..").should().beFreeOfCycles();
+
+    /** Duplicate names in which both classes are public API or are named in configuration. */
+    private static final Set<String> FROZEN_DUPLICATES =
+            Set.of("process.host.Answer", "protocol.storage.Claim", "protocol.overlay.Letter");
+
+    @ArchTest
+    static void topLevelClassNamesAreUnique(JavaClasses classes) {
+        assertThat(classes.stream()
+                        .filter(JavaClass::isTopLevelClass)
+                        .filter(type -> !type.getPackageName().equals(ROOT + "adapter.chain.contract"))
+                        .filter(type ->
+                                !FROZEN_DUPLICATES.contains(type.getName().substring(ROOT.length())))
+                        .map(JavaClass::getSimpleName)
+                        .filter(name -> !name.equals("package-info"))
+                        .collect(Collectors.groupingBy(name -> name, Collectors.counting()))
+                        .entrySet()
+                        .stream()
+                        .filter(name -> name.getValue() > 1))
+                .as("top-level classes with the same name: give the newer one a more specific name")
+                .isEmpty();
+    }
 
     @ArchTest
     static final ArchRule entity = only(
@@ -340,7 +365,7 @@ class ArchitectureTest {
             DISK);
 
     @ArchTest
-    static final ArchRule judge = only("adapter.judge", "port", "base", "com.fasterxml.jackson");
+    static final ArchRule llm = only("adapter.llm", "port", "base", "com.fasterxml.jackson");
 
     @ArchTest
     static final ArchRule kubernetes = only("adapter.kubernetes", "port", "base", "com.fasterxml.jackson");
@@ -409,7 +434,7 @@ class ArchitectureTest {
                             "work",
                             "training",
                             "wasm",
-                            "judge",
+                            "llm",
                             "kubernetes",
                             "metrics",
                             "keystore",
@@ -537,7 +562,7 @@ class ArchitectureTest {
                     "Plan.MAX_TITLE",
                     "Plan.MOST_TEAMS",
                     "ProblemRules.MAX_FAILURES",
-                    "Progress.MOST_TURNS",
+                    "ProjectTransition.MOST_TURNS",
                     "ProblemRules.MAX_TEAMS",
                     "ProposalRules.MAX_CHAINS",
                     "ProposalRules.MAX_OWN_REMARKS",

@@ -1,7 +1,7 @@
 package computer.autonet.app;
 
-import computer.autonet.cli.OutputOptions;
-import computer.autonet.cli.Report;
+import computer.autonet.cli.common.OutputOptions;
+import computer.autonet.cli.common.Report;
 import java.util.concurrent.Callable;
 import picocli.AutoComplete;
 import picocli.CommandLine.Command;

@@ -3,9 +3,9 @@ package computer.autonet.app;
 import computer.autonet.adapter.blob.Zstandard;
 import computer.autonet.adapter.data.DataException;
 import computer.autonet.adapter.data.NamedImages;
-import computer.autonet.adapter.judge.ChatEndpoint;
-import computer.autonet.adapter.judge.ChatWriter;
 import computer.autonet.adapter.keystore.Pkcs12KeyFiles;
+import computer.autonet.adapter.llm.ChatEndpoint;
+import computer.autonet.adapter.llm.ChatWriter;
 import computer.autonet.adapter.training.PyTorchTrainer;
 import computer.autonet.app.bench.BenchCommand;
 import computer.autonet.app.command.CassandraCommand;
@@ -26,7 +26,7 @@ import computer.autonet.app.command.WorkerCommand;
 import computer.autonet.app.demo.DemoCommand;
 import computer.autonet.app.settings.UserError;
 import computer.autonet.cli.ClientCommands;
-import computer.autonet.cli.Equipment;
+import computer.autonet.cli.common.CliContext;
 import computer.autonet.codec.UnfitKindException;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -131,7 +131,7 @@ public final class Main implements Runnable {
         commands.put("operator", OperatorCommand::new);
         commands.put("restore", RestoreCommand::new);
         commands.put("completion", CompletionCommand::new);
-        commands.putAll(ClientCommands.commands(Equipment.of(
+        commands.putAll(ClientCommands.commands(CliContext.of(
                 new Pkcs12KeyFiles(),
                 () -> new PyTorchTrainer(PyTorchTrainer.defaultCache()),
                 new NamedImages(),

@@ -2,7 +2,7 @@ package computer.autonet.audit;
 
 import computer.autonet.base.Bytes;
 import computer.autonet.base.Hash;
-import computer.autonet.base.Newest;
+import computer.autonet.base.LruMap;
 import computer.autonet.base.ProcessId;
 import computer.autonet.base.Tables;
 import computer.autonet.codec.EntryCodec;
@@ -146,7 +146,7 @@ public final class CertifiedLogs {
     private final Map<Way, Way> ways = new ConcurrentHashMap<>();
 
     /** Logs that did not hold here, or that a member objected to. */
-    private final Set<ProcessId> doubted = Collections.newSetFromMap(new Newest<>(MOST_DOUBTED));
+    private final Set<ProcessId> doubted = Collections.newSetFromMap(new LruMap<>(MOST_DOUBTED));
 
     private final int threads;
 

@@ -1,5 +1,37 @@
 package computer.autonet.cli;
 
+import computer.autonet.cli.account.AccountCommands;
+import computer.autonet.cli.account.KeyCommands;
+import computer.autonet.cli.account.MandateCommands;
+import computer.autonet.cli.audit.BackupCommand;
+import computer.autonet.cli.audit.CommitteeCommands;
+import computer.autonet.cli.audit.ExportCommand;
+import computer.autonet.cli.audit.ProcessCommands;
+import computer.autonet.cli.audit.SporeCommands;
+import computer.autonet.cli.audit.StatusCommand;
+import computer.autonet.cli.audit.VerifyCommand;
+import computer.autonet.cli.audit.VerifyProofCommand;
+import computer.autonet.cli.common.CliContext;
+import computer.autonet.cli.common.Errors;
+import computer.autonet.cli.common.HelpLayout;
+import computer.autonet.cli.governance.CharterCommands;
+import computer.autonet.cli.governance.CircleCommands;
+import computer.autonet.cli.governance.CourtCommands;
+import computer.autonet.cli.governance.DaoCommands;
+import computer.autonet.cli.governance.DelegateCommands;
+import computer.autonet.cli.governance.JudgeCommands;
+import computer.autonet.cli.governance.JuryCommands;
+import computer.autonet.cli.governance.LawCommands;
+import computer.autonet.cli.governance.ProblemCommands;
+import computer.autonet.cli.governance.ProposalCommands;
+import computer.autonet.cli.program.ProgramCommands;
+import computer.autonet.cli.storage.BlobCommands;
+import computer.autonet.cli.storage.OverlayCommands;
+import computer.autonet.cli.storage.ProviderCommands;
+import computer.autonet.cli.training.InferCommand;
+import computer.autonet.cli.training.ModelCommands;
+import computer.autonet.cli.training.ProjectCommands;
+import computer.autonet.cli.training.TaskCommands;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -20,7 +52,7 @@ public final class ClientCommands {
     private ClientCommands() {}
 
     /** What makes each command, by its name, in the order of help. */
-    public static Map<String, Supplier<Object>> commands(Equipment equipment) {
+    public static Map<String, Supplier<Object>> commands(CliContext equipment) {
         Map<String, Supplier<Object>> commands = new LinkedHashMap<>();
         commands.put("status", () -> new StatusCommand(equipment));
         commands.put("key", () -> new KeyCommands(equipment));
@@ -80,7 +112,7 @@ public final class ClientCommands {
      *
      * @return root
      */
-    public static CommandLine mount(CommandLine root, Equipment equipment) {
+    public static CommandLine mount(CommandLine root, CliContext equipment) {
         commands(equipment).values().forEach(command -> root.addSubcommand(line(command.get(), "")));
         return shape(root);
     }

@@ -1,14 +1,6 @@
 package computer.autonet.entity;
 
 import computer.autonet.base.Kind;
-import computer.autonet.entity.account.AccountActor;
-import computer.autonet.entity.aggregator.AggregatorActor;
-import computer.autonet.entity.committee.CommitteeActor;
-import computer.autonet.entity.constitution.ConstitutionActor;
-import computer.autonet.entity.coordinator.CoordinatorActor;
-import computer.autonet.entity.project.ProjectActor;
-import computer.autonet.entity.solver.SolverActor;
-import computer.autonet.entity.task.TaskActor;
 import computer.autonet.process.host.HostedKind;
 import java.util.List;
 import java.util.Map;

@@ -2,11 +2,11 @@ package computer.autonet.gateway;
 
 import computer.autonet.base.Amount;
 import computer.autonet.base.Hash;
-import computer.autonet.base.Newest;
+import computer.autonet.base.LruMap;
 import computer.autonet.port.Accounts;
 import computer.autonet.port.BlobException;
 import computer.autonet.port.BlobException.Reason;
-import computer.autonet.port.Quotas;
+import computer.autonet.port.storage.Quotas;
 import computer.autonet.protocol.account.AccountState;
 import computer.autonet.protocol.storage.Allowance;
 import computer.autonet.protocol.storage.Claim;
@@ -26,7 +26,7 @@ public final class AccountQuotas implements Quotas {
     private final long bytesPerAtn;
 
     /** The one that was used last comes last. */
-    private final Map<Hash, Allowance> taken = new Newest<>(MOST);
+    private final Map<Hash, Allowance> taken = new LruMap<>(MOST);
 
     /** @param bytesPerAtn that one ATN allows in a day */
     public AccountQuotas(Accounts accounts, InstantSource clock, long bytesPerAtn) {

@@ -1,7 +1,7 @@
 package computer.autonet.gateway;
 
 import computer.autonet.codec.Ids;
-import computer.autonet.port.BlobAccess;
+import computer.autonet.port.storage.BlobAccess;
 import computer.autonet.protocol.process.Code;
 import computer.autonet.protocol.storage.Claim;
 import computer.autonet.v1.PutBlobRequest;

@@ -1,11 +1,11 @@
 package computer.autonet.gateway;
 
 import computer.autonet.base.BlobId;
-import computer.autonet.base.Newest;
+import computer.autonet.base.LruMap;
 import computer.autonet.codec.Ids;
 import computer.autonet.port.Blobs;
-import computer.autonet.port.ModelSpec;
-import computer.autonet.port.Trainer;
+import computer.autonet.port.training.ModelSpec;
+import computer.autonet.port.training.Trainer;
 import computer.autonet.protocol.learning.MalformedParameters;
 import computer.autonet.protocol.learning.Parameters;
 import computer.autonet.protocol.process.Code;
@@ -44,7 +44,7 @@ public final class Inference {
     private final Blobs blobs;
     private final Trainer trainer;
     private final Semaphore values = new Semaphore(MAX_VALUES);
-    private final Map<BlobId, float[]> decoded = new Newest<>(MAX_MODELS);
+    private final Map<BlobId, float[]> decoded = new LruMap<>(MAX_MODELS);
 
     Inference(Models models, Blobs blobs, Trainer trainer) {
         this.models = models;

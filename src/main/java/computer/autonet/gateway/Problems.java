@@ -3,7 +3,7 @@ package computer.autonet.gateway;
 import com.google.protobuf.InvalidProtocolBufferException;
 import computer.autonet.codec.CodecException;
 import computer.autonet.port.BlobException;
-import computer.autonet.port.TrainingException;
+import computer.autonet.port.training.TrainingException;
 import computer.autonet.protocol.process.Code;
 import io.grpc.Status;
 import java.util.UUID;

@@ -10,10 +10,10 @@ import computer.autonet.codec.Ids;
 import computer.autonet.codec.OverlayCodec;
 import computer.autonet.codec.StorageCodec;
 import computer.autonet.codec.StorageCodec.Read;
-import computer.autonet.port.Neighbourhood;
-import computer.autonet.port.Neighbourhood.Neighbour;
-import computer.autonet.port.Storage;
-import computer.autonet.port.Stored;
+import computer.autonet.port.storage.Neighbourhood;
+import computer.autonet.port.storage.Neighbourhood.Neighbour;
+import computer.autonet.port.storage.Storage;
+import computer.autonet.port.storage.StoredBlob;
 import computer.autonet.protocol.overlay.OverlayId;
 import computer.autonet.protocol.process.Code;
 import computer.autonet.protocol.storage.Claim;
@@ -108,11 +108,11 @@ final class SpreadBlobs {
                         RepairBlobResponse.newBuilder().addAllBlobs(protos(all)).build());
     }
 
-    private static List<SpreadBlob> protos(List<Stored> all) {
+    private static List<SpreadBlob> protos(List<StoredBlob> all) {
         return all.stream().map(SpreadBlobs::toProto).toList();
     }
 
-    static SpreadBlob toProto(Stored stored) {
+    static SpreadBlob toProto(StoredBlob stored) {
         var blob = SpreadBlob.newBuilder()
                 .setId(Ids.bytes(stored.manifest().blob().hash()))
                 .setSize(stored.manifest().size())

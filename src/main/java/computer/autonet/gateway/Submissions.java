@@ -57,19 +57,19 @@ final class Submissions {
     private final ProcessAccess log;
     private final Hash network;
     private final InstantSource clock;
-    private final Foundings foundings;
+    private final CreationQuota foundings;
     private final SentMessages sent;
     private final Semaphore places = new Semaphore(MAX_IN_FLIGHT);
     private volatile Consumer<String> observer = outcome -> {};
     private volatile Backlog backlog = Backlog.NONE;
-    private volatile Allowances<Identity> signers = new Allowances<>(0, System::nanoTime);
+    private volatile RateLimiter<Identity> signers = new RateLimiter<>(0, System::nanoTime);
 
     Submissions(ProcessAccess log, Hash network, InstantSource clock, SentMessages sent) {
         this.log = log;
         this.network = network;
         this.clock = clock;
         this.sent = sent;
-        this.foundings = new Foundings(log, network, clock);
+        this.foundings = new CreationQuota(log, network, clock);
     }
 
     /** @param observer called with each outcome: {@code ACCEPTED} or the code of the refusal; called on any thread */
@@ -79,7 +79,7 @@ final class Submissions {
 
     /** GATE-25. */
     void limit(int messagesPerSigner) {
-        signers = new Allowances<>(messagesPerSigner, System::nanoTime);
+        signers = new RateLimiter<>(messagesPerSigner, System::nanoTime);
     }
 
     /** GATE-28. */

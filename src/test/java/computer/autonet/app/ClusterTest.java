@@ -6,7 +6,7 @@ import computer.autonet.adapter.keystore.Pkcs12Keys;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Identity;
 import computer.autonet.base.ProcessId;
-import computer.autonet.cli.GatewayLogSource;
+import computer.autonet.cli.common.GatewayLogSource;
 import computer.autonet.client.NetworkClient;
 import computer.autonet.client.NetworkInfo;
 import computer.autonet.client.NodeGateway;

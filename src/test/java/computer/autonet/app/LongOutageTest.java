@@ -13,7 +13,7 @@ import computer.autonet.audit.Verifier;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Hash;
 import computer.autonet.base.ProcessId;
-import computer.autonet.cli.GatewayLogSource;
+import computer.autonet.cli.common.GatewayLogSource;
 import computer.autonet.codec.EntryCodec;
 import computer.autonet.protocol.account.AccountCommand;
 import computer.autonet.protocol.committee.CommitteeCommand;

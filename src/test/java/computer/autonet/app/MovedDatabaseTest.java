@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.datastax.oss.driver.api.core.CqlSession;
 import computer.autonet.adapter.cassandra.CassandraServer;
 import computer.autonet.app.node.Node;
-import computer.autonet.cli.GatewayLogSource;
+import computer.autonet.cli.common.GatewayLogSource;
 import computer.autonet.testkit.Local;
 import computer.autonet.testkit.Patience;
 import computer.autonet.testkit.Payments;

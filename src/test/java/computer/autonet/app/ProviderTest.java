@@ -20,7 +20,7 @@ import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
 import computer.autonet.base.Tables;
 import computer.autonet.client.NetworkClient;
-import computer.autonet.port.KeyFiles;
+import computer.autonet.port.keys.KeyFiles;
 import computer.autonet.protocol.committee.CommitteeCommand;
 import computer.autonet.protocol.committee.CommitteeState;
 import computer.autonet.protocol.crypto.DerivedKeys;

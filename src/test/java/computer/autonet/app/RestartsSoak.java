@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import computer.autonet.adapter.cassandra.CassandraServer;
 import computer.autonet.base.ProcessId;
-import computer.autonet.cli.GatewayLogSource;
+import computer.autonet.cli.common.GatewayLogSource;
 import computer.autonet.client.NetworkClient;
 import computer.autonet.client.NodeGateway;
 import computer.autonet.protocol.project.PhaseTimes;

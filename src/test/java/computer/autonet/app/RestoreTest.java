@@ -18,7 +18,7 @@ import computer.autonet.base.Hash;
 import computer.autonet.base.HostPort;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
-import computer.autonet.cli.GatewayLogSource;
+import computer.autonet.cli.common.GatewayLogSource;
 import computer.autonet.client.NetworkClient;
 import computer.autonet.client.RemoteOperator;
 import computer.autonet.codec.EntryCodec;

@@ -21,31 +21,31 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A test that types command lines: a shell on a network of its own, and what most such tests type in it. */
-abstract class AtAShell {
+public abstract class AtAShell {
     @TempDir
-    Path temp;
+    public Path temp;
 
-    Shell shell;
+    public Shell shell;
 
     @BeforeEach
-    void open() throws IOException {
+    public void open() throws IOException {
         shell = new Shell(temp);
     }
 
     @AfterEach
-    void close() {
+    public void close() {
         shell.close();
     }
 
     /** Runs a command that must succeed. */
-    final Shell.Ran ok(String... arguments) {
+    public final Shell.Ran ok(String... arguments) {
         Shell.Ran ran = shell.run(arguments);
         assertThat(ran.exit()).as("%s%n%s", ran.out(), ran.err()).isZero();
         return ran;
     }
 
     /** A new project of alice, with 500 ATN in its escrow. */
-    final String project() {
+    public final String project() {
         Shell.Ran created = ok(
                 "project",
                 "create",
@@ -63,7 +63,7 @@ abstract class AtAShell {
     }
 
     /** Alice and bob become the network's committee. */
-    final void enrolCommittee() {
+    public final void enrolCommittee() {
         for (String member : List.of("alice", "bob")) {
             ok("key", "register", "--as", member, "--use", "vrf");
             ok("key", "register", "--as", member, "--use", "chain");
@@ -72,7 +72,7 @@ abstract class AtAShell {
     }
 
     /** The two members of the committee make a beacon, as their nodes would. */
-    final void handIn() {
+    public final void handIn() {
         var client = new NetworkClient(new NodeGateway(
                 shell.network, SystemMaterializer.get(shell.system).materializer()));
         for (String name : List.of("alice", "bob")) {
@@ -97,7 +97,7 @@ abstract class AtAShell {
     }
 
     /** Lets time pass until a command prints this. */
-    final void until(String printed, String... arguments) {
+    public final void until(String printed, String... arguments) {
         handIn();
         for (int step = 0; step < 40 && !ok(arguments).out().contains(printed); step++) {
             shell.network.tickNext();
@@ -107,13 +107,13 @@ abstract class AtAShell {
     }
 
     /** Somebody new, with 100 ATN. */
-    final void welcome(String name) {
+    public final void welcome(String name) {
         ok("key", "create", name);
         ok("account", "transfer", "--as", "alice", "--to", name, "100");
     }
 
     /** What an account holds besides ATN, as "units asset". */
-    final List<String> assetsOf(String owner) {
+    public final List<String> assetsOf(String owner) {
         List<String> assets = new ArrayList<>();
         ok("account", "show", owner, "--json")
                 .json()

@@ -13,8 +13,11 @@ import computer.autonet.base.Asset;
 import computer.autonet.base.Hash;
 import computer.autonet.base.HostPort;
 import computer.autonet.base.Identity;
+import computer.autonet.cli.common.CliContext;
+import computer.autonet.cli.common.Connector;
+import computer.autonet.cli.common.Session;
 import computer.autonet.client.NodeGateway;
-import computer.autonet.port.KeyFiles;
+import computer.autonet.port.keys.KeyFiles;
 import computer.autonet.protocol.crypto.Ed25519Key;
 import computer.autonet.protocol.genesis.Genesis;
 import computer.autonet.testkit.FirstGenesis;
@@ -41,32 +44,32 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
 /** A user's terminal beside a network in memory: runs command lines and keeps what they print. */
-final class Shell implements AutoCloseable {
-    static final HostPort NOWHERE = new HostPort("memory", 1);
+public final class Shell implements AutoCloseable {
+    public static final HostPort NOWHERE = new HostPort("memory", 1);
 
     /** A token of a chain, of which alice begins with 1000 smallest units. */
-    static final String GOLD = "0x5FbDB2315678afecb367f032d93F642f64180aa3";
+    public static final String GOLD = "0x5FbDB2315678afecb367f032d93F642f64180aa3";
 
     private static final List<String> USERS = List.of("alice", "bob");
     private static byte[] keystore = {};
 
-    final ActorSystem system = ActorSystem.create(
+    public final ActorSystem system = ActorSystem.create(
             "shell",
             ConfigFactory.parseString("pekko.fail-mixed-versions = off\npekko.http.server.enable-http2 = on")
                     .withFallback(ConfigFactory.defaultReference()));
-    final InMemoryNetwork network;
-    final Genesis genesis;
+    public final InMemoryNetwork network;
+    public final Genesis genesis;
 
     /** What a language model would make of some material. */
-    UnaryOperator<String> written = material -> "";
+    public UnaryOperator<String> written = material -> "";
 
     private final Path folder;
-    private final Equipment equipment;
+    private final CliContext equipment;
     private final AtomicInteger opened = new AtomicInteger();
 
     /** What a command left: its exit status and both streams. */
-    record Ran(int exit, String out, String err) {
-        JsonNode json() {
+    public record Ran(int exit, String out, String err) {
+        public JsonNode json() {
             try {
                 return new ObjectMapper().readTree(out);
             } catch (JsonProcessingException e) {
@@ -78,12 +81,12 @@ final class Shell implements AutoCloseable {
     @Command(name = "autonet")
     static final class Root {}
 
-    Shell(Path folder) throws IOException {
+    public Shell(Path folder) throws IOException {
         this(folder, List.of());
     }
 
     /** On a network with these guardians. */
-    Shell(Path folder, List<String> guardians) throws IOException {
+    public Shell(Path folder, List<String> guardians) throws IOException {
         this.folder = folder;
         Files.writeString(folder.resolve("password"), "a long password\n");
         var files = new Pkcs12KeyFiles();
@@ -107,7 +110,7 @@ final class Shell implements AutoCloseable {
         // In memory a process begins with the entry that names it, so one that is not there is not waited for.
         Connector connector = (place, timeout) ->
                 new Session(new NodeGateway(network, materializer), place.address(), timeout, List.of(), () -> {});
-        equipment = new Equipment(
+        equipment = new CliContext(
                 new Counted(files, opened),
                 () -> new PyTorchTrainer(folder.resolve("engine")),
                 new NamedImages(),
@@ -128,19 +131,19 @@ final class Shell implements AutoCloseable {
         return keystore;
     }
 
-    Identity identity(String name) {
+    public Identity identity(String name) {
         return Ed25519Key.ofSeed(Hash.digest(name).toArray()).identity();
     }
 
     /** Runs with the keystore of this shell. */
-    Ran run(String... arguments) {
+    public Ran run(String... arguments) {
         return run(equipment, arguments);
     }
 
     /** As a terminal would that is connected over gRPC. */
-    Ran runOverGrpc(String... arguments) {
+    public Ran runOverGrpc(String... arguments) {
         return run(
-                Equipment.of(
+                CliContext.of(
                         equipment.keyFiles(),
                         equipment.trainer(),
                         equipment.images(),
@@ -150,12 +153,12 @@ final class Shell implements AutoCloseable {
     }
 
     /** With this instead of the network's own gateway. */
-    Ran runAgainst(GatewayService gateway, String... arguments) {
+    public Ran runAgainst(GatewayService gateway, String... arguments) {
         var materializer = SystemMaterializer.get(system).materializer();
         Connector connector = (place, timeout) ->
                 new Session(new NodeGateway(gateway, materializer), place.address(), timeout, () -> {});
         return run(
-                new Equipment(
+                new CliContext(
                         equipment.keyFiles(),
                         equipment.trainer(),
                         equipment.images(),
@@ -166,7 +169,7 @@ final class Shell implements AutoCloseable {
     }
 
     /** How often the commands so far have opened a keystore. */
-    int opened() {
+    public int opened() {
         return opened.get();
     }
 
@@ -188,12 +191,12 @@ final class Shell implements AutoCloseable {
         return ClientCommands.mount(new CommandLine(new Root()), equipment);
     }
 
-    private Ran run(Equipment with, String... arguments) {
+    private Ran run(CliContext with, String... arguments) {
         return run(with, new StringWriter(), arguments);
     }
 
     /** Into a pipe that nobody reads, until the command ends. */
-    int runUnread(String... arguments) {
+    public int runUnread(String... arguments) {
         return run(
                         equipment,
                         new FilterWriter(Writer.nullWriter()) {
@@ -206,7 +209,7 @@ final class Shell implements AutoCloseable {
                 .exit();
     }
 
-    private Ran run(Equipment with, Writer out, String... arguments) {
+    private Ran run(CliContext with, Writer out, String... arguments) {
         var err = new StringWriter();
         var command = line(with, arguments).setOut(new PrintWriter(out, true)).setErr(new PrintWriter(err, true));
         List<String> all = new ArrayList<>(List.of(arguments));
@@ -218,7 +221,7 @@ final class Shell implements AutoCloseable {
     }
 
     /** With the group alone that is asked for, if there is one: to read what stands on all of them takes longer than most of them do. */
-    private static CommandLine line(Equipment with, String... arguments) {
+    private static CommandLine line(CliContext with, String... arguments) {
         var root = new CommandLine(new Root());
         var group = ClientCommands.commands(with).get(arguments.length == 0 ? "" : arguments[0]);
         String next = arguments.length > 1 ? arguments[1] : "";

@@ -7,6 +7,11 @@ import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
+import computer.autonet.cli.common.CliException;
+import computer.autonet.cli.common.CommandJson;
+import computer.autonet.cli.governance.CharterCommands;
+import computer.autonet.cli.governance.CharterFile;
+import computer.autonet.cli.governance.PlanFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,7 +36,7 @@ class StrictFilesTest {
                                 name -> new Identity(Hash.digest(name)),
                                 (kind, id) -> new ProcessId(kind, Hash.digest(id)));
             case "votes" -> CharterCommands.votes(file);
-            default -> ActBody.command(Kind.SOLVER, "Declare", text);
+            default -> CommandJson.command(Kind.SOLVER, "Declare", text);
         }
     }
 

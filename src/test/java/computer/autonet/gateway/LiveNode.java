@@ -10,7 +10,7 @@ import computer.autonet.adapter.training.PyTorchTrainer;
 import computer.autonet.base.Hash;
 import computer.autonet.entity.Entities;
 import computer.autonet.gateway.grpc.GrpcBinding;
-import computer.autonet.process.door.Processes;
+import computer.autonet.process.access.Processes;
 import computer.autonet.process.host.ProcessRegions;
 import computer.autonet.protocol.constitution.ConstitutionGuard;
 import computer.autonet.protocol.law.LawSchedule;

@@ -10,15 +10,15 @@ import computer.autonet.base.HostPort;
 import computer.autonet.gateway.AccountQuotas;
 import computer.autonet.gateway.HostedAccounts;
 import computer.autonet.gateway.ProcessAccess;
-import computer.autonet.peer.overlay.Admission;
 import computer.autonet.peer.overlay.Overlay;
+import computer.autonet.peer.overlay.PeerAdmission;
 import computer.autonet.peer.overlay.Self;
 import computer.autonet.peer.storage.AllBlobs;
 import computer.autonet.peer.storage.PeerStorage;
-import computer.autonet.port.BlobAccess;
 import computer.autonet.port.Blobs;
-import computer.autonet.port.KeptShards;
-import computer.autonet.port.Storage;
+import computer.autonet.port.storage.BlobAccess;
+import computer.autonet.port.storage.KeptShards;
+import computer.autonet.port.storage.Storage;
 import computer.autonet.protocol.crypto.Ed25519Key;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -44,7 +44,7 @@ public record LoneStorage(Overlay overlay, BlobAccess access, KeptShards shards)
                 "overlay",
                 self,
                 (address, question) -> CompletableFuture.failedFuture(new ConnectException(address.toString())),
-                Admission.open(),
+                PeerAdmission.open(),
                 clock,
                 Duration.ofMinutes(1));
         var quotas = new AccountQuotas(new HostedAccounts(processes, network), clock, PER_ATN);

@@ -1,6 +1,6 @@
 package computer.autonet.testkit;
 
-import computer.autonet.port.SnapshotStore;
+import computer.autonet.port.journal.SnapshotStore;
 import java.util.Optional;
 
 /** The disk of a machine that a test starts and stops. */

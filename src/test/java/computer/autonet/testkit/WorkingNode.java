@@ -3,16 +3,16 @@ package computer.autonet.testkit;
 import com.typesafe.config.ConfigFactory;
 import computer.autonet.adapter.training.PyTorchTrainer;
 import computer.autonet.adapter.work.WorkFolder;
-import computer.autonet.app.node.Job;
 import computer.autonet.app.node.Node;
-import computer.autonet.app.node.ProjectWork;
 import computer.autonet.app.settings.Settings;
+import computer.autonet.app.work.ParticipantConfig;
+import computer.autonet.app.work.ProjectWork;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
 import computer.autonet.engine.work.Stake;
 import computer.autonet.engine.work.WorkEngine;
-import computer.autonet.engine.work.WorkListener;
+import computer.autonet.engine.work.training.WorkListener;
 import computer.autonet.protocol.crypto.Ed25519Key;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -50,11 +50,12 @@ public final class WorkingNode implements AutoCloseable {
                         Map.of()),
                 FirstGenesis.of("working", 10_080, allocations, key("treasury").identity(), List.of(OWNER.identity())),
                 new PyTorchTrainer(PyTorchTrainer.defaultCache()));
-        List<Job> jobs = new ArrayList<>();
+        List<ParticipantConfig> jobs = new ArrayList<>();
         for (String name : PARTICIPANTS) {
             node.keys().add(name, key(name));
-            var data = new Job.Data("digits", 1, jobs.size() % 2, 2, "iid");
-            jobs.add(Job.of(Job.role(name.replaceFirst("-.*", "")), name, Stake.USUAL, Optional.of(data)));
+            var data = new ParticipantConfig.Data("digits", 1, jobs.size() % 2, 2, "iid");
+            jobs.add(ParticipantConfig.of(
+                    ParticipantConfig.role(name.replaceFirst("-.*", "")), name, Stake.USUAL, Optional.of(data)));
         }
         var engine = new WorkEngine(
                 node.client(),

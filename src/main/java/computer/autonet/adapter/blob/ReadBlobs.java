@@ -2,8 +2,8 @@ package computer.autonet.adapter.blob;
 
 import computer.autonet.base.BlobId;
 import computer.autonet.base.Hash;
-import computer.autonet.port.BlobCache;
 import computer.autonet.port.Blobs.Content;
+import computer.autonet.port.storage.BlobCache;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;

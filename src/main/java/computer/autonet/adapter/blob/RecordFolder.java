@@ -1,7 +1,7 @@
 package computer.autonet.adapter.blob;
 
 import computer.autonet.adapter.disk.WholeFile;
-import computer.autonet.port.Records;
+import computer.autonet.port.storage.Records;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;

@@ -4,7 +4,7 @@ import com.github.luben.zstd.Zstd;
 import com.github.luben.zstd.ZstdException;
 import computer.autonet.port.BlobException;
 import computer.autonet.port.BlobException.Reason;
-import computer.autonet.port.Compression;
+import computer.autonet.port.storage.Compression;
 
 /** Zstandard (RFC 8878), by its own library. */
 public final class Zstandard implements Compression {

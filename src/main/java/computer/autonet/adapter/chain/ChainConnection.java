@@ -1,8 +1,8 @@
 package computer.autonet.adapter.chain;
 
-import computer.autonet.port.Chain;
 import computer.autonet.port.ChainException;
 import computer.autonet.port.ChainException.Reason;
+import computer.autonet.port.EvmChain;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.net.URI;
@@ -25,7 +25,7 @@ import org.web3j.protocol.exceptions.ClientConnectionException;
 import org.web3j.protocol.http.HttpService;
 
 /** A connection to a node of one EVM chain, whose errors are typed and say what to do. */
-public final class ChainConnection implements Chain {
+public final class ChainConnection implements EvmChain {
     /** The code of JSON-RPC for a revert. */
     private static final int REVERTED = 3;
 

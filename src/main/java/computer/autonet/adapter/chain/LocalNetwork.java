@@ -4,7 +4,7 @@ import computer.autonet.base.Bytes;
 import computer.autonet.base.Hash;
 import computer.autonet.port.ChainException;
 import computer.autonet.port.ChainException.Reason;
-import computer.autonet.port.KeysException;
+import computer.autonet.port.keys.KeysException;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.net.URI;

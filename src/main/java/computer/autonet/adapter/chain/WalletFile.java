@@ -1,8 +1,8 @@
 package computer.autonet.adapter.chain;
 
 import computer.autonet.adapter.disk.WholeFile;
-import computer.autonet.port.KeysException;
-import computer.autonet.port.KeysException.Reason;
+import computer.autonet.port.keys.KeysException;
+import computer.autonet.port.keys.KeysException.Reason;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;

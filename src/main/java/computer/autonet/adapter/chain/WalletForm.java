@@ -1,7 +1,7 @@
 package computer.autonet.adapter.chain;
 
-import computer.autonet.port.KeysException;
-import computer.autonet.port.KeysException.Reason;
+import computer.autonet.port.keys.KeysException;
+import computer.autonet.port.keys.KeysException.Reason;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.regex.Pattern;

@@ -1,6 +1,6 @@
 package computer.autonet.adapter.data;
 
-import computer.autonet.port.Examples;
+import computer.autonet.port.training.Examples;
 import java.util.Optional;
 
 /**

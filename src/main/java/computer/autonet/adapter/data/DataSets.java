@@ -2,8 +2,8 @@ package computer.autonet.adapter.data;
 
 import computer.autonet.adapter.data.DataException.Reason;
 import computer.autonet.base.Hash;
-import computer.autonet.port.Examples;
-import computer.autonet.port.TrainingException;
+import computer.autonet.port.training.Examples;
+import computer.autonet.port.training.TrainingException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;

@@ -1,7 +1,7 @@
 package computer.autonet.adapter.data;
 
-import computer.autonet.port.Examples;
-import computer.autonet.port.ImageSets;
+import computer.autonet.port.training.Examples;
+import computer.autonet.port.training.ImageSets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package computer.autonet.adapter.data;
 
 import computer.autonet.adapter.data.DataException.Reason;
-import computer.autonet.port.Examples;
+import computer.autonet.port.training.Examples;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

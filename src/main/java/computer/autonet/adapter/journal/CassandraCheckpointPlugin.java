@@ -11,7 +11,7 @@ import com.typesafe.config.Config;
 import computer.autonet.adapter.cassandra.JournalSession;
 import computer.autonet.adapter.cassandra.KeyspaceTable;
 import computer.autonet.base.Bytes;
-import computer.autonet.port.Checkpoint;
+import computer.autonet.port.journal.ProcessSnapshot;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -65,17 +65,18 @@ public final class CassandraCheckpointPlugin extends CheckpointPlugin implements
     }
 
     @Override
-    public CompletionStage<List<Checkpoint.Row>> rows(String id) {
-        List<Checkpoint.Row> rows = new ArrayList<>();
+    public CompletionStage<List<ProcessSnapshot.Row>> rows(String id) {
+        List<ProcessSnapshot.Row> rows = new ArrayList<>();
         return table.ready()
                 .thenCompose(cql -> cql.executeAsync(
                         statement("SELECT key, row FROM " + table.name() + " WHERE id = ? AND key >= 0x", id)))
                 .thenCompose(page -> read(page, rows));
     }
 
-    private static CompletionStage<List<Checkpoint.Row>> read(AsyncResultSet page, List<Checkpoint.Row> rows) {
+    private static CompletionStage<List<ProcessSnapshot.Row>> read(
+            AsyncResultSet page, List<ProcessSnapshot.Row> rows) {
         for (Row row : page.currentPage()) {
-            rows.add(new Checkpoint.Row(bytes(row, "key"), bytes(row, "row")));
+            rows.add(new ProcessSnapshot.Row(bytes(row, "key"), bytes(row, "row")));
         }
         return page.hasMorePages()
                 ? page.fetchNextPage().thenCompose(next -> read(next, rows))

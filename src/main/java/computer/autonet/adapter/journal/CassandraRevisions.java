@@ -2,7 +2,7 @@ package computer.autonet.adapter.journal;
 
 import com.datastax.oss.driver.api.core.cql.SimpleStatement;
 import com.typesafe.config.Config;
-import computer.autonet.port.Revisions;
+import computer.autonet.port.journal.Revisions;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;

@@ -1,6 +1,6 @@
 package computer.autonet.adapter.journal;
 
-import computer.autonet.port.Checkpoint;
+import computer.autonet.port.journal.ProcessSnapshot;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -29,7 +29,7 @@ abstract class CheckpointPlugin extends SnapshotStore {
 
     @Override
     public Future<Void> doSaveAsync(SnapshotMetadata metadata, Object snapshot) {
-        if (!(snapshot instanceof Checkpoint checkpoint)) {
+        if (!(snapshot instanceof ProcessSnapshot checkpoint)) {
             return FutureConverters.asScala(CompletableFuture.<Void>failedFuture(new IllegalArgumentException(
                     "only states of processes are kept here, not a " + snapshot.getClass())));
         }
@@ -87,7 +87,7 @@ abstract class CheckpointPlugin extends SnapshotStore {
             return store().rows(id)
                     .thenApply(rows -> Optional.of(SelectedSnapshot.create(
                             new SnapshotMetadata(id, head.number(), head.timestampMillis()),
-                            new Checkpoint.Kept(head.number(), head.rest(), rows))));
+                            new ProcessSnapshot.Kept(head.number(), head.rest(), rows))));
         }));
     }
 

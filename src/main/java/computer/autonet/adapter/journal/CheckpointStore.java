@@ -1,7 +1,7 @@
 package computer.autonet.adapter.journal;
 
 import computer.autonet.base.Bytes;
-import computer.autonet.port.Checkpoint;
+import computer.autonet.port.journal.ProcessSnapshot;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
@@ -26,7 +26,7 @@ interface CheckpointStore {
     CompletionStage<Optional<Head>> head(String id);
 
     /** Rows by rising key. Only who has just read the head may ask, since rows without one mean nothing. */
-    CompletionStage<List<Checkpoint.Row>> rows(String id);
+    CompletionStage<List<ProcessSnapshot.Row>> rows(String id);
 
     /** Changes rows, and sets the head or removes it, all or nothing. */
     CompletionStage<Void> write(String id, List<Change> changes, @Nullable Head head);

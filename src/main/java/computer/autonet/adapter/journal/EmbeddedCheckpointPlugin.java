@@ -2,7 +2,7 @@ package computer.autonet.adapter.journal;
 
 import com.typesafe.config.Config;
 import computer.autonet.base.Bytes;
-import computer.autonet.port.Checkpoint;
+import computer.autonet.port.journal.ProcessSnapshot;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -37,7 +37,7 @@ public final class EmbeddedCheckpointPlugin extends CheckpointPlugin implements 
     }
 
     @Override
-    public CompletionStage<List<Checkpoint.Row>> rows(String id) {
+    public CompletionStage<List<ProcessSnapshot.Row>> rows(String id) {
         return read(() -> log.stateRows(id));
     }
 

@@ -1,7 +1,7 @@
 package computer.autonet.adapter.journal;
 
 import com.typesafe.config.Config;
-import computer.autonet.port.Revisions;
+import computer.autonet.port.journal.Revisions;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;

@@ -4,7 +4,7 @@ import static computer.autonet.adapter.journal.JournalException.Reason.DAMAGED;
 import static computer.autonet.adapter.journal.JournalException.Reason.UNAVAILABLE;
 
 import computer.autonet.base.Bytes;
-import computer.autonet.port.Checkpoint;
+import computer.autonet.port.journal.ProcessSnapshot;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -146,15 +146,15 @@ public final class EventLog implements AutoCloseable {
     }
 
     /** All rows of a state by rising key. */
-    List<Checkpoint.Row> stateRows(String persistenceId) throws IOException {
+    List<ProcessSnapshot.Row> stateRows(String persistenceId) throws IOException {
         return reading(() -> {
-            List<Checkpoint.Row> rows = new ArrayList<>();
+            List<ProcessSnapshot.Row> rows = new ArrayList<>();
             byte[] first = EventKeys.stateRow(persistenceId, new byte[0]);
             byte[] end = EventKeys.afterAllRowsOf(persistenceId);
             try (RocksIterator it = db.newIterator()) {
                 for (it.seek(first); it.isValid() && Arrays.compareUnsigned(it.key(), end) < 0; it.next()) {
                     byte[] key = it.key();
-                    rows.add(new Checkpoint.Row(
+                    rows.add(new ProcessSnapshot.Row(
                             Bytes.of(Arrays.copyOfRange(key, first.length, key.length)), Bytes.of(it.value())));
                 }
                 it.status();

@@ -3,7 +3,7 @@ package computer.autonet.adapter.journal;
 import static computer.autonet.adapter.journal.JournalException.Reason.CONFLICT;
 import static computer.autonet.adapter.journal.JournalException.Reason.UNAVAILABLE;
 
-import computer.autonet.base.Newest;
+import computer.autonet.base.LruMap;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -65,7 +65,7 @@ final class GroupCommit implements AutoCloseable {
     private final Stored storedCount;
     private final Consumer<String> appended;
     private final BlockingQueue<Request> queue = new ArrayBlockingQueue<>(QUEUE);
-    private final Map<String, Long> highest = new Newest<>(REMEMBERED);
+    private final Map<String, Long> highest = new LruMap<>(REMEMBERED);
     /** Counters of which a group under way has raised the value; emptied after it. */
     private final Map<String, Long> raised = new HashMap<>();
 

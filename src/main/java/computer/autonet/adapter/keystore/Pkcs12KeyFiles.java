@@ -1,6 +1,6 @@
 package computer.autonet.adapter.keystore;
 
-import computer.autonet.port.KeyFiles;
+import computer.autonet.port.keys.KeyFiles;
 import java.nio.file.Path;
 
 /** Keystores as PKCS#12 files. */

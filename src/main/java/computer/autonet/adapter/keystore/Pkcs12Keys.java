@@ -1,8 +1,8 @@
 package computer.autonet.adapter.keystore;
 
-import computer.autonet.port.KeyFiles;
-import computer.autonet.port.KeysException;
-import computer.autonet.port.KeysException.Reason;
+import computer.autonet.port.keys.KeyFiles;
+import computer.autonet.port.keys.KeysException;
+import computer.autonet.port.keys.KeysException.Reason;
 import computer.autonet.protocol.crypto.SigningKey;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;

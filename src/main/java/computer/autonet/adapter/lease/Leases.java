@@ -1,7 +1,7 @@
 package computer.autonet.adapter.lease;
 
 import computer.autonet.adapter.journal.EventLog;
-import computer.autonet.port.Fencing;
+import computer.autonet.port.journal.Fencing;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Collection;

@@ -1,10 +1,10 @@
 package computer.autonet.adapter.metrics;
 
-import computer.autonet.port.Examples;
-import computer.autonet.port.ModelSpec;
-import computer.autonet.port.Trainer;
-import computer.autonet.port.TrainingPlan;
-import computer.autonet.port.TrainingPoint;
+import computer.autonet.port.training.Examples;
+import computer.autonet.port.training.ModelSpec;
+import computer.autonet.port.training.Trainer;
+import computer.autonet.port.training.TrainingPlan;
+import computer.autonet.port.training.TrainingPoint;
 import io.micrometer.core.instrument.Timer;
 import java.time.Duration;
 import java.util.concurrent.CompletionStage;

@@ -1,6 +1,6 @@
 package computer.autonet.adapter.metrics;
 
-import computer.autonet.port.Trainer;
+import computer.autonet.port.training.Trainer;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;

@@ -1,6 +1,6 @@
 package computer.autonet.adapter.training;
 
-import computer.autonet.port.TrainingPoint;
+import computer.autonet.port.training.TrainingPoint;
 
 /**
  * The optimiser Adam (Kingma and Ba 2015, arXiv 1412.6980) on a flat vector, with the paper's constants, a fixed rate

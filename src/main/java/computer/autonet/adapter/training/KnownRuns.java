@@ -2,12 +2,12 @@ package computer.autonet.adapter.training;
 
 import computer.autonet.base.Hash;
 import computer.autonet.base.Tables;
-import computer.autonet.port.Examples;
-import computer.autonet.port.ModelSpec;
-import computer.autonet.port.ModelSpec.Architecture;
-import computer.autonet.port.Trainer.Watcher;
-import computer.autonet.port.TrainingException;
-import computer.autonet.port.TrainingPlan;
+import computer.autonet.port.training.Examples;
+import computer.autonet.port.training.ModelSpec;
+import computer.autonet.port.training.ModelSpec.Architecture;
+import computer.autonet.port.training.Trainer.Watcher;
+import computer.autonet.port.training.TrainingException;
+import computer.autonet.port.training.TrainingPlan;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.SplittableRandom;

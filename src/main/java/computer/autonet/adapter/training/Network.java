@@ -7,7 +7,7 @@ import ai.djl.nn.Activation;
 import ai.djl.nn.convolutional.Conv2d;
 import ai.djl.nn.core.Linear;
 import ai.djl.nn.pooling.Pool;
-import computer.autonet.port.ModelSpec;
+import computer.autonet.port.training.ModelSpec;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;

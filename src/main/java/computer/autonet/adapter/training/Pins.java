@@ -1,6 +1,6 @@
 package computer.autonet.adapter.training;
 
-import computer.autonet.port.TrainingException;
+import computer.autonet.port.training.TrainingException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

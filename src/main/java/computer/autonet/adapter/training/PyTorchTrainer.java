@@ -1,11 +1,11 @@
 package computer.autonet.adapter.training;
 
-import computer.autonet.port.Examples;
-import computer.autonet.port.ModelSpec;
-import computer.autonet.port.Trainer;
-import computer.autonet.port.TrainingException;
-import computer.autonet.port.TrainingPlan;
-import computer.autonet.port.TrainingPoint;
+import computer.autonet.port.training.Examples;
+import computer.autonet.port.training.ModelSpec;
+import computer.autonet.port.training.Trainer;
+import computer.autonet.port.training.TrainingException;
+import computer.autonet.port.training.TrainingPlan;
+import computer.autonet.port.training.TrainingPoint;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.ArrayBlockingQueue;

@@ -4,16 +4,16 @@ import ai.djl.engine.Engine;
 import ai.djl.ndarray.NDArray;
 import ai.djl.ndarray.NDManager;
 import computer.autonet.base.Hash;
-import computer.autonet.port.Examples;
-import computer.autonet.port.ModelSpec;
-import computer.autonet.port.Trace;
-import computer.autonet.port.Trainer.Measured;
-import computer.autonet.port.Trainer.Predicted;
-import computer.autonet.port.Trainer.Trained;
-import computer.autonet.port.Trainer.Watcher;
-import computer.autonet.port.TrainingException;
-import computer.autonet.port.TrainingPlan;
-import computer.autonet.port.TrainingPoint;
+import computer.autonet.port.training.Examples;
+import computer.autonet.port.training.ModelSpec;
+import computer.autonet.port.training.Trace;
+import computer.autonet.port.training.Trainer.Measured;
+import computer.autonet.port.training.Trainer.Predicted;
+import computer.autonet.port.training.Trainer.Trained;
+import computer.autonet.port.training.Trainer.Watcher;
+import computer.autonet.port.training.TrainingException;
+import computer.autonet.port.training.TrainingPlan;
+import computer.autonet.port.training.TrainingPoint;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
@@ -69,7 +69,7 @@ final class TorchEngine {
     }
 
     Trained train(Network network, TrainingPlan recipe, float[] base, Examples examples, Watcher watcher) {
-        var run = new Run(engine, network, recipe, TrainingPoint.start(base), examples);
+        var run = new TorchRun(engine, network, recipe, TrainingPoint.start(base), examples);
         var points = new ArrayList<Hash>();
         TrainingPoint point = TrainingPoint.start(base);
         points.add(point.root());
@@ -90,7 +90,7 @@ final class TorchEngine {
     }
 
     TrainingPoint advance(Network network, TrainingPlan recipe, TrainingPoint from, Examples examples) {
-        var run = new Run(engine, network, recipe, from, examples);
+        var run = new TorchRun(engine, network, recipe, from, examples);
         try (NDManager manager = engine.newBaseManager()) {
             run.toNextPoint(manager);
         }
@@ -101,7 +101,7 @@ final class TorchEngine {
     Duration stepTime(Network network, TrainingPlan recipe) {
         ModelSpec model = recipe.model();
         var blank = Examples.of(model.rows(), model.cols(), model.classes(), 1, new byte[1], new byte[model.pixels()]);
-        var run = new Run(engine, network, recipe, TrainingPoint.start(network.initial(0)), blank);
+        var run = new TorchRun(engine, network, recipe, TrainingPoint.start(network.initial(0)), blank);
         ThreadMXBean threads = ManagementFactory.getThreadMXBean();
         long began = threads.getCurrentThreadCpuTime();
         long shortest = Long.MAX_VALUE;

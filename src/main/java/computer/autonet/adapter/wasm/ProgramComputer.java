@@ -50,7 +50,7 @@ final class ProgramComputer {
 
     private PageHashes hashes;
 
-    ProgramComputer(Code code) {
+    ProgramComputer(CompiledModule code) {
         this.instance = code.instance();
         this.memory = (PagedMemory) instance.memory();
         this.gas = instance.exports().global(Meter.GAS);
@@ -65,11 +65,11 @@ final class ProgramComputer {
     /** Has the program begin, which it does once. */
     Returned begin(byte[] process, long limit) {
         return guarded(limit, () -> {
-            if (Code.has(instance, Code.INITIALIZE)) {
-                instance.export(Code.INITIALIZE).apply();
+            if (CompiledModule.has(instance, CompiledModule.INITIALIZE)) {
+                instance.export(CompiledModule.INITIALIZE).apply();
             }
-            if (Code.has(instance, Code.START)) {
-                instance.export(Code.START).apply(given(process), process.length);
+            if (CompiledModule.has(instance, CompiledModule.START)) {
+                instance.export(CompiledModule.START).apply(given(process), process.length);
             }
             return Bytes.EMPTY;
         });
@@ -79,7 +79,7 @@ final class ProgramComputer {
     Answer handle(byte[] message, long limit) {
         State before = state();
         Returned returned = guarded(limit, () -> {
-            ExportFunction handle = instance.export(Code.HANDLE);
+            ExportFunction handle = instance.export(CompiledModule.HANDLE);
             long reply = handle.apply(given(message), message.length)[0];
             int size = (int) reply;
             if (size < 0 || size > MOST_REPLY) {
@@ -98,7 +98,7 @@ final class ProgramComputer {
     }
 
     private int given(byte[] bytes) {
-        int address = (int) instance.export(Code.ALLOCATE).apply(bytes.length)[0];
+        int address = (int) instance.export(CompiledModule.ALLOCATE).apply(bytes.length)[0];
         memory.write(address, bytes, 0, bytes.length);
         return address;
     }

@@ -107,7 +107,7 @@ public final class Programs implements Evaluator {
     /** What was computed last for a program: hosts and auditors in one JVM ask the same. */
     private record Done(long from, Hash before, Object result, long sinceNanos) {}
 
-    /** Compiled for the whole JVM: a {@link Code}, or why there can be none. */
+    /** Compiled for the whole JVM: a {@link CompiledModule}, or why there can be none. */
     private static final Map<BlobId, CompletableFuture<Object>> CODES = new LinkedHashMap<>(16, 0.75f, true);
 
     /** Where compiled modules outlive the JVM. */
@@ -192,7 +192,7 @@ public final class Programs implements Evaluator {
 
     private static String unfit(Bytes module) {
         try {
-            var unused = Code.interpreted(module.toArray());
+            var unused = CompiledModule.interpreted(module.toArray());
             return "";
         } catch (UnusableModule e) {
             return String.valueOf(e.getMessage());
@@ -216,7 +216,7 @@ public final class Programs implements Evaluator {
         if (code instanceof UnusableModule unusable) {
             return unusable(run, unusable);
         }
-        ProgramComputer computer = computer((Code) code, state, most, shelf);
+        ProgramComputer computer = computer((CompiledModule) code, state, most, shelf);
         List<Answer> answers = new ArrayList<>();
         long gas = 0;
         long bytes = 0;
@@ -281,14 +281,14 @@ public final class Programs implements Evaluator {
         long limit = letter.gas();
         long begun = 0;
         if (nonce == 0) {
-            ProgramComputer.Returned begin = computer.begin(Letters.process(state), Math.min(limit, most));
+            ProgramComputer.Returned begin = computer.begin(AoMessages.process(state), Math.min(limit, most));
             requireEnd(begin.fault(), limit, most);
             if (!begin.fault().isEmpty()) {
                 return Answer.failed(begin.gas(), begin.fault());
             }
             begun = begin.gas();
         }
-        Optional<Inference> inference = Inference.of(state, letter);
+        Optional<ProgramInference> inference = ProgramInference.of(state, letter);
         if (inference.isPresent()) {
             begun += inference.get().gas();
             if (begun > limit) {
@@ -296,7 +296,7 @@ public final class Programs implements Evaluator {
             }
             letter = inference.get().read(shelf);
         }
-        Answer answer = computer.handle(Letters.message(state, nonce, letter), Math.min(limit - begun, most));
+        Answer answer = computer.handle(AoMessages.message(state, nonce, letter), Math.min(limit - begun, most));
         requireEnd(answer.fault(), limit - begun, most);
         return new Answer(
                 answer.gas() + begun, answer.fault(), answer.reply(), answer.undone(), answer.posts(), answer.births());
@@ -314,8 +314,8 @@ public final class Programs implements Evaluator {
         if (code instanceof UnusableModule unusable) {
             return Answer.failed(0, "MODULE_UNUSABLE: " + unusable.getMessage()).json();
         }
-        byte[] message = Letters.question(state, trial.message());
-        ProgramComputer computer = computer((Code) code, state, most, shelf);
+        byte[] message = AoMessages.question(state, trial.message());
+        ProgramComputer computer = computer((CompiledModule) code, state, most, shelf);
         Answer answer = computer.trying(() -> computer.handle(message, Math.min(TRIAL_GAS, most)));
         rest(state.self(), new Resting(computer, state.answered(), state.root()));
         requireEnd(answer.fault(), TRIAL_GAS, most);
@@ -344,7 +344,7 @@ public final class Programs implements Evaluator {
                 .orElseThrow(() -> new AbsentException(
                         "the module " + module + " is not at hand: publish it with 'autonet program publish'"));
         try {
-            return Code.compiled(bytes.toArray(), compiled);
+            return CompiledModule.compiled(bytes.toArray(), compiled);
         } catch (UnusableModule e) {
             return e;
         }
@@ -370,7 +370,7 @@ public final class Programs implements Evaluator {
     // Computers
 
     /** One that has seen all messages before the first without an answer. Nobody else has it until it rests again. */
-    private ProgramComputer computer(Code code, ProgramState state, long most, Shelf shelf) {
+    private ProgramComputer computer(CompiledModule code, ProgramState state, long most, Shelf shelf) {
         Resting ready = wake(state.self());
         long imaged = state.image().map(Image::next).orElse(0L);
         if (ready != null

@@ -1,7 +1,7 @@
 package computer.autonet.adapter.work;
 
 import computer.autonet.adapter.disk.WholeFile;
-import computer.autonet.port.SnapshotStore;
+import computer.autonet.port.journal.SnapshotStore;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;

@@ -1,6 +1,6 @@
 package computer.autonet.adapter.work;
 
-import computer.autonet.port.WorkStore;
+import computer.autonet.port.training.WorkStore;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;

@@ -3,7 +3,7 @@ package computer.autonet.app.bench;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import computer.autonet.app.settings.UserError;
-import computer.autonet.cli.OutputOptions;
+import computer.autonet.cli.common.OutputOptions;
 import computer.autonet.protocol.law.Unit;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -53,8 +53,8 @@ public final class BenchCommand implements Callable<Integer> {
     /** Made when they are asked for: the program's help needs none of them. */
     private List<Benchmark> all() {
         return List.of(
-                new Submitting(false),
-                new Submitting(true),
+                new SubmitBenchmark(false),
+                new SubmitBenchmark(true),
                 new OneProcess(),
                 new Rows(),
                 new Yuma(),

@@ -1,12 +1,12 @@
 package computer.autonet.app.bench;
 
 import computer.autonet.base.Hash;
-import computer.autonet.port.Examples;
-import computer.autonet.port.ModelSpec;
-import computer.autonet.port.Trace;
-import computer.autonet.port.Trainer;
-import computer.autonet.port.TrainingPlan;
-import computer.autonet.port.TrainingPoint;
+import computer.autonet.port.training.Examples;
+import computer.autonet.port.training.ModelSpec;
+import computer.autonet.port.training.Trace;
+import computer.autonet.port.training.Trainer;
+import computer.autonet.port.training.TrainingPlan;
+import computer.autonet.port.training.TrainingPoint;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;

@@ -10,14 +10,14 @@ import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
-import computer.autonet.engine.work.Recipes;
-import computer.autonet.engine.work.Repetition;
-import computer.autonet.engine.work.ShownRun;
-import computer.autonet.port.Examples;
-import computer.autonet.port.ModelSpec;
-import computer.autonet.port.Trainer;
-import computer.autonet.port.TrainingPlan;
-import computer.autonet.port.TrainingPoint;
+import computer.autonet.engine.work.training.OpenedTrace;
+import computer.autonet.engine.work.training.Recipes;
+import computer.autonet.engine.work.training.TrainingReplay;
+import computer.autonet.port.training.Examples;
+import computer.autonet.port.training.ModelSpec;
+import computer.autonet.port.training.Trainer;
+import computer.autonet.port.training.TrainingPlan;
+import computer.autonet.port.training.TrainingPoint;
 import computer.autonet.protocol.crypto.NativeBulk;
 import computer.autonet.protocol.crypto.Salt;
 import computer.autonet.protocol.crypto.Sealing;
@@ -107,7 +107,7 @@ final class Replaying implements Benchmark {
         private final int segments;
         private final Parameters base;
         private final Sealed shared;
-        private final Repetition.Claim claim;
+        private final TrainingReplay.Claim claim;
         private final List<Shown> shown = new ArrayList<>();
 
         /** @param samples a divisor of the number of segments */
@@ -119,7 +119,7 @@ final class Replaying implements Benchmark {
             this.segments = Recipes.toProject(plan).segments();
             this.base = Parameters.of(trainer.initial(plan.model(), 1));
             this.shared = Sealed.of(data.toBytes());
-            ShownRun run = await(ShownRun.of(
+            OpenedTrace run = await(OpenedTrace.of(
                     TrainingPoint.start(base.toArray()),
                     segments,
                     IntStream.range(0, segments).boxed().toList(),
@@ -132,7 +132,7 @@ final class Replaying implements Benchmark {
                     new BlobId(any),
                     Parameters.of(run.last().parameters()).id(),
                     any);
-            this.claim = new Repetition.Claim(
+            this.claim = new TrainingReplay.Claim(
                     task,
                     update,
                     Commitments.update(
@@ -175,9 +175,9 @@ final class Replaying implements Benchmark {
 
         private void check(Shown sample) {
             Examples read = Examples.parse(shared.open());
-            Repetition.Finding found = await(Repetition.ofSample(
+            TrainingReplay.Finding found = await(TrainingReplay.ofSample(
                     claim, plan, base, read, sample.places(), sample.run().open(), trainer, ForkJoinPool.commonPool()));
-            if (!read.root().equals(data.root()) || found != Repetition.Finding.STANDS) {
+            if (!read.root().equals(data.root()) || found != TrainingReplay.Finding.STANDS) {
                 throw new IllegalStateException("honest work does not stand: " + found);
             }
         }

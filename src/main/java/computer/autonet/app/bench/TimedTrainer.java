@@ -1,10 +1,10 @@
 package computer.autonet.app.bench;
 
-import computer.autonet.port.Examples;
-import computer.autonet.port.ModelSpec;
-import computer.autonet.port.Trainer;
-import computer.autonet.port.TrainingPlan;
-import computer.autonet.port.TrainingPoint;
+import computer.autonet.port.training.Examples;
+import computer.autonet.port.training.ModelSpec;
+import computer.autonet.port.training.Trainer;
+import computer.autonet.port.training.TrainingPlan;
+import computer.autonet.port.training.TrainingPoint;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumMap;

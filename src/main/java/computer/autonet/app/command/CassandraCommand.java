@@ -2,9 +2,9 @@ package computer.autonet.app.command;
 
 import computer.autonet.adapter.cassandra.CassandraServer;
 import computer.autonet.app.settings.UserError;
-import computer.autonet.cli.CliException;
-import computer.autonet.cli.OutputOptions;
-import computer.autonet.cli.Report;
+import computer.autonet.cli.common.CliException;
+import computer.autonet.cli.common.OutputOptions;
+import computer.autonet.cli.common.Report;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,8 +1,8 @@
 package computer.autonet.app.command;
 
-import computer.autonet.app.node.Job;
 import computer.autonet.app.settings.UserError;
-import computer.autonet.cli.Topic;
+import computer.autonet.app.work.ParticipantConfig;
+import computer.autonet.cli.common.Topic;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -48,7 +48,7 @@ final class DataOptions {
      *
      * @throws UserError if the share cannot be read
      */
-    Optional<Job.Data> data() {
+    Optional<ParticipantConfig.Data> data() {
         if (set == null) {
             return Optional.empty();
         }
@@ -56,7 +56,7 @@ final class DataOptions {
         if (!parts.matches()) {
             throw new UserError("FLAG_INVALID", "--share " + share, "write I/N such as 0/3");
         }
-        return Optional.of(
-                new Job.Data(set, seed, Integer.parseInt(parts.group(1)), Integer.parseInt(parts.group(2)), split));
+        return Optional.of(new ParticipantConfig.Data(
+                set, seed, Integer.parseInt(parts.group(1)), Integer.parseInt(parts.group(2)), split));
     }
 }

@@ -2,15 +2,15 @@ package computer.autonet.app.command;
 
 import com.typesafe.config.Config;
 import computer.autonet.adapter.keystore.Pkcs12KeyFiles;
-import computer.autonet.app.node.Console;
-import computer.autonet.app.node.LogForm;
+import computer.autonet.app.log.LogOptions;
+import computer.autonet.app.log.TerminalLog;
 import computer.autonet.app.node.Provider;
-import computer.autonet.app.node.TerminalLog;
 import computer.autonet.app.settings.Settings;
-import computer.autonet.cli.GatewayAddress;
-import computer.autonet.cli.GrpcConnector;
-import computer.autonet.cli.OutputOptions;
-import computer.autonet.cli.SignerOptions;
+import computer.autonet.app.work.Console;
+import computer.autonet.cli.common.GatewayAddress;
+import computer.autonet.cli.common.GrpcConnector;
+import computer.autonet.cli.common.OutputOptions;
+import computer.autonet.cli.common.SignerOptions;
 import computer.autonet.client.RemoteGateway;
 import computer.autonet.protocol.crypto.SigningKey;
 import java.nio.file.Path;
@@ -56,7 +56,7 @@ public final class ProvideCommand implements Callable<Integer> {
     public Integer call() {
         Config config =
                 NodeCommand.OWN_ORDER.withFallback(Settings.load(Settings.parseFile(file), Map.of(), System.getenv()));
-        LogForm.of(config).toTerminal();
+        LogOptions.of(config).toTerminal();
         SigningKey key = signer.open(new Pkcs12KeyFiles()).signer(signer.name());
         var console = new Console(output);
         try (RemoteGateway remote = GrpcConnector.open(gateway, PATIENCE)) {

@@ -1,8 +1,8 @@
 package computer.autonet.app.command;
 
 import computer.autonet.base.HostPort;
-import computer.autonet.cli.GatewayAddress;
-import computer.autonet.cli.GrpcConnector;
+import computer.autonet.cli.common.GatewayAddress;
+import computer.autonet.cli.common.GrpcConnector;
 import computer.autonet.client.NetworkClient;
 import computer.autonet.client.RemoteGateway;
 import computer.autonet.client.Witness;
@@ -43,14 +43,14 @@ final class RemoteNode implements AutoCloseable {
         var unused = looks.scheduleWithFixedDelay(this::look, 0, LOOK.toMillis(), TimeUnit.MILLISECONDS);
     }
 
-    /** @throws computer.autonet.cli.CliException if nothing listens there */
+    /** @throws computer.autonet.cli.common.CliException if nothing listens there */
     static RemoteNode connect(HostPort address) {
         return connect(GatewayAddress.of(address), Witness.NONE);
     }
 
     /**
      * @param witness hears what the node shows of logs
-     * @throws computer.autonet.cli.CliException if nothing listens there
+     * @throws computer.autonet.cli.common.CliException if nothing listens there
      */
     static RemoteNode connect(GatewayAddress place, Witness witness) {
         return new RemoteNode(GrpcConnector.open(place, ANSWER), witness);

@@ -5,16 +5,16 @@ import computer.autonet.app.settings.UserError;
 import computer.autonet.base.Identity;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
-import computer.autonet.cli.GatewayOptions;
-import computer.autonet.cli.GrpcConnector;
-import computer.autonet.cli.OutputOptions;
-import computer.autonet.cli.Report;
-import computer.autonet.cli.Session;
-import computer.autonet.engine.work.OwnRepetition;
-import computer.autonet.engine.work.RevealedWork;
-import computer.autonet.engine.work.TaskHistory;
-import computer.autonet.port.Examples;
-import computer.autonet.port.Trainer;
+import computer.autonet.cli.common.GatewayOptions;
+import computer.autonet.cli.common.GrpcConnector;
+import computer.autonet.cli.common.OutputOptions;
+import computer.autonet.cli.common.Report;
+import computer.autonet.cli.common.Session;
+import computer.autonet.engine.work.training.IndependentReplay;
+import computer.autonet.engine.work.training.RevealedWork;
+import computer.autonet.engine.work.training.TaskHistory;
+import computer.autonet.port.training.Examples;
+import computer.autonet.port.training.Trainer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -90,7 +90,8 @@ public final class RepeatCommand implements Callable<Integer> {
             output.progress("repeating " + Report.count(work.terms().recipe().steps(), "step") + " on "
                     + Report.count(examples.count(), "image"));
             // Not by the session: a training may take longer than an answer.
-            OwnRepetition.Result result = new OwnRepetition(session.client(), trainer.get(), ForkJoinPool.commonPool())
+            IndependentReplay.Result result = new IndependentReplay(
+                            session.client(), trainer.get(), ForkJoinPool.commonPool())
                     .of(work, examples, progress())
                     .toCompletableFuture()
                     .join();
@@ -98,7 +99,7 @@ public final class RepeatCommand implements Callable<Integer> {
         }
     }
 
-    private int conclude(RevealedWork work, OwnRepetition.Result result) {
+    private int conclude(RevealedWork work, IndependentReplay.Result result) {
         output.print(report(work, result));
         if (result.repeats()) {
             return 0;
@@ -133,15 +134,15 @@ public final class RepeatCommand implements Callable<Integer> {
         };
     }
 
-    private static Report report(RevealedWork work, OwnRepetition.Result result) {
+    private static Report report(RevealedWork work, IndependentReplay.Result result) {
         return new Report()
                 .with("task", work.task())
                 .with("solver", work.update().solver())
                 .with("data", work.pledge())
                 .with("revealed update", work.update().plaintext())
-                .with("repeated update", result.made().map(OwnRepetition.Made::update))
+                .with("repeated update", result.made().map(IndependentReplay.Made::update))
                 .with("revealed trace", work.trace())
-                .with("repeated trace", result.made().map(OwnRepetition.Made::trace))
+                .with("repeated trace", result.made().map(IndependentReplay.Made::trace))
                 .with(
                         "update repeats",
                         result.made()

@@ -1,7 +1,7 @@
 package computer.autonet.app.command;
 
 import computer.autonet.audit.Backup;
-import computer.autonet.cli.OutputOptions;
+import computer.autonet.cli.common.OutputOptions;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;

@@ -1,8 +1,8 @@
 package computer.autonet.app.command;
 
 import computer.autonet.audit.Backup;
-import computer.autonet.cli.OutputOptions;
-import computer.autonet.cli.Report;
+import computer.autonet.cli.common.OutputOptions;
+import computer.autonet.cli.common.Report;
 import computer.autonet.protocol.program.ProgramState;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;

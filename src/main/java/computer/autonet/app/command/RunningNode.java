@@ -3,29 +3,29 @@ package computer.autonet.app.command;
 import com.typesafe.config.Config;
 import computer.autonet.adapter.work.SnapshotFile;
 import computer.autonet.adapter.work.WorkFolder;
-import computer.autonet.app.node.Console;
-import computer.autonet.app.node.CountingListener;
+import computer.autonet.app.log.TerminalLog;
 import computer.autonet.app.node.CutOffException;
-import computer.autonet.app.node.Job;
 import computer.autonet.app.node.JoinNotice;
 import computer.autonet.app.node.Membership;
 import computer.autonet.app.node.Node;
 import computer.autonet.app.node.NodeKeystore;
-import computer.autonet.app.node.ProjectWork;
-import computer.autonet.app.node.Targets;
-import computer.autonet.app.node.TerminalLog;
 import computer.autonet.app.node.TurnedAway;
 import computer.autonet.app.node.WatchedChain;
-import computer.autonet.app.node.WorkReporter;
 import computer.autonet.app.settings.UserError;
+import computer.autonet.app.work.Console;
+import computer.autonet.app.work.CountingListener;
+import computer.autonet.app.work.ParticipantConfig;
+import computer.autonet.app.work.ProjectTargets;
+import computer.autonet.app.work.ProjectWork;
+import computer.autonet.app.work.WorkReporter;
 import computer.autonet.base.HostPort;
-import computer.autonet.cli.CliException;
-import computer.autonet.cli.OutputOptions;
-import computer.autonet.cli.Report;
+import computer.autonet.cli.common.CliException;
+import computer.autonet.cli.common.OutputOptions;
+import computer.autonet.cli.common.Report;
 import computer.autonet.engine.awareness.ChainHead;
 import computer.autonet.engine.governance.Certifier;
 import computer.autonet.engine.work.WorkEngine;
-import computer.autonet.port.Trainer;
+import computer.autonet.port.training.Trainer;
 import computer.autonet.protocol.crypto.NativeBulk;
 import computer.autonet.protocol.genesis.Genesis;
 import java.net.InetSocketAddress;
@@ -52,13 +52,18 @@ final class RunningNode {
 
     private final Config config;
     private final Genesis genesis;
-    private final List<Job> jobs;
-    private final Targets targets;
+    private final List<ParticipantConfig> jobs;
+    private final ProjectTargets targets;
     private final Console console;
     private final OutputOptions output;
 
     RunningNode(
-            Config config, Genesis genesis, List<Job> jobs, Targets targets, Console console, OutputOptions output) {
+            Config config,
+            Genesis genesis,
+            List<ParticipantConfig> jobs,
+            ProjectTargets targets,
+            Console console,
+            OutputOptions output) {
         this.config = config;
         this.genesis = genesis;
         this.jobs = jobs;
@@ -213,7 +218,7 @@ final class RunningNode {
 
     /** What people need to reach it, a line each; one object in JSON. */
     private void tell(Node node) {
-        for (Job job : jobs) {
+        for (ParticipantConfig job : jobs) {
             var unused = NodeKeystore.signer(node.keys(), job.identity());
         }
         String name = config.getString("autonet.name");
@@ -232,7 +237,10 @@ final class RunningNode {
         node.operator().ifPresent(at -> lines.put("operator", text(at)));
         node.metricsAddress().ifPresent(at -> lines.put("metrics", "http://" + text(at) + "/metrics"));
         if (!jobs.isEmpty()) {
-            lines.put("work", String.join(", ", jobs.stream().map(Job::identity).toList()));
+            lines.put(
+                    "work",
+                    String.join(
+                            ", ", jobs.stream().map(ParticipantConfig::identity).toList()));
         }
         if (output.json()) {
             var report = new Report()

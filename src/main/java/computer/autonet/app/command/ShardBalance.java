@@ -1,6 +1,6 @@
 package computer.autonet.app.command;
 
-import computer.autonet.cli.Report;
+import computer.autonet.cli.common.Report;
 import computer.autonet.v1.ClusterMember;
 import computer.autonet.v1.GetClusterResponse;
 import computer.autonet.v1.HostedShard;

@@ -1,7 +1,7 @@
 package computer.autonet.app.command;
 
 import computer.autonet.app.settings.UserError;
-import computer.autonet.cli.OutputOptions;
+import computer.autonet.cli.common.OutputOptions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

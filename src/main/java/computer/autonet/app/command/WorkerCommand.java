@@ -4,28 +4,28 @@ import computer.autonet.adapter.keystore.Pkcs12KeyFiles;
 import computer.autonet.adapter.training.PyTorchTrainer;
 import computer.autonet.adapter.work.SnapshotFile;
 import computer.autonet.adapter.work.WorkFolder;
-import computer.autonet.app.node.Console;
-import computer.autonet.app.node.Job;
-import computer.autonet.app.node.ProjectWork;
-import computer.autonet.app.node.TerminalLog;
-import computer.autonet.app.node.WorkReporter;
+import computer.autonet.app.log.TerminalLog;
 import computer.autonet.app.settings.UserError;
+import computer.autonet.app.work.Console;
+import computer.autonet.app.work.ParticipantConfig;
+import computer.autonet.app.work.ProjectWork;
+import computer.autonet.app.work.WorkReporter;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
-import computer.autonet.cli.GatewayAddress;
-import computer.autonet.cli.OutputOptions;
-import computer.autonet.cli.Parse;
-import computer.autonet.cli.SignerOptions;
+import computer.autonet.cli.common.GatewayAddress;
+import computer.autonet.cli.common.OutputOptions;
+import computer.autonet.cli.common.Parse;
+import computer.autonet.cli.common.SignerOptions;
 import computer.autonet.client.NetworkClient;
 import computer.autonet.client.Timer;
 import computer.autonet.engine.governance.CertifiedPast;
 import computer.autonet.engine.governance.Certifier;
 import computer.autonet.engine.work.Stake;
 import computer.autonet.engine.work.WorkEngine;
-import computer.autonet.port.KeyFiles;
+import computer.autonet.port.keys.KeyFiles;
 import computer.autonet.protocol.crypto.NativeBulk;
 import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.project.Member;
@@ -104,7 +104,7 @@ public final class WorkerCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        Job job = job();
+        ParticipantConfig job = job();
         job.requireReadable();
         ProcessId target = Parse.process(Kind.PROJECT, project);
         KeyFiles.Store keys = signer.open(new Pkcs12KeyFiles());
@@ -273,10 +273,10 @@ public final class WorkerCommand implements Callable<Integer> {
         }
     }
 
-    private Job job() {
-        Role parsed = Job.role(role);
-        Stake locked = stake == null ? Stake.USUAL : Job.stake(stake);
-        return Job.of(parsed, signer.name(), locked, data.data());
+    private ParticipantConfig job() {
+        Role parsed = ParticipantConfig.role(role);
+        Stake locked = stake == null ? Stake.USUAL : ParticipantConfig.stake(stake);
+        return ParticipantConfig.of(parsed, signer.name(), locked, data.data());
     }
 
     /** Prints events, and ends the worker with its project. */

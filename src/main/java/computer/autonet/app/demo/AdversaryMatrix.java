@@ -2,9 +2,9 @@ package computer.autonet.app.demo;
 
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import computer.autonet.cli.Folders;
+import computer.autonet.cli.common.Folders;
 import computer.autonet.engine.adversary.Behaviour;
-import computer.autonet.port.Trainer;
+import computer.autonet.port.training.Trainer;
 import computer.autonet.protocol.role.Role;
 import java.io.IOException;
 import java.io.OutputStream;

@@ -1,7 +1,7 @@
 package computer.autonet.app.demo;
 
 import computer.autonet.base.Amount;
-import computer.autonet.cli.CliException;
+import computer.autonet.cli.common.CliException;
 import computer.autonet.codec.SealedEntry;
 import computer.autonet.protocol.process.Event;
 import computer.autonet.protocol.project.Earning;

@@ -10,7 +10,7 @@ import java.util.function.Predicate;
 final class Caught {
     private Caught() {}
 
-    static String by(List<RoundSummary> rounds, Cast.Player player, Attempts.Balance balance) {
+    static String by(List<RoundSummary> rounds, DemoParticipants.Player player, Attempts.Balance balance) {
         var key = new MemberKey(player.role(), player.identity());
         if (any(rounds, round -> round.wrong().contains(key))) {
             return switch (player.role()) {

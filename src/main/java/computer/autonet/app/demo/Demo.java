@@ -18,13 +18,13 @@ import computer.autonet.base.Hash;
 import computer.autonet.base.HostPort;
 import computer.autonet.base.ProcessId;
 import computer.autonet.base.Tables;
-import computer.autonet.cli.GatewayLogSource;
-import computer.autonet.cli.Program;
-import computer.autonet.cli.Report;
+import computer.autonet.cli.common.GatewayLogSource;
+import computer.autonet.cli.common.Program;
+import computer.autonet.cli.common.Report;
 import computer.autonet.engine.governance.Certifier;
 import computer.autonet.engine.work.WorkEngine;
-import computer.autonet.port.Trainer;
-import computer.autonet.port.TrainingPlan;
+import computer.autonet.port.training.Trainer;
+import computer.autonet.port.training.TrainingPlan;
 import computer.autonet.protocol.committee.CommitteeState;
 import computer.autonet.protocol.crypto.NativeBulk;
 import computer.autonet.protocol.genesis.Genesis;
@@ -62,7 +62,7 @@ final class Demo {
     /** Silence of an adversary costs a whole reveal or open phase, so these are short; the others end early. */
     private static final PhaseTimes SHORT_PHASES = new PhaseTimes(15_000, 60_000, 5_000, 30_000, 5_000, 15_000);
 
-    private static final PhaseTimes PHASES = PhaseTimes.each(Cast.PATIENCE.toMillis());
+    private static final PhaseTimes PHASES = PhaseTimes.each(DemoParticipants.PATIENCE.toMillis());
 
     private final DemoOptions options;
     private final Screen screen;
@@ -111,10 +111,11 @@ final class Demo {
      */
     void run(Consumer<DemoResult> report) throws IOException, InterruptedException {
         begin(DemoRun.Part.START);
-        Lesson lesson = Lesson.of(
+        TrainingScenario lesson = TrainingScenario.of(
                         options.dataset, options.model, options.split, options.solvers, options.rounds, options.seed)
                 .stretched(options.stretch);
-        var cast = new Cast(options.seed, options.solvers, options.coordinators, options.parsedAdversaries());
+        var cast =
+                new DemoParticipants(options.seed, options.solvers, options.coordinators, options.parsedAdversaries());
         Config config = config();
         Node.check(config);
         claimDataDir(options.fingerprint(lesson));
@@ -200,7 +201,7 @@ final class Demo {
         }
     }
 
-    private DemoResult run(Node node, Lesson lesson, Cast cast, CompletionStage<Void> able)
+    private DemoResult run(Node node, TrainingScenario lesson, DemoParticipants cast, CompletionStage<Void> able)
             throws IOException, InterruptedException {
         screen.line("network %s, gateway %s", node.genesis().networkId().brief(), gateway(node));
         screen.line("watch it at %s", console(node));
@@ -250,7 +251,7 @@ final class Demo {
     }
 
     /** Founds and funds the project, unless this folder's journal has it already. */
-    private ProcessId project(Node node, Lesson lesson, Cast cast) throws IOException {
+    private ProcessId project(Node node, TrainingScenario lesson, DemoParticipants cast) throws IOException {
         Path file = projectFile();
         if (Files.exists(file)) {
             screen.line("resuming from the journal");
@@ -266,7 +267,7 @@ final class Demo {
     }
 
     /** WORK-25: with many solvers or steps the usual phases are too short. Twice what a seat asks for, since speeds vary. */
-    private PhaseTimes withTimeToTrain(PhaseTimes usual, Lesson lesson, Cast cast) {
+    private PhaseTimes withTimeToTrain(PhaseTimes usual, TrainingScenario lesson, DemoParticipants cast) {
         long steps = (long) cast.ready(Role.SOLVER) * lesson.recipe().steps();
         long millis = trainer.stepTime(lesson.recipe())
                 .toCompletableFuture()
@@ -283,7 +284,12 @@ final class Demo {
     }
 
     private DemoResult finish(
-            Node node, Lesson lesson, Cast cast, ProcessId project, Attempts attempts, List<DemoResult.Round> rounds)
+            Node node,
+            TrainingScenario lesson,
+            DemoParticipants cast,
+            ProcessId project,
+            Attempts attempts,
+            List<DemoResult.Round> rounds)
             throws IOException {
         begin(DemoRun.Part.CENTRAL);
         screen.status("training centrally with the same number of steps, for comparison");
@@ -298,7 +304,7 @@ final class Demo {
         CommitteeState committee =
                 node.client().committee().toCompletableFuture().join().state();
         List<DemoResult.Participant> participants = new ArrayList<>();
-        for (Cast.Player player : cast.players()) {
+        for (DemoParticipants.Player player : cast.players()) {
             Attempts.Balance balance = attempts.balance(new MemberKey(player.role(), player.identity()));
             Amount withheld = withheld(committee, node.genesis().law(), player);
             participants.add(new DemoResult.Participant(
@@ -346,14 +352,14 @@ final class Demo {
     }
 
     /** What a coordinator was charged on the network's committee, where it stakes the least that the law asks for. */
-    private static Amount withheld(CommitteeState committee, Law law, Cast.Player player) {
+    private static Amount withheld(CommitteeState committee, Law law, DemoParticipants.Player player) {
         CommitteeState.Member seat = committee.members().get(player.identity());
         return seat == null || player.role() != Role.COORDINATOR
                 ? Amount.ZERO
                 : law.amount(Parameter.COMMITTEE_STAKE).minus(seat.stake());
     }
 
-    private double central(Trainer trainer, Lesson lesson) {
+    private double central(Trainer trainer, TrainingScenario lesson) {
         TrainingPlan recipe = lesson.recipe().withSteps(lesson.recipe().steps() * options.rounds);
         return trainer.train(
                         recipe,

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import computer.autonet.adapter.training.PyTorchTrainer;
-import computer.autonet.cli.OutputOptions;
+import computer.autonet.cli.common.OutputOptions;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package computer.autonet.app.demo;
 
 import computer.autonet.app.settings.UserError;
-import computer.autonet.cli.Program;
+import computer.autonet.cli.common.Program;
 import computer.autonet.engine.adversary.Behaviour;
 import computer.autonet.protocol.role.Role;
 import java.nio.file.Path;
@@ -135,15 +135,15 @@ final class DemoOptions {
     /** How many times the usual steps each training has. Only measurements ask for more than one. */
     int stretch = 1;
 
-    List<Cast.Adversary> parsedAdversaries() {
+    List<DemoParticipants.Adversary> parsedAdversaries() {
         return adversaries.stream().map(DemoOptions::adversary).toList();
     }
 
-    private static Cast.Adversary adversary(String text) {
+    private static DemoParticipants.Adversary adversary(String text) {
         for (Role role : Role.values()) {
             for (Behaviour behaviour : kinds(role)) {
                 if (behaviour.label(role).equals(text.toLowerCase(Locale.ROOT))) {
-                    return new Cast.Adversary(role, behaviour);
+                    return new DemoParticipants.Adversary(role, behaviour);
                 }
             }
         }
@@ -247,7 +247,7 @@ final class DemoOptions {
     }
 
     /** The settings that must be the same when a demo continues in its folder. */
-    String fingerprint(Lesson lesson) {
+    String fingerprint(TrainingScenario lesson) {
         return String.join(
                 " ",
                 "rounds=" + rounds,

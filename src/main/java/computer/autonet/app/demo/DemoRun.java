@@ -1,6 +1,6 @@
 package computer.autonet.app.demo;
 
-import computer.autonet.port.Trainer;
+import computer.autonet.port.training.Trainer;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;

@@ -1,6 +1,6 @@
 package computer.autonet.app.demo;
 
-import computer.autonet.port.Examples;
+import computer.autonet.port.training.Examples;
 import computer.autonet.protocol.problem.Numbers;
 import java.util.ArrayList;
 import java.util.List;

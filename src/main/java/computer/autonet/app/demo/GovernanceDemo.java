@@ -13,13 +13,13 @@ import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
 import computer.autonet.base.ProcessId;
 import computer.autonet.base.Tables;
-import computer.autonet.cli.CitedSummary;
-import computer.autonet.cli.GatewayLogSource;
-import computer.autonet.cli.Program;
+import computer.autonet.cli.common.GatewayLogSource;
+import computer.autonet.cli.common.Program;
+import computer.autonet.cli.governance.CitedSummary;
 import computer.autonet.client.RollBook;
 import computer.autonet.codec.KnownVersions;
-import computer.autonet.port.JudgeException;
-import computer.autonet.port.Trainer;
+import computer.autonet.port.llm.JudgeException;
+import computer.autonet.port.training.Trainer;
 import computer.autonet.protocol.account.Payment;
 import computer.autonet.protocol.charter.Delegation;
 import computer.autonet.protocol.charter.Deposit;
@@ -63,7 +63,7 @@ final class GovernanceDemo {
 
     private final Map<String, Ed25519Key> keys = new LinkedHashMap<>();
     private final long seed;
-    private final Cast cast;
+    private final DemoParticipants cast;
     private final Genesis genesis;
     private final Path folder;
     private final Trainer trainer;

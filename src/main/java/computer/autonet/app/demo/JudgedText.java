@@ -7,7 +7,7 @@ import computer.autonet.base.Amount;
 import computer.autonet.base.Hash;
 import computer.autonet.base.ProcessId;
 import computer.autonet.base.Tables;
-import computer.autonet.engine.governance.MachineJudge;
+import computer.autonet.engine.governance.jury.MachineJudge;
 import computer.autonet.protocol.account.Backed;
 import computer.autonet.protocol.constitution.ConstitutionCommand;
 import computer.autonet.protocol.constitution.ConstitutionState;

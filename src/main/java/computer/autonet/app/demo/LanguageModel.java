@@ -1,11 +1,11 @@
 package computer.autonet.app.demo;
 
-import computer.autonet.adapter.judge.ChatEndpoint;
-import computer.autonet.adapter.judge.ChatJudge;
-import computer.autonet.adapter.judge.ChatWriter;
+import computer.autonet.adapter.llm.ChatEndpoint;
+import computer.autonet.adapter.llm.ChatJudge;
+import computer.autonet.adapter.llm.ChatWriter;
 import computer.autonet.app.settings.UserError;
-import computer.autonet.port.Judge;
-import computer.autonet.port.Writer;
+import computer.autonet.port.llm.Judge;
+import computer.autonet.port.llm.Writer;
 import java.net.URI;
 import java.time.Duration;
 import java.util.Optional;

@@ -1,12 +1,12 @@
 package computer.autonet.app.demo;
 
 import computer.autonet.base.Identity;
-import computer.autonet.engine.work.WorkEvent;
-import computer.autonet.engine.work.WorkListener;
+import computer.autonet.engine.work.training.WorkEvent;
+import computer.autonet.engine.work.training.WorkListener;
 import computer.autonet.protocol.role.Role;
 
 /** Shows in the status line what participants are doing. */
-record Narrator(Cast cast, Screen screen) implements WorkListener {
+record Narrator(DemoParticipants cast, Screen screen) implements WorkListener {
     @Override
     public void on(Identity who, Role role, WorkEvent event) {
         String name = cast.nameOf(who);

@@ -5,7 +5,7 @@ import computer.autonet.app.node.Node;
 import computer.autonet.base.BlobId;
 import computer.autonet.base.ProcessId;
 import computer.autonet.engine.work.WorkEngine;
-import computer.autonet.engine.work.WorkListener;
+import computer.autonet.engine.work.training.WorkListener;
 import computer.autonet.protocol.learning.Parameters;
 import computer.autonet.protocol.project.PhaseTimes;
 import computer.autonet.protocol.project.ProjectState;
@@ -23,26 +23,26 @@ final class OneRound {
     private static final PhaseTimes PHASES = new PhaseTimes(15_000, 60_000, 15_000, 30_000, 15_000, 15_000);
 
     private final Node node;
-    private final Cast cast;
+    private final DemoParticipants cast;
     private final Path folder;
-    private final Lesson lesson;
+    private final TrainingScenario lesson;
 
-    OneRound(Node node, Cast cast, Path folder, long seed) {
+    OneRound(Node node, DemoParticipants cast, Path folder, long seed) {
         this.node = node;
         this.cast = cast;
         this.folder = folder;
-        this.lesson = Lesson.of("digits", "mlp", "iid", PARTICIPANTS, 1, seed);
+        this.lesson = TrainingScenario.of("digits", "mlp", "iid", PARTICIPANTS, 1, seed);
     }
 
     /** @param accuracy on digits that no participant has seen */
     record Trained(BlobId model, double accuracy) {}
 
     /** Those who train, with what they stake. */
-    static Cast cast(long seed) {
-        return new Cast(seed, PARTICIPANTS, PARTICIPANTS, List.of());
+    static DemoParticipants cast(long seed) {
+        return new DemoParticipants(seed, PARTICIPANTS, PARTICIPANTS, List.of());
     }
 
-    Lesson lesson() {
+    TrainingScenario lesson() {
         return lesson;
     }
 

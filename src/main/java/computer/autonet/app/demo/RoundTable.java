@@ -1,9 +1,9 @@
 package computer.autonet.app.demo;
 
-import computer.autonet.app.node.RoundRemarks;
+import computer.autonet.app.work.RoundRemarks;
 import computer.autonet.base.Amount;
 import computer.autonet.base.BlobId;
-import computer.autonet.port.Trainer;
+import computer.autonet.port.training.Trainer;
 import computer.autonet.protocol.learning.Parameters;
 import computer.autonet.protocol.project.Earning;
 import computer.autonet.protocol.project.MemberKey;
@@ -31,12 +31,12 @@ final class RoundTable {
         byte[] get(BlobId model);
     }
 
-    private final Cast cast;
+    private final DemoParticipants cast;
     private final Screen screen;
     private final Models models;
     private final Test test;
 
-    RoundTable(Cast cast, Screen screen, Models models, Test test) {
+    RoundTable(DemoParticipants cast, Screen screen, Models models, Test test) {
         this.cast = cast;
         this.screen = screen;
         this.models = models;
@@ -106,7 +106,7 @@ final class RoundTable {
     /** Who earned what, one line per role, and who was charged. */
     private void earnings(Attempts.Attempt attempt) {
         Map<Role, List<String>> paid = new EnumMap<>(Role.class);
-        for (Cast.Player player : cast.players()) {
+        for (DemoParticipants.Player player : cast.players()) {
             Amount amount = Amount.ZERO;
             for (Earning earning : attempt.earnings()) {
                 if (earning.member().equals(new MemberKey(player.role(), player.identity()))) {

@@ -1,6 +1,6 @@
 package computer.autonet.app.demo;
 
-import computer.autonet.app.node.TerminalLog;
+import computer.autonet.app.log.TerminalLog;
 import java.io.PrintStream;
 import java.util.function.Supplier;
 

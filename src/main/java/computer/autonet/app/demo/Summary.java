@@ -1,7 +1,7 @@
 package computer.autonet.app.demo;
 
-import computer.autonet.cli.Program;
-import computer.autonet.cli.SeatsWorth;
+import computer.autonet.cli.common.Program;
+import computer.autonet.cli.training.CommitteeSecurity;
 import java.io.PrintStream;
 import java.util.Locale;
 
@@ -35,7 +35,7 @@ final class Summary {
                 "log              %d processes, %d messages, %d entries; replayed and found right",
                 result.log().processes(), result.log().messages(), result.log().entries());
         line("time             %.1f s", result.seconds());
-        line("committee        %s", SeatsWorth.of(result.seats()));
+        line("committee        %s", CommitteeSecurity.of(result.seats()));
         line("");
         line(
                 "check the log    %s verify %s",

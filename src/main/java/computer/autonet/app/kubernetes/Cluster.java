@@ -1,9 +1,9 @@
 package computer.autonet.app.kubernetes;
 
-import computer.autonet.app.kubernetes.Decision.Phase;
-import computer.autonet.app.kubernetes.Decision.Replace;
-import computer.autonet.app.kubernetes.Decision.Resize;
-import computer.autonet.app.kubernetes.Decision.Step;
+import computer.autonet.app.kubernetes.ReconcileDecision.Phase;
+import computer.autonet.app.kubernetes.ReconcileDecision.Replace;
+import computer.autonet.app.kubernetes.ReconcileDecision.Resize;
+import computer.autonet.app.kubernetes.ReconcileDecision.Step;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -42,7 +42,7 @@ record Cluster(int wanted, int quorum, int replicas, int available, List<Node> n
      */
     record Node(String name, int number, Health health, boolean updated, Optional<Boolean> lawful) {}
 
-    Decision next() {
+    ReconcileDecision next() {
         // KUBE-02, also where the object was written before Kubernetes knew the rule.
         if (wanted < quorum) {
             return held("BELOW_QUORUM: replicas is " + wanted + " and quorum is " + quorum
@@ -57,7 +57,7 @@ record Cluster(int wanted, int quorum, int replicas, int available, List<Node> n
     }
 
     /** KUBE-04: to remove or replace the only node that does not serve takes nothing away. */
-    private Decision mend(Node only) {
+    private ReconcileDecision mend(Node only) {
         if (only.health() == Health.NOT_READY && wanted < replicas && only.equals(nodes.get(0))) {
             return resize(replicas - 1);
         }
@@ -67,7 +67,7 @@ record Cluster(int wanted, int quorum, int replicas, int available, List<Node> n
         return waits(List.of(only));
     }
 
-    private Decision complete() {
+    private ReconcileDecision complete() {
         if (available < replicas) {
             return waits(List.of());
         }
@@ -85,16 +85,17 @@ record Cluster(int wanted, int quorum, int replicas, int available, List<Node> n
                 .filter(Cluster::lacksLaws)
                 .findFirst()
                 .map(Cluster::lacking)
-                .orElseGet(() -> new Decision(Phase.READY, "all " + replicas + " nodes are ready", Optional.empty()));
+                .orElseGet(() ->
+                        new ReconcileDecision(Phase.READY, "all " + replicas + " nodes are ready", Optional.empty()));
     }
 
     /** KUBE-03: the first node with a new version shows whether the others may have it. */
-    private Decision update(Node old) {
+    private ReconcileDecision update(Node old) {
         List<Node> updated = nodes.stream().filter(Node::updated).toList();
         Optional<Node> silent =
                 updated.stream().filter(node -> node.lawful().isEmpty()).findFirst();
         if (silent.isPresent()) {
-            return new Decision(
+            return new ReconcileDecision(
                     Phase.UPDATING,
                     silent.get().name() + " does not tell yet whether it has the rules of all laws",
                     Optional.empty());
@@ -107,34 +108,34 @@ record Cluster(int wanted, int quorum, int replicas, int available, List<Node> n
         return !node.lawful().orElse(true);
     }
 
-    private static Decision lacking(Node node) {
+    private static ReconcileDecision lacking(Node node) {
         return held("VERSION_UNKNOWN: the program of " + node.name()
                 + " lacks the rules of an enacted law; install the release that \"autonet law show\" names");
     }
 
-    private static Decision held(String why) {
-        return new Decision(Phase.HELD, why, Optional.empty());
+    private static ReconcileDecision held(String why) {
+        return new ReconcileDecision(Phase.HELD, why, Optional.empty());
     }
 
-    private static Decision doing(Phase phase, String why, Step step) {
-        return new Decision(phase, why, Optional.of(step));
+    private static ReconcileDecision doing(Phase phase, String why, Step step) {
+        return new ReconcileDecision(phase, why, Optional.of(step));
     }
 
-    private Decision resize(int next) {
+    private ReconcileDecision resize(int next) {
         return doing(Phase.SCALING, "from " + replicas + " nodes to " + next + " of " + wanted, new Resize(next));
     }
 
-    private static Decision replace(Node node, String because) {
+    private static ReconcileDecision replace(Node node, String because) {
         return doing(Phase.UPDATING, "replaces " + node.name() + ", which " + because, new Replace(node));
     }
 
-    private Decision waits(List<Node> missing) {
+    private ReconcileDecision waits(List<Node> missing) {
         Phase phase = nodes.stream().anyMatch(node -> !node.updated())
                 ? Phase.UPDATING
                 : wanted != replicas || nodes.size() != replicas ? Phase.SCALING : Phase.WAITING;
         String whom = missing.isEmpty()
                 ? "all " + replicas + " nodes to be ready for a while"
                 : missing.stream().map(Node::name).collect(Collectors.joining(", "));
-        return new Decision(phase, "waits for " + whom, Optional.empty());
+        return new ReconcileDecision(phase, "waits for " + whom, Optional.empty());
     }
 }

@@ -8,10 +8,10 @@ import computer.autonet.adapter.kubernetes.KubernetesApi;
 import computer.autonet.adapter.kubernetes.KubernetesException;
 import computer.autonet.app.kubernetes.Cluster.Health;
 import computer.autonet.app.kubernetes.Cluster.Node;
-import computer.autonet.app.kubernetes.Decision.Phase;
-import computer.autonet.app.kubernetes.Decision.Replace;
-import computer.autonet.app.kubernetes.Decision.Resize;
-import computer.autonet.app.kubernetes.Decision.Step;
+import computer.autonet.app.kubernetes.ReconcileDecision.Phase;
+import computer.autonet.app.kubernetes.ReconcileDecision.Replace;
+import computer.autonet.app.kubernetes.ReconcileDecision.Resize;
+import computer.autonet.app.kubernetes.ReconcileDecision.Step;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.net.URLEncoder;
@@ -70,7 +70,7 @@ public final class ClusterKeeper {
         for (int i = 0; i < pods.size(); i++) {
             nodes.add(node(pods.get(i), set, figures.get(i)));
         }
-        Decision decision = decide(wanted, set, nodes);
+        ReconcileDecision decision = decide(wanted, set, nodes);
         ObjectNode status = status(decision, wanted, nodes, figures);
         status.put("replicas", set.path("spec").path("replicas").asInt()).put("selector", selector);
         if (decision.step().isPresent() || decision.phase() == Phase.HELD) {
@@ -80,13 +80,15 @@ public final class ClusterKeeper {
         return decision.phase().label + ": " + decision.why();
     }
 
-    private Decision decide(JsonNode wanted, JsonNode set, List<Node> nodes) throws IOException, InterruptedException {
+    private ReconcileDecision decide(JsonNode wanted, JsonNode set, List<Node> nodes)
+            throws IOException, InterruptedException {
         JsonNode seen = set.path("status");
         if (seen.path("observedGeneration").asLong()
                 != set.path("metadata").path("generation").asLong()) {
-            return new Decision(Phase.WAITING, "Kubernetes has not yet seen the last change", Optional.empty());
+            return new ReconcileDecision(
+                    Phase.WAITING, "Kubernetes has not yet seen the last change", Optional.empty());
         }
-        Decision decision = new Cluster(
+        ReconcileDecision decision = new Cluster(
                         wanted.path("spec").path("replicas").asInt(),
                         wanted.path("spec").path("quorum").asInt(),
                         set.path("spec").path("replicas").asInt(),
@@ -104,7 +106,7 @@ public final class ClusterKeeper {
                 throw e;
             }
             // Somebody else takes a node just now, or has changed what this follows from: the next look shows it.
-            return new Decision(decision.phase(), "waits: " + e.getMessage(), Optional.empty());
+            return new ReconcileDecision(decision.phase(), "waits: " + e.getMessage(), Optional.empty());
         }
     }
 
@@ -196,7 +198,7 @@ public final class ClusterKeeper {
                 .orElse(0);
     }
 
-    private ObjectNode status(Decision decision, JsonNode wanted, List<Node> nodes, List<NodeFigures> figures)
+    private ObjectNode status(ReconcileDecision decision, JsonNode wanted, List<Node> nodes, List<NodeFigures> figures)
             throws IOException, InterruptedException {
         ObjectNode status = JSON.createObjectNode()
                 .put("phase", decision.phase().label)
@@ -255,7 +257,7 @@ public final class ClusterKeeper {
     }
 
     /** An event for each thing that it does, and one for what it cannot do. */
-    private void tell(JsonNode wanted, Decision decision) throws IOException, InterruptedException {
+    private void tell(JsonNode wanted, ReconcileDecision decision) throws IOException, InterruptedException {
         if (wanted.path("status").path("message").asText().equals(decision.why())) {
             return;
         }

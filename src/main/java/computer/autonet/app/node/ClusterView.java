@@ -7,7 +7,7 @@ import computer.autonet.app.settings.Settings;
 import computer.autonet.client.NetworkClient;
 import computer.autonet.gateway.Problem;
 import computer.autonet.gateway.grpc.OperatorEndpoint;
-import computer.autonet.process.door.FollowedLaws;
+import computer.autonet.process.access.FollowedLaws;
 import computer.autonet.process.host.ProcessRegions;
 import computer.autonet.protocol.committee.SignedCertificate;
 import computer.autonet.v1.ClusterMember;

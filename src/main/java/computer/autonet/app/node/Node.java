@@ -8,7 +8,10 @@ import computer.autonet.adapter.journal.RestoreMark;
 import computer.autonet.adapter.keystore.Pkcs12Keys;
 import computer.autonet.adapter.lease.Leases;
 import computer.autonet.adapter.metrics.Metrics;
+import computer.autonet.app.log.LogFile;
+import computer.autonet.app.log.LogOptions;
 import computer.autonet.app.settings.UserError;
+import computer.autonet.app.work.ParticipantConfig;
 import computer.autonet.base.Hash;
 import computer.autonet.base.ProcessId;
 import computer.autonet.client.GatewayApi;
@@ -16,8 +19,8 @@ import computer.autonet.client.NetworkClient;
 import computer.autonet.client.NodeGateway;
 import computer.autonet.codec.KindCodec;
 import computer.autonet.engine.awareness.Awareness;
-import computer.autonet.engine.survival.OldImages;
 import computer.autonet.engine.survival.PaidKeeping;
+import computer.autonet.engine.survival.SnapshotCollector;
 import computer.autonet.engine.survival.Survival;
 import computer.autonet.entity.Entities;
 import computer.autonet.gateway.Backlog;
@@ -31,10 +34,10 @@ import computer.autonet.gateway.http.HttpBinding;
 import computer.autonet.peer.overlay.Overlay;
 import computer.autonet.peer.storage.PeerStorage;
 import computer.autonet.port.Evaluators;
-import computer.autonet.port.Trainer;
-import computer.autonet.process.door.FollowedHorizon;
-import computer.autonet.process.door.FollowedLaws;
-import computer.autonet.process.door.Processes;
+import computer.autonet.port.training.Trainer;
+import computer.autonet.process.access.FollowedHorizon;
+import computer.autonet.process.access.FollowedLaws;
+import computer.autonet.process.access.Processes;
 import computer.autonet.process.host.ProcessRegions;
 import computer.autonet.protocol.committee.CommitteeCommand;
 import computer.autonet.protocol.committee.SignedCertificate;
@@ -101,7 +104,7 @@ public final class Node implements AutoCloseable {
     private final NodeStorage storage;
     private final Overlay overlay;
     private final PaidKeeping keeping;
-    private final OldImages images;
+    private final SnapshotCollector images;
     private final PeerStorage shards;
     private final ExecutorService threads;
     private final LogFile log;
@@ -188,7 +191,7 @@ public final class Node implements AutoCloseable {
                 joined.shards().shards(),
                 NodeStorage.amount(config, "autonet.overlay.least-pay"),
                 awareness::fresh);
-        this.images = new OldImages(
+        this.images = new SnapshotCollector(
                 client, storage.replicated(), awareness::fresh, config.getDuration("autonet.overlay.sweep-every"));
         this.shards = joined.shards();
     }
@@ -220,7 +223,7 @@ public final class Node implements AutoCloseable {
         Database.await(config);
         NodeFiles files = NodeFiles.of(config);
         Pkcs12Keys keys = NodeKeystore.open(files.keystore(), files.password());
-        LogFile log = LogFile.open(files.data(), LogForm.of(config));
+        LogFile log = LogFile.open(files.data(), LogOptions.of(config));
         ActorSystem<Void> system = system(config, genesis.networkId(), log);
         ExecutorService threads = Executors.newFixedThreadPool(2, work -> {
             var thread = new Thread(work, "autonet-node");
@@ -236,7 +239,7 @@ public final class Node implements AutoCloseable {
                     keys,
                     Stream.concat(
                                     Stream.of(NodeKeystore.OWN),
-                                    Job.all(config).stream().map(Job::identity))
+                                    ParticipantConfig.all(config).stream().map(ParticipantConfig::identity))
                             .toList());
             Ed25519Key own = NodeStorage.key(keys);
             OwnIdentities identities = OwnIdentities.claim(config, system, keys);

@@ -4,8 +4,8 @@ import com.typesafe.config.Config;
 import computer.autonet.adapter.disk.OwnedFile;
 import computer.autonet.adapter.keystore.TlsFolder;
 import computer.autonet.app.settings.UserError;
-import computer.autonet.cli.Program;
-import computer.autonet.gateway.Wires;
+import computer.autonet.cli.common.Program;
+import computer.autonet.gateway.TransportSettings;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -85,7 +85,7 @@ record NodeFiles(Path data, Path keystore, Path password, List<TlsFolder> certif
     }
 
     /** How gateway and HTTP API are secured: whom they serve is another question than whose word nodes take (GATE-26). */
-    static Wires wires(Config config) {
+    static TransportSettings wires(Config config) {
         String callers = config.getString(CLIENT_CA);
         if (!callers.isEmpty() && config.getString(GATEWAY_TLS).isEmpty()) {
             throw new UserError(
@@ -93,7 +93,7 @@ record NodeFiles(Path data, Path keystore, Path password, List<TlsFolder> certif
                     CLIENT_CA + " is set and " + GATEWAY_TLS + " is not",
                     "clients show their certificates over TLS alone: set both");
         }
-        return new Wires(
+        return new TransportSettings(
                 tls(config, GATEWAY_TLS, callers),
                 !callers.isEmpty(),
                 config.getInt("autonet.gateway.requests-per-address"));

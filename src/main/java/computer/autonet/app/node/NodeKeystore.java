@@ -2,9 +2,9 @@ package computer.autonet.app.node;
 
 import computer.autonet.adapter.keystore.Pkcs12Keys;
 import computer.autonet.app.settings.UserError;
-import computer.autonet.cli.Password;
-import computer.autonet.cli.TextFile;
-import computer.autonet.port.KeysException;
+import computer.autonet.cli.common.Password;
+import computer.autonet.cli.common.TextFile;
+import computer.autonet.port.keys.KeysException;
 import computer.autonet.protocol.crypto.Ed25519Key;
 import computer.autonet.protocol.crypto.SigningKey;
 import java.io.IOException;

@@ -1,11 +1,13 @@
 package computer.autonet.app.node;
 
 import computer.autonet.adapter.metrics.Metrics;
+import computer.autonet.app.work.CountingListener;
+import computer.autonet.app.work.ProjectWork;
 import computer.autonet.base.Kind;
 import computer.autonet.engine.awareness.Awareness;
 import computer.autonet.engine.survival.Survival;
 import computer.autonet.gateway.GatewayEndpoint;
-import computer.autonet.gateway.Wires;
+import computer.autonet.gateway.TransportSettings;
 import computer.autonet.process.host.ProcessRegions;
 import java.time.Instant;
 import java.util.Arrays;
@@ -38,7 +40,7 @@ record NodeMeters(
     }
 
     /** Before the edges listen. */
-    static void countRefusals(Wires wires, Metrics metrics) {
+    static void countRefusals(TransportSettings wires, Metrics metrics) {
         metrics.expect("autonet.requests.refused", "Requests that were not read, by the limit", "limit", "address");
         wires.observeRefusals(() -> metrics.count("autonet.requests.refused", "limit", "address"));
     }

@@ -16,18 +16,18 @@ import computer.autonet.gateway.AccountQuotas;
 import computer.autonet.gateway.HostedAccounts;
 import computer.autonet.gateway.ProcessAccess;
 import computer.autonet.peer.blob.PeerBlobs;
-import computer.autonet.peer.overlay.Admission;
 import computer.autonet.peer.overlay.GrpcWire;
 import computer.autonet.peer.overlay.Overlay;
+import computer.autonet.peer.overlay.PeerAdmission;
 import computer.autonet.peer.overlay.Self;
 import computer.autonet.peer.storage.AllBlobs;
 import computer.autonet.peer.storage.PeerStorage;
 import computer.autonet.port.Accounts;
-import computer.autonet.port.BlobAccess;
 import computer.autonet.port.Blobs;
-import computer.autonet.port.Quotas;
-import computer.autonet.port.ShardFiles;
-import computer.autonet.port.Storage;
+import computer.autonet.port.storage.BlobAccess;
+import computer.autonet.port.storage.Quotas;
+import computer.autonet.port.storage.ShardFiles;
+import computer.autonet.port.storage.Storage;
 import computer.autonet.protocol.crypto.Ed25519Key;
 import computer.autonet.protocol.crypto.SigningKey;
 import java.io.IOException;
@@ -129,7 +129,7 @@ final class NodeStorage implements AutoCloseable {
                     "overlay",
                     self,
                     new GrpcWire(system, tls(config, network)),
-                    Admission.staked(accounts, network, clock),
+                    PeerAdmission.staked(accounts, network, clock),
                     clock,
                     config.getDuration("autonet.overlay.probe-every"));
             var quotas = new AccountQuotas(accounts, clock, config.getBytes("autonet.blobs.per-atn"));

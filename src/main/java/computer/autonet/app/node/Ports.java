@@ -3,7 +3,7 @@ package computer.autonet.app.node;
 import com.typesafe.config.Config;
 import computer.autonet.app.settings.Setting;
 import computer.autonet.app.settings.UserError;
-import computer.autonet.cli.CliException;
+import computer.autonet.cli.common.CliException;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.InetAddress;

@@ -3,16 +3,18 @@ package computer.autonet.app.node;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigValueFactory;
 import computer.autonet.adapter.blob.ShardFolder;
+import computer.autonet.app.log.LogFile;
+import computer.autonet.app.log.LogOptions;
 import computer.autonet.app.settings.UserError;
 import computer.autonet.base.Hash;
 import computer.autonet.base.HostPort;
 import computer.autonet.base.Identity;
-import computer.autonet.cli.Program;
+import computer.autonet.cli.common.Program;
 import computer.autonet.client.GatewayApi;
 import computer.autonet.client.NetworkClient;
 import computer.autonet.client.Observed;
 import computer.autonet.engine.survival.PaidKeeping;
-import computer.autonet.gateway.Wires;
+import computer.autonet.gateway.TransportSettings;
 import computer.autonet.gateway.grpc.GrpcBinding;
 import computer.autonet.port.Accounts;
 import computer.autonet.protocol.account.AccountState;
@@ -87,7 +89,7 @@ public final class Provider implements AutoCloseable {
         Accounts accounts = owner -> client.account(owner).thenApply(Observed::state);
         Hash beacon = beacon(accounts, key.identity(), network);
         NodeFiles files = NodeFiles.of(config);
-        LogFile log = LogFile.open(files.data(), LogForm.of(config));
+        LogFile log = LogFile.open(files.data(), LogOptions.of(config));
         ActorSystem<Void> system = ActorSystem.create(
                 Behaviors.empty(),
                 Node.SYSTEM,
@@ -99,7 +101,8 @@ public final class Provider implements AutoCloseable {
                     config, files.data(), key, system, network, accounts, shards, Optional.of(beacon));
             String host = config.getString("autonet.gateway.host");
             int port = config.getInt("autonet.gateway.port");
-            var wires = new Wires(NodeFiles.gatewayTls(config), config.getInt("autonet.gateway.requests-per-address"));
+            var wires = new TransportSettings(
+                    NodeFiles.gatewayTls(config), config.getInt("autonet.gateway.requests-per-address"));
             GrpcBinding binding =
                     Node.bound("gateway", host, port, GrpcBinding.bindNodes(system, host, port, wires, part.overlay()));
             part.overlay().reachableAt(NodeStorage.reachable(config, binding.address()));

@@ -9,11 +9,13 @@ import computer.autonet.adapter.journal.JournalException;
 import computer.autonet.adapter.journal.RestoreMark;
 import computer.autonet.adapter.lease.CassandraLease;
 import computer.autonet.adapter.lease.EmbeddedLease;
+import computer.autonet.app.log.LogFile;
+import computer.autonet.app.log.LogOptions;
 import computer.autonet.app.settings.UserError;
 import computer.autonet.audit.Backup;
 import computer.autonet.base.ProcessId;
 import computer.autonet.entity.Entities;
-import computer.autonet.process.door.RestoredLogs;
+import computer.autonet.process.access.RestoredLogs;
 import computer.autonet.process.host.ProcessRegions;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -75,7 +77,7 @@ public final class Restore {
     public static long run(Config config, Backup backup, Consumer<String> progress) {
         Database.await(config);
         Path data = NodeFiles.of(config).data();
-        LogFile log = LogFile.open(data, LogForm.of(config));
+        LogFile log = LogFile.open(data, LogOptions.of(config));
         // It writes as a node does, and is no member of a cluster.
         ActorSystem<SpawnProtocol.Command> system = ActorSystem.create(
                 SpawnProtocol.create(),

@@ -4,6 +4,7 @@ import com.typesafe.config.Config;
 import computer.autonet.adapter.chain.ChainConnection;
 import computer.autonet.adapter.metrics.Metrics;
 import computer.autonet.app.settings.UserError;
+import computer.autonet.app.work.Console;
 import computer.autonet.engine.awareness.ChainHead;
 import java.net.URI;
 import java.time.Duration;

@@ -1,11 +1,11 @@
 package computer.autonet.engine.adversary;
 
-import computer.autonet.engine.work.Duties;
-import computer.autonet.engine.work.Duty;
-import computer.autonet.engine.work.ParticipantContext;
-import computer.autonet.engine.work.ProposerDuty;
-import computer.autonet.engine.work.TruthSupply;
-import computer.autonet.port.Examples;
+import computer.autonet.engine.work.training.Duties;
+import computer.autonet.engine.work.training.Duty;
+import computer.autonet.engine.work.training.HoldoutSource;
+import computer.autonet.engine.work.training.ParticipantContext;
+import computer.autonet.engine.work.training.ProposerDuty;
+import computer.autonet.port.training.Examples;
 import computer.autonet.protocol.project.ProjectState;
 import computer.autonet.protocol.role.Role;
 import java.util.Arrays;
@@ -154,7 +154,7 @@ public enum Behaviour implements Duties {
     }
 
     @Override
-    public Duty proposer(ParticipantContext context, TruthSupply truth) {
+    public Duty proposer(ParticipantContext context, HoldoutSource truth) {
         requireFits(Role.PROPOSER);
         return switch (this) {
             case WITHHOLD -> new WithholdingProposer(context, truth);

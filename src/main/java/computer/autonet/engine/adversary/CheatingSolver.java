@@ -1,8 +1,8 @@
 package computer.autonet.engine.adversary;
 
-import computer.autonet.engine.work.ParticipantContext;
-import computer.autonet.engine.work.SolverDuty;
-import computer.autonet.port.Examples;
+import computer.autonet.engine.work.training.ParticipantContext;
+import computer.autonet.engine.work.training.SolverDuty;
+import computer.autonet.port.training.Examples;
 
 /** A solver that knows what it did: when it is convicted, it does not pay for a second committee. */
 abstract class CheatingSolver extends SolverDuty {

@@ -2,10 +2,10 @@ package computer.autonet.engine.adversary;
 
 import computer.autonet.base.Hash;
 import computer.autonet.base.Kind;
-import computer.autonet.engine.work.Duty;
-import computer.autonet.engine.work.ParticipantContext;
-import computer.autonet.engine.work.Situation;
-import computer.autonet.engine.work.WorkEvent;
+import computer.autonet.engine.work.training.Duty;
+import computer.autonet.engine.work.training.ParticipantContext;
+import computer.autonet.engine.work.training.ProjectView;
+import computer.autonet.engine.work.training.WorkEvent;
 import computer.autonet.protocol.aggregator.AggregatorCommand;
 import computer.autonet.protocol.aggregator.AggregatorState;
 import java.util.Optional;
@@ -20,7 +20,7 @@ final class CopyAggregator implements Duty {
     }
 
     @Override
-    public CompletionStage<Void> perform(Situation situation) {
+    public CompletionStage<Void> perform(ProjectView situation) {
         Optional<AggregatorState.Job> job = situation
                 .job()
                 .filter(open -> !open.opening())
@@ -40,7 +40,7 @@ final class CopyAggregator implements Duty {
     }
 
     @Override
-    public Optional<String> owed(Situation situation) {
+    public Optional<String> owed(ProjectView situation) {
         return Optional.empty();
     }
 }

@@ -1,14 +1,14 @@
 package computer.autonet.engine.adversary;
 
 import computer.autonet.base.BlobId;
-import computer.autonet.engine.work.TruthSupply;
-import computer.autonet.port.Examples;
+import computer.autonet.engine.work.training.HoldoutSource;
+import computer.autonet.port.training.Examples;
 import computer.autonet.protocol.law.Parameter;
 import java.util.List;
 import java.util.stream.IntStream;
 
 /** {@link Behaviour#HUGE}: the same images over and over, one more than a held-out set may have. */
-record HugeTruth(TruthSupply supply) implements TruthSupply {
+record HugeTruth(HoldoutSource supply) implements HoldoutSource {
     @Override
     public Examples truth(int round, int attempt, List<BlobId> revealed) {
         Examples honest = supply.truth(round, attempt, revealed);

@@ -3,10 +3,10 @@ package computer.autonet.engine.adversary;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
-import computer.autonet.engine.work.Duty;
-import computer.autonet.engine.work.ParticipantContext;
-import computer.autonet.engine.work.Situation;
-import computer.autonet.engine.work.WorkEvent;
+import computer.autonet.engine.work.training.Duty;
+import computer.autonet.engine.work.training.ParticipantContext;
+import computer.autonet.engine.work.training.ProjectView;
+import computer.autonet.engine.work.training.WorkEvent;
 import computer.autonet.protocol.draw.Roster;
 import computer.autonet.protocol.draw.SeededDraw;
 import computer.autonet.protocol.draw.Seeds;
@@ -103,7 +103,7 @@ final class LateJoiner implements Duty {
     }
 
     @Override
-    public Optional<Amount> stake(Situation situation, Amount usual) {
+    public Optional<Amount> stake(ProjectView situation, Amount usual) {
         return draw(situation.project()).flatMap(draw -> winning(situation.project(), draw, usual));
     }
 
@@ -158,7 +158,7 @@ final class LateJoiner implements Duty {
     }
 
     @Override
-    public CompletionStage<Void> perform(Situation situation) {
+    public CompletionStage<Void> perform(ProjectView situation) {
         if (hasWon(situation.project())) {
             return owed.perform(situation);
         }
@@ -169,7 +169,7 @@ final class LateJoiner implements Duty {
     }
 
     @Override
-    public Optional<String> owed(Situation situation) {
+    public Optional<String> owed(ProjectView situation) {
         return hasWon(situation.project()) ? owed.owed(situation) : Optional.empty();
     }
 }

@@ -2,9 +2,9 @@ package computer.autonet.engine.adversary;
 
 import computer.autonet.base.Identity;
 import computer.autonet.base.ProcessId;
-import computer.autonet.engine.work.CoordinatorDuty;
-import computer.autonet.engine.work.ParticipantContext;
-import computer.autonet.engine.work.WorkEvent;
+import computer.autonet.engine.work.training.CoordinatorDuty;
+import computer.autonet.engine.work.training.ParticipantContext;
+import computer.autonet.engine.work.training.WorkEvent;
 import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.task.TaskState;
 import computer.autonet.protocol.task.Vote;

@@ -1,12 +1,12 @@
 package computer.autonet.engine.adversary;
 
 import computer.autonet.base.BlobId;
-import computer.autonet.engine.work.TruthSupply;
-import computer.autonet.port.Examples;
+import computer.autonet.engine.work.training.HoldoutSource;
+import computer.autonet.port.training.Examples;
 import java.util.List;
 
 /** {@link Behaviour#MISLABEL}: says of each image that it is the class after its own. */
-record MislabelledTruth(TruthSupply supply) implements TruthSupply {
+record MislabelledTruth(HoldoutSource supply) implements HoldoutSource {
     @Override
     public Examples truth(int round, int attempt, List<BlobId> revealed) {
         return supply.truth(round, attempt, revealed).mislabelled();

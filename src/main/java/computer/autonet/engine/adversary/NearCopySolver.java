@@ -1,11 +1,11 @@
 package computer.autonet.engine.adversary;
 
 import computer.autonet.base.ProcessId;
-import computer.autonet.engine.work.ParticipantContext;
-import computer.autonet.engine.work.WorkEvent;
-import computer.autonet.port.Examples;
-import computer.autonet.port.Trace;
-import computer.autonet.port.Trainer;
+import computer.autonet.engine.work.training.ParticipantContext;
+import computer.autonet.engine.work.training.WorkEvent;
+import computer.autonet.port.training.Examples;
+import computer.autonet.port.training.Trace;
+import computer.autonet.port.training.Trainer;
 import computer.autonet.protocol.learning.Parameters;
 import computer.autonet.protocol.task.TaskTerms;
 import java.nio.ByteBuffer;

@@ -3,11 +3,11 @@ package computer.autonet.engine.adversary;
 import computer.autonet.base.BlobId;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Kind;
-import computer.autonet.engine.work.CoordinatorDuty;
-import computer.autonet.engine.work.Duty;
-import computer.autonet.engine.work.ParticipantContext;
-import computer.autonet.engine.work.Situation;
-import computer.autonet.engine.work.WorkEvent;
+import computer.autonet.engine.work.training.CoordinatorDuty;
+import computer.autonet.engine.work.training.Duty;
+import computer.autonet.engine.work.training.ParticipantContext;
+import computer.autonet.engine.work.training.ProjectView;
+import computer.autonet.engine.work.training.WorkEvent;
 import computer.autonet.protocol.aggregator.AggregatorCommand;
 import computer.autonet.protocol.aggregator.AggregatorState;
 import computer.autonet.protocol.task.Commitments;
@@ -21,7 +21,7 @@ public final class RubbishCoordinator extends CoordinatorDuty {
     }
 
     @Override
-    protected CompletionStage<Void> certify(Situation situation) {
+    protected CompletionStage<Void> certify(ProjectView situation) {
         Optional<AggregatorState.Job> job =
                 situation.job().filter(open -> open.awaits(context.key().identity()));
         if (job.isEmpty()) {

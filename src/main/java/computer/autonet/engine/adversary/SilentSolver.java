@@ -1,9 +1,9 @@
 package computer.autonet.engine.adversary;
 
 import computer.autonet.base.ProcessId;
-import computer.autonet.engine.work.ParticipantContext;
-import computer.autonet.engine.work.WorkEvent;
-import computer.autonet.port.Examples;
+import computer.autonet.engine.work.training.ParticipantContext;
+import computer.autonet.engine.work.training.WorkEvent;
+import computer.autonet.port.training.Examples;
 import computer.autonet.protocol.task.TaskState;
 import java.util.concurrent.CompletionStage;
 

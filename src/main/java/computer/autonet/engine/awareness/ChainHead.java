@@ -1,6 +1,6 @@
 package computer.autonet.engine.awareness;
 
-import computer.autonet.port.Chain;
+import computer.autonet.port.EvmChain;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.Executors;
@@ -21,7 +21,7 @@ public final class ChainHead implements AutoCloseable {
      */
     public record Sight(long chainId, long block, Optional<String> trouble) {}
 
-    private final Supplier<Chain> connect;
+    private final Supplier<EvmChain> connect;
     private final Consumer<Sight> changes;
     private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor(work -> {
         var looking = new Thread(work, "autonet-chain");
@@ -29,13 +29,13 @@ public final class ChainHead implements AutoCloseable {
         return looking;
     });
     private volatile Sight sight = new Sight(0, 0, Optional.empty());
-    private @Nullable Chain chain;
+    private @Nullable EvmChain chain;
 
     /**
      * @param connect fails while the chain cannot be reached; then it is tried again
      * @param changes told when the chain answers for the first time, stops answering, or answers again
      */
-    public ChainHead(Supplier<Chain> connect, Duration interval, Consumer<Sight> changes) {
+    public ChainHead(Supplier<EvmChain> connect, Duration interval, Consumer<Sight> changes) {
         this.connect = connect;
         this.changes = changes;
         var unused = thread.scheduleWithFixedDelay(this::look, 0, interval.toMillis(), TimeUnit.MILLISECONDS);
@@ -49,7 +49,7 @@ public final class ChainHead implements AutoCloseable {
         Sight before = sight;
         Sight now;
         try {
-            Chain open = chain == null ? connect.get() : chain;
+            EvmChain open = chain == null ? connect.get() : chain;
             chain = open;
             now = new Sight(open.chainId(), open.height(), Optional.empty());
         } catch (RuntimeException e) {
@@ -66,7 +66,7 @@ public final class ChainHead implements AutoCloseable {
     @Override
     public void close() {
         thread.shutdownNow();
-        Chain open = chain;
+        EvmChain open = chain;
         if (open != null) {
             open.close();
         }

@@ -9,7 +9,7 @@ import computer.autonet.client.Replica;
 import computer.autonet.client.Witness;
 import computer.autonet.codec.EntryCodec;
 import computer.autonet.codec.SealedEntry;
-import computer.autonet.engine.governance.Continuity.Standing;
+import computer.autonet.engine.governance.LightClient.Standing;
 import computer.autonet.protocol.committee.Batch;
 import computer.autonet.protocol.committee.Certificate;
 import computer.autonet.protocol.committee.CommitteeEvent;
@@ -65,7 +65,7 @@ public final class CertifiedPast implements AutoCloseable {
 
     private final LongSupplier clock;
     private final ShownLogs logs;
-    private final Continuity continuity;
+    private final LightClient continuity;
     private final Findings findings;
     private final boolean firstContact;
     private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor(run -> {
@@ -81,7 +81,7 @@ public final class CertifiedPast implements AutoCloseable {
     public CertifiedPast(Optional<Hash> known, LongSupplier clock, Findings findings) {
         this.clock = clock;
         this.logs = new ShownLogs(clock);
-        this.continuity = new Continuity(known);
+        this.continuity = new LightClient(known);
         this.findings = findings;
         this.firstContact = known.isEmpty();
     }
@@ -220,8 +220,8 @@ public final class CertifiedPast implements AutoCloseable {
             if (over) {
                 return;
             }
-            Optional<Continuity.Problem> problem =
-                    continuity.problem().or(() -> logs.problem().map(why -> new Continuity.Problem(why, false)));
+            Optional<LightClient.Problem> problem =
+                    continuity.problem().or(() -> logs.problem().map(why -> new LightClient.Problem(why, false)));
             over = problem.isPresent();
             if (problem.isEmpty()) {
                 warnIfLate();

@@ -12,7 +12,7 @@ import computer.autonet.base.Tables;
 import computer.autonet.client.NetworkClient;
 import computer.autonet.client.RefusedException;
 import computer.autonet.codec.BatchCodec;
-import computer.autonet.port.SnapshotStore;
+import computer.autonet.port.journal.SnapshotStore;
 import computer.autonet.protocol.account.KeyUse;
 import computer.autonet.protocol.committee.Candidate;
 import computer.autonet.protocol.committee.Certificate;
@@ -74,7 +74,7 @@ public final class Certifier implements AutoCloseable {
     // Of that thread alone.
     private final Snapshots snapshots;
     private @Nullable FollowedCommittee committee;
-    private @Nullable Examiner examiner;
+    private @Nullable CheckpointValidator examiner;
     /** When it began to follow the committee, by the network's clock. */
     private long sinceMillis;
 
@@ -129,13 +129,13 @@ public final class Certifier implements AutoCloseable {
         try {
             Genesis genesis = NetworkLogs.await(network, network.genesis());
             FollowedCommittee followed = follow(genesis);
-            Examiner read = examiner;
+            CheckpointValidator read = examiner;
             if (read == null) {
                 snapshots.load(NetworkLogs.await(network, network.committee())
                         .state()
                         .certification()
                         .number());
-                read = new Examiner(
+                read = new CheckpointValidator(
                         network,
                         followed,
                         new CertifiedLogs(genesis, new NetworkLogs(network), followed.marks(), readers));
@@ -186,7 +186,7 @@ public final class Certifier implements AutoCloseable {
         return begun;
     }
 
-    private void act(SigningKey member, Genesis genesis, FollowedCommittee followed, Examiner read) {
+    private void act(SigningKey member, Genesis genesis, FollowedCommittee followed, CheckpointValidator read) {
         CommitteeState state = followed.state();
         Identity who = member.identity();
         if (followed.isAhead() || !state.electorate().contains(who)) {
@@ -229,7 +229,7 @@ public final class Certifier implements AutoCloseable {
     }
 
     /** CERT-18: reads the logs up to the moment when the last proposal was decided. The next proposal covers at least that much. */
-    private void readAhead(FollowedCommittee followed, Examiner read) {
+    private void readAhead(FollowedCommittee followed, CheckpointValidator read) {
         FollowedCommittee.Decided last = followed.decided();
         CommitteeState state = followed.state();
         long until = last.atMillis() - AHEAD_MARGIN_MILLIS;
@@ -249,7 +249,7 @@ public final class Certifier implements AutoCloseable {
         return process -> state.judges(process, judges).stream().anyMatch(mine::contains);
     }
 
-    private void propose(SigningKey member, Genesis genesis, FollowedCommittee followed, Examiner read) {
+    private void propose(SigningKey member, Genesis genesis, FollowedCommittee followed, CheckpointValidator read) {
         CommitteeState state = followed.state();
         Law law = NetworkLogs.await(network, network.law());
         long now = NetworkLogs.await(network, network.network()).nowMillis();

@@ -2,7 +2,7 @@ package computer.autonet.engine.governance;
 
 import computer.autonet.audit.CertifiedLogs;
 import computer.autonet.codec.LogsSnapshot;
-import computer.autonet.port.SnapshotStore;
+import computer.autonet.port.journal.SnapshotStore;
 import computer.autonet.protocol.committee.Certificate;
 import java.io.UncheckedIOException;
 import java.util.List;

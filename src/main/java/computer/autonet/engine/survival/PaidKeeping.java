@@ -8,7 +8,7 @@ import computer.autonet.base.ProcessId;
 import computer.autonet.client.NetworkClient;
 import computer.autonet.client.RefusedException;
 import computer.autonet.codec.KindCodec;
-import computer.autonet.port.KeptShards;
+import computer.autonet.port.storage.KeptShards;
 import computer.autonet.protocol.agreement.AgreementCommand;
 import computer.autonet.protocol.agreement.AgreementRules;
 import computer.autonet.protocol.agreement.AgreementState;

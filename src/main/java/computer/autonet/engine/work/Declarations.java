@@ -1,6 +1,7 @@
 package computer.autonet.engine.work;
 
 import computer.autonet.base.Identity;
+import computer.autonet.engine.work.training.Duty;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;

@@ -9,6 +9,13 @@ import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
 import computer.autonet.client.NetworkInfo;
 import computer.autonet.client.RefusedException;
+import computer.autonet.engine.work.training.Duty;
+import computer.autonet.engine.work.training.OpenedTrace;
+import computer.autonet.engine.work.training.ParticipantContext;
+import computer.autonet.engine.work.training.ProjectView;
+import computer.autonet.engine.work.training.Recipes;
+import computer.autonet.engine.work.training.SharedData;
+import computer.autonet.engine.work.training.WorkEvent;
 import computer.autonet.protocol.account.AccountCommand;
 import computer.autonet.protocol.account.AccountState;
 import computer.autonet.protocol.account.KeyUse;
@@ -81,7 +88,7 @@ final class Enrolment {
     }
 
     /** @param certified false while it takes no new part, because the network certifies nothing (CERT-13) */
-    CompletionStage<Void> perform(Situation situation, boolean certified) {
+    CompletionStage<Void> perform(ProjectView situation, boolean certified) {
         return context.network()
                 .network()
                 .thenCompose(info -> declare(info).thenCompose(done -> {
@@ -231,7 +238,7 @@ final class Enrolment {
     }
 
     /** An existing lock is a stake that the project knows or will know soon. */
-    private CompletionStage<Void> stake(NetworkInfo info, AccountState account, Situation situation) {
+    private CompletionStage<Void> stake(NetworkInfo info, AccountState account, ProjectView situation) {
         if (hasStake(account)) {
             entered = true;
             return Duty.NOTHING;
@@ -313,13 +320,13 @@ final class Enrolment {
         if (terms.samples() == 0 || terms.samples() >= segments) {
             return;
         }
-        long shown = ShownRun.size(segments, terms.samples(), parameters) + Sealing.OVERHEAD;
+        long shown = OpenedTrace.size(segments, terms.samples(), parameters) + Sealing.OVERHEAD;
         refuseUnless(
                 shown <= LARGEST_BLOB,
                 "the " + terms.samples() + " samples of a training have " + shown + " bytes, and a blob at most "
                         + LARGEST_BLOB);
         refuseUnless(
-                ShownRun.isKept(segments, parameters)
+                OpenedTrace.isKept(segments, parameters)
                         || terms.phases().revealMillis() >= terms.phases().commitMillis(),
                 "a solver has to train a second time to show its samples, and has less time for that than to commit");
     }
@@ -330,7 +337,7 @@ final class Enrolment {
         }
     }
 
-    private CompletionStage<Void> prepared(NetworkInfo info, AccountState account, Situation situation) {
+    private CompletionStage<Void> prepared(NetworkInfo info, AccountState account, ProjectView situation) {
         if (situation.project().terms().privateData()) {
             return context.network().law().thenCompose(law -> stake(info, law, situation, Optional.empty()));
         }
@@ -362,7 +369,7 @@ final class Enrolment {
                 own, AccountCommand.RegisterKey.derived(KeyUse.ENCRYPTION, context.key(), info.id(), changes)));
     }
 
-    private CompletionStage<Void> stake(NetworkInfo info, Law law, Situation situation, Optional<Hash> pledge) {
+    private CompletionStage<Void> stake(NetworkInfo info, Law law, ProjectView situation, Optional<Hash> pledge) {
         ProjectState.Founded project = situation.project();
         boolean taken = pledge.isPresent()
                 && project.roster().values().stream()

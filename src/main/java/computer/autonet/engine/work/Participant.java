@@ -4,6 +4,10 @@ import computer.autonet.base.Identity;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
 import computer.autonet.client.Replica;
+import computer.autonet.engine.work.training.Duty;
+import computer.autonet.engine.work.training.ParticipantContext;
+import computer.autonet.engine.work.training.ProjectView;
+import computer.autonet.engine.work.training.WorkEvent;
 import computer.autonet.protocol.aggregator.AggregatorState;
 import computer.autonet.protocol.project.ProjectState;
 import computer.autonet.protocol.project.Stage;
@@ -31,7 +35,7 @@ public final class Participant implements AutoCloseable {
     private final Routine routine;
 
     /** Of a proposer: without its proposal no round begins. */
-    private final Optional<Pulse> pulse;
+    private final Optional<CheckpointLiveness> pulse;
 
     private boolean finished;
     private final CompletableFuture<Void> finish = new CompletableFuture<>();
@@ -64,8 +68,8 @@ public final class Participant implements AutoCloseable {
         this.task = new FollowedLog(logs, routine::wake, routine::wakeLater);
         this.aggregator = new FollowedLog(logs, routine::wake, routine::wakeLater);
         this.pulse = context.role() == Role.PROPOSER
-                ? Optional.of(
-                        new Pulse(context, new FollowedLog(logs, routine::wake, routine::wakeLater), routine::wake))
+                ? Optional.of(new CheckpointLiveness(
+                        context, new FollowedLog(logs, routine::wake, routine::wakeLater), routine::wake))
                 : Optional.empty();
     }
 
@@ -94,7 +98,7 @@ public final class Participant implements AutoCloseable {
         project.close();
         task.close();
         aggregator.close();
-        pulse.ifPresent(Pulse::close);
+        pulse.ifPresent(CheckpointLiveness::close);
         finish.complete(null);
     }
 
@@ -186,20 +190,21 @@ public final class Participant implements AutoCloseable {
                         context.executor());
     }
 
-    private CompletionStage<Situation> situation(ProjectState.Founded founded) {
+    private CompletionStage<ProjectView> situation(ProjectState.Founded founded) {
         if (founded.stage() instanceof Stage.Running running) {
             return running(running.task())
-                    .thenApply(seen -> new Situation(context.project(), founded, Optional.of(seen), Optional.empty()));
+                    .thenApply(
+                            seen -> new ProjectView(context.project(), founded, Optional.of(seen), Optional.empty()));
         }
         if (founded.stage() instanceof Stage.Averaging averaging) {
-            return job(averaging).thenApply(job -> new Situation(context.project(), founded, Optional.empty(), job));
+            return job(averaging).thenApply(job -> new ProjectView(context.project(), founded, Optional.empty(), job));
         }
         return CompletableFuture.completedFuture(
-                new Situation(context.project(), founded, Optional.empty(), Optional.empty()));
+                new ProjectView(context.project(), founded, Optional.empty(), Optional.empty()));
     }
 
-    private CompletionStage<Situation.Running> running(ProcessId id) {
-        return task.follow(id).thenApply(seen -> new Situation.Running(id, (TaskState) seen.state()));
+    private CompletionStage<ProjectView.Running> running(ProcessId id) {
+        return task.follow(id).thenApply(seen -> new ProjectView.Running(id, (TaskState) seen.state()));
     }
 
     private CompletionStage<Optional<AggregatorState.Job>> job(Stage.Averaging averaging) {

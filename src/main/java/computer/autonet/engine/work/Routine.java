@@ -3,6 +3,7 @@ package computer.autonet.engine.work;
 import computer.autonet.base.Causes;
 import computer.autonet.client.RefusedException;
 import computer.autonet.client.Timer;
+import computer.autonet.engine.work.training.Duty;
 import computer.autonet.protocol.process.Code;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;

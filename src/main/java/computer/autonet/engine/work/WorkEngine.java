@@ -4,9 +4,17 @@ import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
 import computer.autonet.base.ProcessId;
 import computer.autonet.client.NetworkClient;
-import computer.autonet.port.Examples;
-import computer.autonet.port.Trainer;
-import computer.autonet.port.WorkStore;
+import computer.autonet.engine.work.training.CachingTrainer;
+import computer.autonet.engine.work.training.Duties;
+import computer.autonet.engine.work.training.Duty;
+import computer.autonet.engine.work.training.HoldoutSource;
+import computer.autonet.engine.work.training.MissingBlobBudget;
+import computer.autonet.engine.work.training.ParticipantContext;
+import computer.autonet.engine.work.training.SharedResults;
+import computer.autonet.engine.work.training.WorkListener;
+import computer.autonet.port.training.Examples;
+import computer.autonet.port.training.Trainer;
+import computer.autonet.port.training.WorkStore;
 import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.role.Role;
 import java.util.Collection;
@@ -28,7 +36,7 @@ public final class WorkEngine implements AutoCloseable {
     private final Trainer trainer;
     private final WorkStore store;
     private final Executor executor;
-    private final Outcomes outcomes = new Outcomes();
+    private final SharedResults outcomes = new SharedResults();
     private final BooleanSupplier fresh;
     private final WorkListener listener;
     private final Declarations declarations = new Declarations();
@@ -53,7 +61,7 @@ public final class WorkEngine implements AutoCloseable {
             WorkListener listener) {
         this.network = network;
         this.logs = new SharedLogs(network);
-        this.trainer = new TrainedOnce(trainer);
+        this.trainer = new CachingTrainer(trainer);
         this.store = store;
         this.executor = executor;
         this.fresh = fresh;
@@ -61,7 +69,7 @@ public final class WorkEngine implements AutoCloseable {
     }
 
     /** Begins to propose, with at least the role's minimum stake. */
-    public Participant proposer(SigningKey key, ProcessId project, Stake stake, TruthSupply truth, Duties duties) {
+    public Participant proposer(SigningKey key, ProcessId project, Stake stake, HoldoutSource truth, Duties duties) {
         return start(
                 key,
                 Role.PROPOSER,
@@ -112,7 +120,7 @@ public final class WorkEngine implements AutoCloseable {
                 trainer,
                 store,
                 outcomes,
-                new Misses(),
+                new MissingBlobBudget(),
                 executor,
                 listener,
                 open::get,

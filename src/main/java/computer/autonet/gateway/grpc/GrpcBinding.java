@@ -4,7 +4,7 @@ import com.typesafe.config.ConfigFactory;
 import computer.autonet.gateway.GatewayEndpoint;
 import computer.autonet.gateway.PartialMessages;
 import computer.autonet.gateway.Problem;
-import computer.autonet.gateway.Wires;
+import computer.autonet.gateway.TransportSettings;
 import computer.autonet.v1.GatewayService;
 import computer.autonet.v1.GatewayServiceHandlerFactory;
 import computer.autonet.v1.OperatorService;
@@ -61,7 +61,7 @@ public final class GrpcBinding {
             GatewayEndpoint endpoint,
             OverlayService nodes,
             BooleanSupplier serving) {
-        return bind(system, host, port, Wires.open(), endpoint, nodes, serving);
+        return bind(system, host, port, TransportSettings.open(), endpoint, nodes, serving);
     }
 
     /** @param wires what connections run over, and how much each caller may send */
@@ -69,7 +69,7 @@ public final class GrpcBinding {
             ActorSystem<?> system,
             String host,
             int port,
-            Wires wires,
+            TransportSettings wires,
             GatewayEndpoint endpoint,
             OverlayService nodes,
             BooleanSupplier serving) {
@@ -97,7 +97,7 @@ public final class GrpcBinding {
 
     /** Opens an edge for other nodes of the overlay alone. */
     public static CompletionStage<GrpcBinding> bindNodes(
-            ActorSystem<?> system, String host, int port, Wires wires, OverlayService nodes) {
+            ActorSystem<?> system, String host, int port, TransportSettings wires, OverlayService nodes) {
         return bind(
                 system,
                 host,
@@ -113,7 +113,7 @@ public final class GrpcBinding {
                 system,
                 "127.0.0.1",
                 port,
-                Wires.open(),
+                TransportSettings.open(),
                 ServiceHandler.concatOrNotFound(
                         token.guard(OperatorServiceHandlerFactory.create(endpoint, Statuses.mapper(), system), system),
                         ServerReflection.create(List.of(OperatorService.description), system)));
@@ -123,7 +123,7 @@ public final class GrpcBinding {
             ActorSystem<?> system,
             String host,
             int port,
-            Wires wires,
+            TransportSettings wires,
             Function<HttpRequest, CompletionStage<HttpResponse>> handler) {
         // Message sizes are limited by FrameGuard, per method. Quiet watchers are kept by pings, the dead end by them.
         var config =

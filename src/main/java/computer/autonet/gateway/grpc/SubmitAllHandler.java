@@ -1,7 +1,7 @@
 package computer.autonet.gateway.grpc;
 
 import computer.autonet.gateway.GatewayEndpoint;
-import computer.autonet.gateway.Wires;
+import computer.autonet.gateway.TransportSettings;
 import computer.autonet.v1.GatewayService;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -22,7 +22,7 @@ final class SubmitAllHandler {
     static Function<HttpRequest, CompletionStage<HttpResponse>> before(
             Function<HttpRequest, CompletionStage<HttpResponse>> next,
             GatewayEndpoint endpoint,
-            Wires wires,
+            TransportSettings wires,
             ActorSystem<?> system) {
         return request -> FrameGuard.method(request).equals(PATH)
                 ? GrpcMarshalling.negotiated(

@@ -146,7 +146,7 @@ final class BlobRoutes extends AllDirectives {
                             .withStatus(StatusCodes.CREATED)
                             .addHeader(Location.create("/v1/" + PATH + "/"
                                     + Ids.hash(stored.getId()).toHex()))
-                            .withEntity(HttpEntities.create(ContentTypes.APPLICATION_JSON, Json.write(stored)))));
+                            .withEntity(HttpEntities.create(ContentTypes.APPLICATION_JSON, HttpJson.write(stored)))));
         });
     }
 

@@ -53,7 +53,7 @@ final class Decoded {
 
     /** An answer in JSON, with what its bytes mean if this program knows it. */
     static String write(Message answer) {
-        String text = Json.write(answer);
+        String text = HttpJson.write(answer);
         if (!has(answer.getDescriptorForType())) {
             return text;
         }
@@ -84,7 +84,7 @@ final class Decoded {
     /** @param kind whose events stand in it */
     private static JsonNode tree(Message message, Kind kind)
             throws JsonProcessingException, InvalidProtocolBufferException {
-        JsonNode node = JSON.readTree(Json.write(message));
+        JsonNode node = JSON.readTree(HttpJson.write(message));
         if (node instanceof ObjectNode object) {
             replace(object, message, kind);
         }

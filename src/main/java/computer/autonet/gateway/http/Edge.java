@@ -5,7 +5,7 @@ import computer.autonet.gateway.GatewayEndpoint;
 import computer.autonet.gateway.PartialMessages;
 import computer.autonet.gateway.Problem;
 import computer.autonet.gateway.Problems;
-import computer.autonet.gateway.Wires;
+import computer.autonet.gateway.TransportSettings;
 import computer.autonet.protocol.process.Code;
 import io.grpc.Status;
 import java.util.Optional;
@@ -31,11 +31,11 @@ import org.apache.pekko.stream.Materializer;
 /** All routes of the HTTP edge, and what holds for each of them: who may ask, and how a refusal looks. */
 final class Edge extends AllDirectives {
     private final ActorSystem<?> system;
-    private final Wires wires;
+    private final TransportSettings wires;
     private final Origins origins;
     private final Function<HttpRequest, CompletionStage<HttpResponse>> routes;
 
-    Edge(ActorSystem<?> system, Wires wires, Origins origins, GatewayEndpoint gateway) {
+    Edge(ActorSystem<?> system, TransportSettings wires, Origins origins, GatewayEndpoint gateway) {
         this.system = system;
         this.wires = wires;
         this.origins = origins;

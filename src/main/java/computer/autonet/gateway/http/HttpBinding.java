@@ -2,7 +2,7 @@ package computer.autonet.gateway.http;
 
 import com.typesafe.config.ConfigFactory;
 import computer.autonet.gateway.GatewayEndpoint;
-import computer.autonet.gateway.Wires;
+import computer.autonet.gateway.TransportSettings;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
@@ -34,12 +34,17 @@ public final class HttpBinding {
      */
     public static CompletionStage<HttpBinding> bind(
             ActorSystem<?> system, String host, int port, List<String> origins, GatewayEndpoint gateway) {
-        return bind(system, host, port, Wires.open(), origins, gateway);
+        return bind(system, host, port, TransportSettings.open(), origins, gateway);
     }
 
     /** @param wires what connections run over, and how much each caller may send */
     public static CompletionStage<HttpBinding> bind(
-            ActorSystem<?> system, String host, int port, Wires wires, List<String> origins, GatewayEndpoint gateway) {
+            ActorSystem<?> system,
+            String host,
+            int port,
+            TransportSettings wires,
+            List<String> origins,
+            GatewayEndpoint gateway) {
         return bind(system, host, port, wires, origins, gateway, PATIENCE);
     }
 
@@ -48,7 +53,7 @@ public final class HttpBinding {
             ActorSystem<?> system,
             String host,
             int port,
-            Wires wires,
+            TransportSettings wires,
             List<String> origins,
             GatewayEndpoint gateway,
             Duration patience) {

@@ -4,7 +4,7 @@ import computer.autonet.base.Bytes;
 import computer.autonet.base.HostPort;
 import computer.autonet.base.Identity;
 import computer.autonet.codec.OverlayCodec;
-import computer.autonet.port.Neighbourhood;
+import computer.autonet.port.storage.Neighbourhood;
 import computer.autonet.protocol.overlay.Announcement;
 import computer.autonet.protocol.overlay.Card;
 import computer.autonet.protocol.overlay.OverlayId;
@@ -40,25 +40,25 @@ public final class Overlay implements OverlayService, Neighbourhood {
     private static final int MOST_HOPS = 40;
 
     private final Self self;
-    private final Letters letters;
-    private final Admission admission;
+    private final SignedRpc letters;
+    private final PeerAdmission admission;
     private final InstantSource clock;
     private final ActorRef<PastryActor.Message> actor;
-    private final AtomicReference<Surroundings> surroundings;
-    private final Silences silences = new Silences();
+    private final AtomicReference<RoutingSnapshot> surroundings;
+    private final UnresponsivePeers silences = new UnresponsivePeers();
 
     private volatile Set<HostPort> contacts = Set.of();
 
-    private volatile Service service = (asker, question) ->
+    private volatile OverlayHandler service = (asker, question) ->
             CompletableFuture.failedFuture(NodeException.refusal("NO_SERVICE", "this node keeps nothing for others"));
 
     private Overlay(
             Self self,
-            Letters letters,
-            Admission admission,
+            SignedRpc letters,
+            PeerAdmission admission,
             InstantSource clock,
             ActorRef<PastryActor.Message> actor,
-            AtomicReference<Surroundings> surroundings) {
+            AtomicReference<RoutingSnapshot> surroundings) {
         this.self = self;
         this.letters = letters;
         this.admission = admission;
@@ -79,10 +79,10 @@ public final class Overlay implements OverlayService, Neighbourhood {
             String name,
             Self self,
             Wire wire,
-            Admission admission,
+            PeerAdmission admission,
             InstantSource clock,
             Duration every) {
-        var letters = new Letters(self.key(), self.network(), wire, clock);
+        var letters = new SignedRpc(self.key(), self.network(), wire, clock);
         var surroundings = new AtomicReference<>(PastryActor.alone(self, clock));
         ActorRef<PastryActor.Message> actor = system.systemActorOf(
                 PastryActor.create(self, letters, admission, clock, every, surroundings::set), name, Props.empty());
@@ -91,7 +91,7 @@ public final class Overlay implements OverlayService, Neighbourhood {
 
     /** Makes the other nodes of the cluster its contacts. */
     public void meetCluster(ActorSystem<?> system) {
-        system.systemActorOf(Introductions.create(actor, this::contacts), "overlay-introductions", Props.empty());
+        system.systemActorOf(Bootstrap.create(actor, this::contacts), "overlay-introductions", Props.empty());
     }
 
     /** Where other nodes may answer; those that do, and whom they name, become known. */
@@ -111,12 +111,12 @@ public final class Overlay implements OverlayService, Neighbourhood {
     }
 
     /** Has answered what is not about the overlay itself. */
-    public void serve(Service answers) {
+    public void serve(OverlayHandler answers) {
         service = answers;
     }
 
     /** Whom it knows now. */
-    public Surroundings surroundings() {
+    public RoutingSnapshot surroundings() {
         return Objects.requireNonNull(surroundings.get());
     }
 
@@ -146,7 +146,7 @@ public final class Overlay implements OverlayService, Neighbourhood {
 
     @Override
     public List<Neighbour> neighbours() {
-        Surroundings now = surroundings();
+        RoutingSnapshot now = surroundings();
         return now.nearest(card().id(), Integer.MAX_VALUE).stream()
                 .filter(card -> !card.id().equals(card().id()))
                 .map(this::neighbour)
@@ -170,7 +170,7 @@ public final class Overlay implements OverlayService, Neighbourhood {
 
     /** The live nodes nearest to a key, this one included, the nearest first (OVER-08). */
     public CompletionStage<List<Card>> nearest(OverlayId key, int count) {
-        Surroundings now = surroundings();
+        RoutingSnapshot now = surroundings();
         return now.knowsAll()
                 ? CompletableFuture.completedFuture(now.nearest(key, count))
                 : Lookup.run(key, count, now.nearest(key, Math.max(count, Search.PATHS)), this::askNamed, this::holds);
@@ -238,7 +238,7 @@ public final class Overlay implements OverlayService, Neighbourhood {
                 ? answerSelf(question)
                 : letters.ask(node.address(), node.key(), question)
                         .whenComplete((heard, failure) -> suspect(node, failure))
-                        .thenApply(Letters.Heard::answer);
+                        .thenApply(SignedRpc.Heard::answer);
     }
 
     /** A no comes in the same way as from others. */
@@ -285,7 +285,7 @@ public final class Overlay implements OverlayService, Neighbourhood {
     }
 
     private Answer near(OverlayId key) {
-        Surroundings now = surroundings();
+        RoutingSnapshot now = surroundings();
         return near(now.nearest(key, NEAR), Route.next(now.known(), key).flatMap(now::card));
     }
 

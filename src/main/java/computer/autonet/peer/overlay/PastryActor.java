@@ -91,11 +91,11 @@ final class PastryActor extends AbstractBehavior<PastryActor.Message> {
     record Introduced(String address) implements WireMessage {}
 
     private Self self;
-    private final Letters letters;
-    private final Admission admission;
+    private final SignedRpc letters;
+    private final PeerAdmission admission;
     private final InstantSource clock;
-    private final Consumer<Surroundings> seen;
-    private final Map<OverlayId, Met> met = new HashMap<>();
+    private final Consumer<RoutingSnapshot> seen;
+    private final Map<OverlayId, PeerInfo> met = new HashMap<>();
     private final Set<HostPort> greeting = new HashSet<>();
 
     /** When each was given up. */
@@ -109,10 +109,10 @@ final class PastryActor extends AbstractBehavior<PastryActor.Message> {
     private PastryActor(
             ActorContext<Message> context,
             Self self,
-            Letters letters,
-            Admission admission,
+            SignedRpc letters,
+            PeerAdmission admission,
             InstantSource clock,
-            Consumer<Surroundings> seen) {
+            Consumer<RoutingSnapshot> seen) {
         super(context);
         this.self = self;
         this.letters = letters;
@@ -130,11 +130,11 @@ final class PastryActor extends AbstractBehavior<PastryActor.Message> {
      */
     static Behavior<Message> create(
             Self self,
-            Letters letters,
-            Admission admission,
+            SignedRpc letters,
+            PeerAdmission admission,
             InstantSource clock,
             Duration every,
-            Consumer<Surroundings> seen) {
+            Consumer<RoutingSnapshot> seen) {
         return Behaviors.withTimers((TimerScheduler<Message> timers) -> {
             timers.startTimerWithFixedDelay(Tick.LOOK_AROUND, every);
             return Behaviors.setup(context -> new PastryActor(context, self, letters, admission, clock, seen));
@@ -142,9 +142,9 @@ final class PastryActor extends AbstractBehavior<PastryActor.Message> {
     }
 
     /** What a node knows before it has met anybody. */
-    static Surroundings alone(Self self, InstantSource clock) {
+    static RoutingSnapshot alone(Self self, InstantSource clock) {
         Card card = issue(self, List.of(), clock);
-        return new Surroundings(card, KnownNodes.alone(card.id()), Map.of());
+        return new RoutingSnapshot(card, KnownNodes.alone(card.id()), Map.of());
     }
 
     private static Card issue(Self self, List<Announcement> offers, InstantSource clock) {
@@ -153,7 +153,7 @@ final class PastryActor extends AbstractBehavior<PastryActor.Message> {
     }
 
     private void publish() {
-        seen.accept(new Surroundings(card, known, met));
+        seen.accept(new RoutingSnapshot(card, known, met));
     }
 
     @Override
@@ -238,7 +238,7 @@ final class PastryActor extends AbstractBehavior<PastryActor.Message> {
                 .build();
         // OVER-10: one that has ended is checked again, and no longer holds.
         Set<Card> checked = met.values().stream()
-                .map(Met::card)
+                .map(PeerInfo::card)
                 .filter(other -> other.key().equals(key) && now - other.issuedMillis() <= Card.LIFE_MILLIS)
                 .collect(Collectors.toSet());
         long began = System.nanoTime();
@@ -251,7 +251,7 @@ final class PastryActor extends AbstractBehavior<PastryActor.Message> {
     }
 
     /** Nothing if the node shows another card than its own, or one that does not hold; what others show of it counts for nothing. */
-    private Optional<Message> answered(HostPort address, Set<Card> checked, Letters.Heard heard, long micros) {
+    private Optional<Message> answered(HostPort address, Set<Card> checked, SignedRpc.Heard heard, long micros) {
         if (!heard.answer().hasNear()) {
             return Optional.empty();
         }
@@ -278,7 +278,7 @@ final class PastryActor extends AbstractBehavior<PastryActor.Message> {
     private Behavior<Message> onAnswered(Answered message) {
         greeting.remove(message.address());
         Card other = message.card();
-        Met before = met.get(other.id());
+        PeerInfo before = met.get(other.id());
         if (other.id().equals(card.id())) {
             return this;
         }
@@ -320,7 +320,7 @@ final class PastryActor extends AbstractBehavior<PastryActor.Message> {
     private Behavior<Message> meet(Answered node) {
         Card other = node.card();
         known = known.with(other.id(), node.micros());
-        met.put(other.id(), new Met(other, node.micros(), clock.millis(), 0));
+        met.put(other.id(), new PeerInfo(other, node.micros(), clock.millis(), 0));
         met.keySet().retainAll(known.all());
         publish();
         node.near().forEach(this::consider);
@@ -330,10 +330,10 @@ final class PastryActor extends AbstractBehavior<PastryActor.Message> {
     /** OVER-12. */
     private Behavior<Message> onUnanswered(Unanswered message) {
         greeting.remove(message.address());
-        Optional<Met> silent = met.values().stream()
+        Optional<PeerInfo> silent = met.values().stream()
                 .filter(node -> node.card().address().equals(message.address()))
                 .findFirst()
-                .map(Met::silent);
+                .map(PeerInfo::silent);
         if (silent.isEmpty()) {
             if (!contacts.contains(message.address())) {
                 gone.put(message.address(), clock.millis());
@@ -357,7 +357,7 @@ final class PastryActor extends AbstractBehavior<PastryActor.Message> {
     }
 
     private void greetAgain(OverlayId node) {
-        Met other = met.get(node);
+        PeerInfo other = met.get(node);
         if (other != null) {
             greet(other.card().address(), other.card().key());
         }
@@ -372,7 +372,7 @@ final class PastryActor extends AbstractBehavior<PastryActor.Message> {
         met.values().stream()
                 // Who keeps this one waiting does not hold up the others.
                 .filter(node -> !greeting.contains(node.card().address()))
-                .min(Comparator.comparing(Met::heardMillis))
+                .min(Comparator.comparing(PeerInfo::heardMillis))
                 .ifPresent(node -> greetAgain(node.card().id()));
         contacts.stream()
                 .filter(address -> met.values().stream()

@@ -2,10 +2,10 @@ package computer.autonet.peer.storage;
 
 import computer.autonet.base.BlobId;
 import computer.autonet.base.Causes;
-import computer.autonet.port.BlobCache;
 import computer.autonet.port.BlobException;
 import computer.autonet.port.Blobs;
-import computer.autonet.port.Storage;
+import computer.autonet.port.storage.BlobCache;
+import computer.autonet.port.storage.Storage;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.List;

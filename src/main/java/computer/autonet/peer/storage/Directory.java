@@ -7,7 +7,7 @@ import computer.autonet.base.Identity;
 import computer.autonet.codec.Ids;
 import computer.autonet.codec.StorageCodec;
 import computer.autonet.peer.overlay.Overlay;
-import computer.autonet.peer.storage.Found.Spread;
+import computer.autonet.peer.storage.ShardLocations.Spread;
 import computer.autonet.protocol.overlay.Card;
 import computer.autonet.protocol.storage.Claim;
 import computer.autonet.protocol.storage.Manifest;
@@ -56,7 +56,7 @@ final class Directory {
 
     /** All that those who should know say of a blob. */
     CompletionStage<List<Spread>> find(BlobId blob) {
-        var found = new Found(network);
+        var found = new ShardLocations(network);
         var question = Question.newBuilder()
                 .setFindHeld(FindHeld.newBuilder().setBlob(Ids.bytes(blob.hash())))
                 .build();
@@ -69,7 +69,7 @@ final class Directory {
 
     /** Asks so many nodes near the key of each shard that nobody has said to have. */
     private CompletionStage<Void> hearOfMissing(
-            Question question, Found found, BlobId blob, ToIntFunction<Policy> count) {
+            Question question, ShardLocations found, BlobId blob, ToIntFunction<Policy> count) {
         return all(found.spreads(blob).stream().flatMap(spread -> {
             Policy policy = spread.manifest().layout().policy();
             return spread.missing().stream()
@@ -80,7 +80,7 @@ final class Directory {
 
     /** What all known nodes say of blobs that an owner wants kept. */
     CompletionStage<List<Spread>> ownedBy(Identity owner) {
-        var found = new Found(network);
+        var found = new ShardLocations(network);
         var question = Question.newBuilder()
                 .setListHeld(ListHeld.newBuilder().setOwner(Ids.bytes(owner.address())))
                 .build();
@@ -88,7 +88,7 @@ final class Directory {
     }
 
     /** Asks those who have not been asked; one who is silent has said nothing. */
-    private CompletionStage<Void> hear(Question question, Found found, Collection<Card> nodes) {
+    private CompletionStage<Void> hear(Question question, ShardLocations found, Collection<Card> nodes) {
         return all(found.unheard(nodes).stream()
                 .map(node -> overlay.ask(node, question)
                         .thenAccept(answer -> found.add(node, answer.getHeld()))
@@ -131,7 +131,7 @@ final class Directory {
     }
 
     /** Says to nodes what this one knows of a blob. */
-    CompletionStage<Void> tell(List<Card> nodes, Shelf.Item item) {
+    CompletionStage<Void> tell(List<Card> nodes, ShardIndex.Item item) {
         return all(Stream.concat(
                         item.claims().values().stream().map(claim -> noting(item.manifest(), claim)),
                         item.releases().values().stream().map(release -> dropping(release.signed())))

@@ -7,14 +7,14 @@ import computer.autonet.base.Identity;
 import computer.autonet.codec.StorageCodec;
 import computer.autonet.codec.StorageCodec.Read;
 import computer.autonet.peer.overlay.Overlay;
-import computer.autonet.peer.storage.Cutter.Coded;
-import computer.autonet.peer.storage.Found.Spread;
+import computer.autonet.peer.storage.ShardLocations.Spread;
+import computer.autonet.peer.storage.StripeEncoder.Coded;
 import computer.autonet.port.BlobException;
 import computer.autonet.port.BlobException.Reason;
 import computer.autonet.port.Blobs.Content;
-import computer.autonet.port.Compression;
-import computer.autonet.port.Storage;
-import computer.autonet.port.Stored;
+import computer.autonet.port.storage.Compression;
+import computer.autonet.port.storage.Storage;
+import computer.autonet.port.storage.StoredBlob;
 import computer.autonet.protocol.overlay.Card;
 import computer.autonet.protocol.storage.Claim;
 import computer.autonet.protocol.storage.Layout;
@@ -84,7 +84,7 @@ final class Dispersal implements Storage {
     }
 
     @Override
-    public CompletionStage<Stored> put(Claim claim, long firstByte, Flow.Publisher<byte[]> chunks) {
+    public CompletionStage<StoredBlob> put(Claim claim, long firstByte, Flow.Publisher<byte[]> chunks) {
         return (firstByte == 0 ? begin(claim) : uploads.begun(claim))
                 .thenCompose(upload -> upload.take(firstByte, chunks))
                 .thenCompose(manifest -> {
@@ -122,7 +122,8 @@ final class Dispersal implements Storage {
                     } catch (CompletionException e) {
                         return outbound.abandon().thenCompose(done -> CompletableFuture.failedFuture(e));
                     }
-                    var upload = new Upload(uploads, claim, new Cutter(claim, compression), outbound, system, executor);
+                    var upload = new Upload(
+                            uploads, claim, new StripeEncoder(claim, compression), outbound, system, executor);
                     uploads.add(claim, upload);
                     return CompletableFuture.completedFuture(upload);
                 });
@@ -137,7 +138,7 @@ final class Dispersal implements Storage {
         return Math.max(2, SEGMENTS_AHEAD / policy.data());
     }
 
-    private static Stored ofOwner(List<Stored> all, Claim claim) {
+    private static StoredBlob ofOwner(List<StoredBlob> all, Claim claim) {
         return all.stream()
                 .filter(stored -> stored.manifest().isOf(claim))
                 .findFirst()
@@ -164,7 +165,7 @@ final class Dispersal implements Storage {
         });
     }
 
-    private CompletionStage<Reading> reading(BlobId id) {
+    private CompletionStage<StripeReader> reading(BlobId id) {
         return directory.find(id).thenApply(spreads -> {
             Spread best = spreads.stream()
                     .filter(Spread::canBeRead)
@@ -174,12 +175,12 @@ final class Dispersal implements Storage {
                             .findFirst())
                     .orElseThrow(() -> new CompletionException(
                             new BlobException(Reason.ABSENT, "no node has a shard of blob " + id)));
-            return new Reading(overlay, best);
+            return new StripeReader(overlay, best);
         });
     }
 
     /** What was spread, between two places, stripe by stripe. */
-    private static Source<byte[], NotUsed> bytes(Reading reading, long from, long to) {
+    private static Source<byte[], NotUsed> bytes(StripeReader reading, long from, long to) {
         Layout layout = reading.layout();
         return Source.range(layout.stripeOf(from), layout.stripeOf(to - 1))
                 .mapAsync(
@@ -207,7 +208,7 @@ final class Dispersal implements Storage {
     }
 
     /** STOR-14. */
-    private CompletionStage<InputStream> unpacked(BlobId id, Reading reading, long from, long to) {
+    private CompletionStage<InputStream> unpacked(BlobId id, StripeReader reading, long from, long to) {
         Manifest manifest = reading.manifest();
         long packed = manifest.layout().size();
         return bytes(reading, packed - Packing.indexBytes(manifest.size()), packed)
@@ -257,7 +258,7 @@ final class Dispersal implements Storage {
     }
 
     @Override
-    public CompletionStage<List<Stored>> stat(BlobId id) {
+    public CompletionStage<List<StoredBlob>> stat(BlobId id) {
         return directory
                 .find(id)
                 .thenApply(spreads -> spreads.stream()
@@ -268,7 +269,7 @@ final class Dispersal implements Storage {
     }
 
     @Override
-    public CompletionStage<List<Stored>> list(Identity owner) {
+    public CompletionStage<List<StoredBlob>> list(Identity owner) {
         return directory
                 .ownedBy(owner)
                 .thenApply(spreads -> spreads.stream()
@@ -282,7 +283,7 @@ final class Dispersal implements Storage {
     }
 
     @Override
-    public CompletionStage<Stored> prolong(Claim claim) {
+    public CompletionStage<StoredBlob> prolong(Claim claim) {
         return directory
                 .find(claim.blob())
                 .thenCompose(spreads -> {
@@ -297,7 +298,7 @@ final class Dispersal implements Storage {
                 })
                 .thenCompose(noted -> stat(claim.blob()))
                 .thenApply(all -> {
-                    Stored stored = ofOwner(all, claim);
+                    StoredBlob stored = ofOwner(all, claim);
                     if (stored.claims().stream().noneMatch(claim::equals)) {
                         throw new CompletionException(new BlobException(
                                 Reason.NO_QUOTA,
@@ -325,7 +326,7 @@ final class Dispersal implements Storage {
 
     /** STOR-09. */
     @Override
-    public CompletionStage<List<Stored>> repair(BlobId id) {
+    public CompletionStage<List<StoredBlob>> repair(BlobId id) {
         return directory
                 .find(id)
                 .thenCompose(spreads -> CompletableFuture.allOf(spreads.stream()
@@ -348,7 +349,7 @@ final class Dispersal implements Storage {
      *
      * @return how many of them have found no place
      */
-    CompletionStage<Integer> handOver(Shelf.Item item) {
+    CompletionStage<Integer> handOver(ShardIndex.Item item) {
         Card self = overlay.card();
         Optional<Claim> wanted = item.claims().values().stream()
                 .filter(claim -> !claim.endedBy(clock.millis()))
@@ -372,7 +373,7 @@ final class Dispersal implements Storage {
     }
 
     private CompletionStage<Void> give(Spread spread, Claim claim, List<Integer> shards, Set<Card> without) {
-        var reading = new Reading(overlay, spread);
+        var reading = new StripeReader(overlay, spread);
         return Outbound.open(overlay, claim, shards, spread.storers(), without).thenCompose(outbound -> {
             if (outbound.open() == 0) {
                 return CompletableFuture.completedFuture(null);

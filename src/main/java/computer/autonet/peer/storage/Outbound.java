@@ -8,7 +8,7 @@ import computer.autonet.codec.Ids;
 import computer.autonet.codec.StorageCodec;
 import computer.autonet.peer.overlay.NodeException;
 import computer.autonet.peer.overlay.Overlay;
-import computer.autonet.peer.storage.Cutter.Coded;
+import computer.autonet.peer.storage.StripeEncoder.Coded;
 import computer.autonet.port.BlobException;
 import computer.autonet.port.BlobException.Reason;
 import computer.autonet.protocol.overlay.Announcement;

@@ -3,12 +3,12 @@ package computer.autonet.peer.storage;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Hash;
 import computer.autonet.peer.overlay.Overlay;
-import computer.autonet.port.Compression;
-import computer.autonet.port.KeptShards;
-import computer.autonet.port.Quotas;
-import computer.autonet.port.Records;
-import computer.autonet.port.ShardFiles;
-import computer.autonet.port.Storage;
+import computer.autonet.port.storage.Compression;
+import computer.autonet.port.storage.KeptShards;
+import computer.autonet.port.storage.Quotas;
+import computer.autonet.port.storage.Records;
+import computer.autonet.port.storage.ShardFiles;
+import computer.autonet.port.storage.Storage;
 import computer.autonet.protocol.overlay.Announcement;
 import java.io.IOException;
 import java.time.Duration;
@@ -30,8 +30,8 @@ public final class PeerStorage {
     private static final Logger LOG = LoggerFactory.getLogger(PeerStorage.class);
 
     private final Dispersal dispersal;
-    private final Sweep sweep;
-    private final Shelf shelf;
+    private final Scrubber sweep;
+    private final ShardIndex shelf;
     private final Overlay overlay;
     private final ShardKeeper keeper;
     private final AtomicBoolean sweeping = new AtomicBoolean();
@@ -39,7 +39,7 @@ public final class PeerStorage {
     private final Offer offer;
 
     private PeerStorage(
-            Dispersal dispersal, Sweep sweep, Shelf shelf, ShardKeeper keeper, Overlay overlay, Offer offer) {
+            Dispersal dispersal, Scrubber sweep, ShardIndex shelf, ShardKeeper keeper, Overlay overlay, Offer offer) {
         this.offer = offer;
         this.dispersal = dispersal;
         this.sweep = sweep;
@@ -76,7 +76,7 @@ public final class PeerStorage {
             InstantSource clock)
             throws IOException {
         Executor executor = system.dispatchers().lookup(DispatcherSelector.blocking());
-        Shelf shelf = Shelf.open(offer.records(), network);
+        ShardIndex shelf = ShardIndex.open(offer.records(), network);
         var directory = new Directory(overlay, network);
         var dispersal = new Dispersal(system, overlay, directory, network, compression, executor, clock);
         var keeper = new ShardKeeper(
@@ -92,7 +92,7 @@ public final class PeerStorage {
         overlay.serve(keeper);
         var storage = new PeerStorage(
                 dispersal,
-                new Sweep(shelf, keeper, directory, dispersal, overlay, offer.scrubRate(), executor),
+                new Scrubber(shelf, keeper, directory, dispersal, overlay, offer.scrubRate(), executor),
                 shelf,
                 keeper,
                 overlay,
@@ -136,7 +136,7 @@ public final class PeerStorage {
     private int given(Duration atMost) {
         long deadline = System.nanoTime() + atMost.toNanos();
         int left = 0;
-        for (Shelf.Item item : shelf.all()) {
+        for (ShardIndex.Item item : shelf.all()) {
             if (item.shards().isEmpty() || overlay.surroundings().all().size() == 1) {
                 continue;
             }

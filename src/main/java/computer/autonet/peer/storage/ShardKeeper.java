@@ -10,13 +10,13 @@ import computer.autonet.codec.Ids;
 import computer.autonet.codec.StorageCodec;
 import computer.autonet.codec.StorageCodec.Read;
 import computer.autonet.peer.overlay.NodeException;
-import computer.autonet.peer.overlay.Service;
-import computer.autonet.peer.storage.Shelf.Item;
+import computer.autonet.peer.overlay.OverlayHandler;
+import computer.autonet.peer.storage.ShardIndex.Item;
 import computer.autonet.port.BlobException;
-import computer.autonet.port.KeptShards;
-import computer.autonet.port.Quotas;
-import computer.autonet.port.ShardFiles;
-import computer.autonet.port.Storage;
+import computer.autonet.port.storage.KeptShards;
+import computer.autonet.port.storage.Quotas;
+import computer.autonet.port.storage.ShardFiles;
+import computer.autonet.port.storage.Storage;
 import computer.autonet.protocol.agreement.AgreementTerms;
 import computer.autonet.protocol.agreement.ShardSample;
 import computer.autonet.protocol.storage.Claim;
@@ -50,15 +50,15 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /** Keeps shards for others, and shows them. What a signature or a hash can tell is checked here, whoever asks. */
-final class ShardKeeper implements Service, KeptShards {
+final class ShardKeeper implements OverlayHandler, KeptShards {
     /** What a note about a blob counts, though it has no bytes here. */
     private static final long NOTE_BYTES = 4_096;
 
     private final Identity self;
     private final Hash network;
-    private final Shelf shelf;
+    private final ShardIndex shelf;
     private final ShardFiles disk;
-    private final Arrivals arrivals;
+    private final IncomingShards arrivals;
     private final Quotas quotas;
     private final long capacityBytes;
     private final Executor executor;
@@ -69,7 +69,7 @@ final class ShardKeeper implements Service, KeptShards {
     ShardKeeper(
             Identity self,
             Hash network,
-            Shelf shelf,
+            ShardIndex shelf,
             ShardFiles disk,
             Quotas quotas,
             long capacityBytes,
@@ -80,7 +80,7 @@ final class ShardKeeper implements Service, KeptShards {
         this.network = network;
         this.shelf = shelf;
         this.disk = disk;
-        this.arrivals = new Arrivals(disk, clock);
+        this.arrivals = new IncomingShards(disk, clock);
         this.quotas = quotas;
         this.capacityBytes = capacityBytes;
         this.executor = executor;
@@ -190,7 +190,7 @@ final class ShardKeeper implements Service, KeptShards {
     /** STOR-03: a shard stays only if its bytes have the root that the manifest says. */
     private CompletionStage<Answer> finished(Identity asker, FinishShard end) {
         Manifest manifest = StorageCodec.fromProto(end.getManifest());
-        Arrivals.Arrival arrival = arrivals.take(asker, Ids.bytes(end.getTransfer()));
+        IncomingShards.Arrival arrival = arrivals.take(asker, Ids.bytes(end.getTransfer()));
         return done(() -> {
             ShardTree tree = arrival.tree();
             boolean right = manifest.isOf(arrival.claim())

@@ -4,7 +4,7 @@ import computer.autonet.base.BlobId;
 import computer.autonet.base.Hash;
 import computer.autonet.port.BlobException;
 import computer.autonet.port.BlobException.Reason;
-import computer.autonet.port.Compression;
+import computer.autonet.port.storage.Compression;
 import computer.autonet.protocol.storage.Packing;
 import java.io.IOException;
 import java.io.InputStream;

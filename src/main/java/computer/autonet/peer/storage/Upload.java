@@ -1,6 +1,6 @@
 package computer.autonet.peer.storage;
 
-import computer.autonet.peer.storage.Cutter.Coded;
+import computer.autonet.peer.storage.StripeEncoder.Coded;
 import computer.autonet.port.BlobException;
 import computer.autonet.port.BlobException.Reason;
 import computer.autonet.protocol.storage.Claim;
@@ -43,7 +43,7 @@ final class Upload {
 
     private final Uploads all;
     private final Claim claim;
-    private final Cutter cutter;
+    private final StripeEncoder cutter;
     private final Outbound outbound;
     private final ActorSystem<?> system;
     private final Executor executor;
@@ -57,7 +57,13 @@ final class Upload {
 
     private Optional<KillSwitch> sender = Optional.empty();
 
-    Upload(Uploads all, Claim claim, Cutter cutter, Outbound outbound, ActorSystem<?> system, Executor executor) {
+    Upload(
+            Uploads all,
+            Claim claim,
+            StripeEncoder cutter,
+            Outbound outbound,
+            ActorSystem<?> system,
+            Executor executor) {
         this.all = all;
         this.claim = claim;
         this.cutter = cutter;

@@ -5,7 +5,7 @@ import computer.autonet.base.ProcessId;
 import computer.autonet.codec.OutboxCodec;
 import computer.autonet.codec.SnapshotRows;
 import computer.autonet.codec.StateTable;
-import computer.autonet.port.Checkpoint;
+import computer.autonet.port.journal.ProcessSnapshot;
 import computer.autonet.protocol.process.ProcessState;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
@@ -13,7 +13,7 @@ import org.apache.pekko.persistence.typed.SnapshotAdapter;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Snapshots of one process: state and outbox (HOST-10). A store that supports {@link Checkpoint} gets only the changes since
+ * Snapshots of one process: state and outbox (HOST-10). A store that supports {@link ProcessSnapshot} gets only the changes since
  * the last one, any other the whole.
  */
 final class Checkpoints<S> implements SnapshotAdapter<Hosted<S>> {
@@ -36,7 +36,7 @@ final class Checkpoints<S> implements SnapshotAdapter<Hosted<S>> {
      */
     record Taken(
             Hosted<?> hosted, SnapshotRows rows, @Nullable SnapshotRows before, long follows, boolean counts)
-            implements Checkpoint {
+            implements ProcessSnapshot {
         @Override
         public Bytes rest() {
             return rows.rest();
@@ -76,7 +76,7 @@ final class Checkpoints<S> implements SnapshotAdapter<Hosted<S>> {
     @Override
     @SuppressWarnings("unchecked") // the codec gives the state of the id's kind
     public Hosted<S> fromJournal(Object from) {
-        if (!(from instanceof Checkpoint.Kept kept)) {
+        if (!(from instanceof ProcessSnapshot.Kept kept)) {
             var snapshot = OutboxCodec.decode(id, ((JournalRecord.Checkpoint) from).snapshot());
             return new Hosted<>((ProcessState<S>) snapshot.state(), snapshot.outbox());
         }

@@ -1,7 +1,7 @@
 package computer.autonet.process.host;
 
 import computer.autonet.port.Blobs;
-import computer.autonet.port.Fencing;
+import computer.autonet.port.journal.Fencing;
 import computer.autonet.protocol.genesis.Genesis;
 import computer.autonet.protocol.law.LawSchedule;
 import computer.autonet.protocol.process.Guard;

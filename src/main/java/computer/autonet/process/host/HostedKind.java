@@ -8,9 +8,9 @@ import org.apache.pekko.cluster.sharding.typed.javadsl.EntityTypeKey;
  *
  * @param hosting where it runs and what it needs before it recovers
  */
-public record HostedKind(Kind kind, EntityTypeKey<Request> key, Placement.Maker maker, Hosting hosting) {
+public record HostedKind(Kind kind, EntityTypeKey<Request> key, ProcessPlacement.Maker maker, Hosting hosting) {
     /** A kind with an actor of its own. */
-    public static HostedKind of(Kind kind, Placement.Maker maker) {
+    public static HostedKind of(Kind kind, ProcessPlacement.Maker maker) {
         return new HostedKind(kind, EntityTypeKey.create(Request.class, kind.label()), maker, Hosting.of(kind));
     }
 

@@ -1,6 +1,6 @@
 package computer.autonet.process.host;
 
-import computer.autonet.port.Fencing;
+import computer.autonet.port.journal.Fencing;
 import computer.autonet.protocol.process.Kernel;
 import java.time.Duration;
 import java.time.InstantSource;

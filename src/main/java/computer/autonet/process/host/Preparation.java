@@ -17,12 +17,12 @@ final class Preparation extends AbstractBehavior<Request> {
     private static final Duration LONGEST_PAUSE = Duration.ofSeconds(10);
 
     private final HostedKind kind;
-    private final Placement placement;
+    private final ProcessPlacement placement;
     private final StashBuffer<Request> waiting;
     private Duration pause = FIRST_PAUSE;
 
     private Preparation(
-            ActorContext<Request> context, HostedKind kind, Placement placement, StashBuffer<Request> waiting) {
+            ActorContext<Request> context, HostedKind kind, ProcessPlacement placement, StashBuffer<Request> waiting) {
         super(context);
         this.kind = kind;
         this.placement = placement;
@@ -30,7 +30,7 @@ final class Preparation extends AbstractBehavior<Request> {
     }
 
     /** The process itself where nothing has to be waited for. */
-    static Behavior<Request> of(HostedKind kind, Placement placement) {
+    static Behavior<Request> of(HostedKind kind, ProcessPlacement placement) {
         CompletableFuture<?> first = begun(kind, placement);
         if (first.isDone() && !first.isCompletedExceptionally()) {
             return kind.maker().make(placement);
@@ -44,7 +44,7 @@ final class Preparation extends AbstractBehavior<Request> {
                 }));
     }
 
-    private static CompletableFuture<?> begun(HostedKind kind, Placement placement) {
+    private static CompletableFuture<?> begun(HostedKind kind, ProcessPlacement placement) {
         try {
             return kind.hosting()
                     .prepare(placement.id(), placement.host().blobs().get())

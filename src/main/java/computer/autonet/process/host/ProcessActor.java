@@ -58,7 +58,7 @@ public class ProcessActor<S, C extends Command, E extends Event>
     /** How soon a process that may not write looks again whether it may. */
     private static final Duration STANDSTILL_LOOK = Duration.ofMillis(500);
 
-    private final Placement placement;
+    private final ProcessPlacement placement;
     private final ProcessId id;
     private final Host host;
     private final Kernel<S, C, E> kernel;
@@ -68,7 +68,7 @@ public class ProcessActor<S, C extends Command, E extends Event>
     private final Inputs inputs;
     private final Subscribers subscribers;
     private final Checkpoints<S> checkpoints;
-    private final Computer computer;
+    private final JobRunner computer;
     private boolean writeDue;
     private boolean outdated;
     private boolean leaving;
@@ -82,7 +82,7 @@ public class ProcessActor<S, C extends Command, E extends Event>
     /** When the last request came, by the machine's clock for durations. */
     private long requestedNanos = System.nanoTime();
 
-    protected ProcessActor(Placement placement) {
+    protected ProcessActor(ProcessPlacement placement) {
         super(
                 persistenceId(placement.id()),
                 SupervisorStrategy.restartWithBackoff(Duration.ofMillis(200), Duration.ofSeconds(3), 0.2));
@@ -100,7 +100,7 @@ public class ProcessActor<S, C extends Command, E extends Event>
                 placement.context().getLog());
         this.inputs = new Inputs(id, host.settings().maxArrivals());
         this.checkpoints = new Checkpoints<>(id, this::holds);
-        this.computer = new Computer(
+        this.computer = new JobRunner(
                 placement,
                 placement.context().getSystem().dispatchers().lookup(DispatcherSelector.fromConfig(Hosting.COMPUTING)));
         this.subscribers = new Subscribers(
@@ -324,7 +324,7 @@ public class ProcessActor<S, C extends Command, E extends Event>
      */
     private void mustHold() {
         if (!holds()) {
-            throw new Unsettled(id, "a write has ended after the lease");
+            throw new JournalUncertainException(id, "a write has ended after the lease");
         }
     }
 
@@ -339,7 +339,7 @@ public class ProcessActor<S, C extends Command, E extends Event>
      */
     private Effect<JournalRecord, Hosted<S>> standStill() {
         if (host.fencing().epoch(placement.leaseName()) != epoch) {
-            throw new Unsettled(id, "the lease is held under a later epoch than " + epoch);
+            throw new JournalUncertainException(id, "the lease is held under a later epoch than " + epoch);
         }
         if (!placement.timers().isTimerActive(STANDSTILL_TIMER)) {
             placement.timers().startSingleTimer(STANDSTILL_TIMER, new Local.LookAgain(), STANDSTILL_LOOK);
@@ -350,7 +350,7 @@ public class ProcessActor<S, C extends Command, E extends Event>
     private Effect<JournalRecord, Hosted<S>> lookAgain(Hosted<S> hosted) {
         if (unsettledSince.isPresent() && confirmedAfter(unsettledSince.getAsLong())) {
             host.outages().note(writingSince, host.clock().millis());
-            throw new Unsettled(id, "a write has failed");
+            throw new JournalUncertainException(id, "a write has failed");
         }
         if (!mayWrite()) {
             return standStill();

@@ -5,7 +5,7 @@ import computer.autonet.base.Hash;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
 import computer.autonet.port.Blobs;
-import computer.autonet.port.Fencing;
+import computer.autonet.port.journal.Fencing;
 import computer.autonet.protocol.crypto.SignatureScheme;
 import computer.autonet.protocol.genesis.Genesis;
 import computer.autonet.protocol.law.LawSchedule;
@@ -113,7 +113,7 @@ public final class ProcessRegions implements Routes {
         for (HostedKind kind : kinds) {
             var entity = Entity.of(kind.key(), place -> {
                         var process = new ProcessId(kind.kind(), Hash.ofHex(place.getEntityId()));
-                        return Placement.of(
+                        return ProcessPlacement.of(
                                 process,
                                 shards.leaseName(system.name(), kind.kind(), place.getEntityId()),
                                 place.getShard(),

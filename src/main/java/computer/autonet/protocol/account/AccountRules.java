@@ -46,7 +46,7 @@ public final class AccountRules implements Rules<AccountState, AccountCommand, A
 
     @Override
     public Decision<AccountEvent> decide(AccountState state, AccountCommand command, Context context) {
-        return command.accept(new AccountAnswer(state, context));
+        return command.accept(new AccountHandler(state, context));
     }
 
     /** ACC-08: what did not arrive returns, whatever the account holds by then. */
@@ -62,12 +62,12 @@ public final class AccountRules implements Rules<AccountState, AccountCommand, A
             Lock lock = state.locks().get(backing.lock());
             if (lock != null && context.sentBy(lock.holder())) {
                 if (ours instanceof Enclosed) {
-                    new AccountAnswer(state, context)
+                    new AccountHandler(state, context)
                             .giveBack(acts, backing.lock(), backing.owner(), news(Optional.of(ours), refusal));
                 } else {
                     acts.event(new AccountEvent.Unlocked(backing.lock()));
                     if (refusal.code() == Code.NOT_THE_CREATOR) {
-                        new AccountAnswer(state, context).chargeForMadeUp(acts, lock);
+                        new AccountHandler(state, context).chargeForMadeUp(acts, lock);
                     }
                 }
             }

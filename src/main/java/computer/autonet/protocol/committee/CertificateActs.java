@@ -73,7 +73,7 @@ record CertificateActs(CommitteeState state, Context context) {
             return Decision.refuse(
                     Code.WRONG_PHASE, state.electorate().size() + " members count", "wait until more have enrolled");
         }
-        var progress = new Progress(state, context);
+        var progress = new CommitteeTransition(state, context);
         progress.record(
                 new CommitteeEvent.Proposed(next, proposer, command.atMillis(), progress.certificateDeadline()));
         return progress.accepted();
@@ -111,7 +111,7 @@ record CertificateActs(CommitteeState state, Context context) {
                         open.objections() + " members object, and the approval knows of " + command.objections(),
                         "judge the logs that they name, and approve again");
             }
-            var progress = new Progress(state, context);
+            var progress = new CommitteeTransition(state, context);
             progress.record(new CommitteeEvent.Approved(who));
             return progress.accepted();
         });
@@ -126,7 +126,7 @@ record CertificateActs(CommitteeState state, Context context) {
             if (before != null && before.broken().isPresent()) {
                 return done();
             }
-            var progress = new Progress(state, context);
+            var progress = new CommitteeTransition(state, context);
             progress.record(new CommitteeEvent.Objected(who, command.process(), progress.certificateDeadline()));
             return progress.accepted();
         });
@@ -147,7 +147,7 @@ record CertificateActs(CommitteeState state, Context context) {
                         "sign the certificate's id, as it is, with the chain key that was registered when you"
                                 + " enrolled");
             }
-            var progress = new Progress(state, context);
+            var progress = new CommitteeTransition(state, context);
             progress.record(new CommitteeEvent.Signed(who, command.signature()));
             return progress.accepted();
         });
@@ -159,7 +159,7 @@ record CertificateActs(CommitteeState state, Context context) {
         if (context.timestampMillis() < due) {
             return Decision.refuse(Code.ALREADY_DONE, "no mark of time is due before " + due, "nothing is left to do");
         }
-        var progress = new Progress(state, context);
+        var progress = new CommitteeTransition(state, context);
         progress.record(new CommitteeEvent.TimeMarked(context.timestampMillis()));
         return progress.accepted();
     }

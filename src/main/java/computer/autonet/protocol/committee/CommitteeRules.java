@@ -60,7 +60,7 @@ public final class CommitteeRules implements Rules<CommitteeState, CommitteeComm
 
     @Override
     public Decision.Accepted<CommitteeEvent> onDeadline(CommitteeState state, Context context) {
-        var progress = new Progress(state, context);
+        var progress = new CommitteeTransition(state, context);
         progress.deadlines();
         return progress.accepted();
     }
@@ -145,7 +145,7 @@ public final class CommitteeRules implements Rules<CommitteeState, CommitteeComm
                 return Decision.refuse(
                         Code.FULL, "the committee has " + state.members().size() + " members", "wait until one leaves");
             }
-            var progress = new Progress(state, context);
+            var progress = new CommitteeTransition(state, context);
             progress.record(new CommitteeEvent.Enrolled(
                     who,
                     new Member(
@@ -174,7 +174,7 @@ public final class CommitteeRules implements Rules<CommitteeState, CommitteeComm
                 return Decision.refuse(
                         Code.ALREADY_DONE, "it is leaving", "the stake is released when it owes nothing more");
             }
-            var progress = new Progress(state, context);
+            var progress = new CommitteeTransition(state, context);
             progress.leave(context.signer());
             return progress.accepted();
         }
@@ -193,7 +193,7 @@ public final class CommitteeRules implements Rules<CommitteeState, CommitteeComm
                         "nothing is left to do");
             }
             long epoch = state.epoch();
-            var progress = new Progress(state, context);
+            var progress = new CommitteeTransition(state, context);
             if (command.present()) {
                 long from = member.countsIn(epoch) ? member.fromEpoch() : begins();
                 progress.record(new CommitteeEvent.Attending(context.signer(), from, Member.NEVER));
@@ -233,7 +233,7 @@ public final class CommitteeRules implements Rules<CommitteeState, CommitteeComm
                         "the proof is not that of key " + member.key().toHex() + " for epoch " + epoch,
                         "prove with the key that was registered when you enrolled");
             }
-            var progress = new Progress(state, context);
+            var progress = new CommitteeTransition(state, context);
             progress.record(
                     new CommitteeEvent.HandedIn(who, Hash.digest(output.get().toArray())));
             progress.closeIfComplete();
@@ -259,7 +259,7 @@ public final class CommitteeRules implements Rules<CommitteeState, CommitteeComm
             }
             boolean known =
                     state.collection().filter(open -> !open.outputs().isEmpty()).isPresent();
-            var progress = new Progress(state, context);
+            var progress = new CommitteeTransition(state, context);
             progress.record(new CommitteeEvent.Awaited(process, state.epoch() + (known ? 1 : 0), answer));
             progress.openIfDue();
             return progress.accepted();

@@ -59,7 +59,7 @@ public final class CourtRules implements Rules<CourtState, CourtCommand, CourtEv
     @Override
     public Decision<CourtEvent> decide(CourtState state, CourtCommand command, Context context) {
         if (state instanceof Founded founded) {
-            return command.accept(new FoundedCourt(founded, context));
+            return command.accept(new CourtHandler(founded, context));
         }
         if (!(command instanceof CourtCommand.Found found)) {
             return Decision.refuse(Code.WRONG_PHASE, "the court is not founded", "found it first");
@@ -89,7 +89,7 @@ public final class CourtRules implements Rules<CourtState, CourtCommand, CourtEv
     /** COURT-07, COURT-08: the text waits for a verdict, or the proposal has said what it is about. */
     @Override
     public Decision.Accepted<CourtEvent> onDone(CourtState state, Command ours, List<Event> events, Context context) {
-        var sitting = new Sitting((Founded) state, context);
+        var sitting = new CourtTransition((Founded) state, context);
         if (ours instanceof ProposalCommand.Refer refer) {
             events.stream()
                     .filter(ProposalEvent.Referred.class::isInstance)
@@ -106,7 +106,7 @@ public final class CourtRules implements Rules<CourtState, CourtCommand, CourtEv
     /** An appeal that came too late costs nothing, and neither does what is not for this court to decide. */
     @Override
     public Decision.Accepted<CourtEvent> onBounce(CourtState state, Command ours, Refusal refusal, Context context) {
-        var sitting = new Sitting((Founded) state, context);
+        var sitting = new CourtTransition((Founded) state, context);
         if (ours instanceof ProposalCommand.Refer refer) {
             sitting.release(Fund.of(refer.fees()));
         } else if (ours instanceof ConstitutionCommand.Refer refer) {

@@ -55,7 +55,7 @@ final class Referral {
     }
 
     /** Without a ruling it is not adopted. */
-    static void tell(Docket docket, int ruling, Sitting sitting) {
+    static void tell(Docket docket, int ruling, CourtTransition sitting) {
         docket.proposal().ifPresent(about -> sitting.acts().send(about, new ProposalCommand.Judge(ruling == 1)));
     }
 }

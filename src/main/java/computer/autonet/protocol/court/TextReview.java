@@ -46,7 +46,10 @@ final class TextReview {
 
     /** Another has perhaps paid for the same meanwhile. */
     static void begin(
-            ConstitutionCommand.Refer asked, ConstitutionEvent.Referred about, Sitting sitting, Context context) {
+            ConstitutionCommand.Refer asked,
+            ConstitutionEvent.Referred about,
+            CourtTransition sitting,
+            Context context) {
         if (unfit(asked.text(), sitting.state()).isPresent()) {
             sitting.release(Fund.of(asked.fees()));
         } else {
@@ -78,7 +81,7 @@ final class TextReview {
     }
 
     /** The constitution hears a ruling, and nothing if there is none. */
-    static void tell(Docket docket, int ruling, Sitting sitting, Context context) {
+    static void tell(Docket docket, int ruling, CourtTransition sitting, Context context) {
         Optional<Hash> text = ruling > 0 ? docket.text() : Optional.empty();
         text.ifPresent(judged -> sitting.acts()
                 .send(

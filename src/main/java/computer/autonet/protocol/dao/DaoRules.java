@@ -112,7 +112,7 @@ public final class DaoRules implements Rules<DaoState, DaoCommand, DaoEvent> {
     @Override
     public Decision<DaoEvent> decide(DaoState state, DaoCommand command, Context context) {
         if (state instanceof DaoState.Founded founded) {
-            return command.accept(new FoundedDao(founded, context));
+            return command.accept(new DaoHandler(founded, context));
         }
         if (!(command instanceof DaoCommand.Found found)) {
             return Decision.refuse(Code.WRONG_PHASE, "the organisation is not founded", "found it first");
@@ -124,7 +124,7 @@ public final class DaoRules implements Rules<DaoState, DaoCommand, DaoEvent> {
                     "found it from its founder's own account");
         }
         Optional<Refusal> unfit = unfit(found);
-        return unfit.isPresent() ? new Decision.Refused<>(unfit.get()) : Conduct.found(found, context);
+        return unfit.isPresent() ? new Decision.Refused<>(unfit.get()) : DaoTransition.found(found, context);
     }
 
     @Override
@@ -153,7 +153,7 @@ public final class DaoRules implements Rules<DaoState, DaoCommand, DaoEvent> {
 
     @Override
     public Decision.Accepted<DaoEvent> onDeadline(DaoState state, Context context) {
-        var conduct = new Conduct((DaoState.Founded) state, context);
+        var conduct = new DaoTransition((DaoState.Founded) state, context);
         if (conduct.state().withoutLapsed(context.timestampMillis()) != state) {
             conduct.record(new DaoEvent.Lapsed(context.timestampMillis()));
         }
@@ -164,7 +164,7 @@ public final class DaoRules implements Rules<DaoState, DaoCommand, DaoEvent> {
     /** DAO-08: the treasury has locked what is to be paid, or the constitution has changed the law. */
     @Override
     public Decision.Accepted<DaoEvent> onDone(DaoState state, Command ours, List<Event> events, Context context) {
-        var conduct = new Conduct((DaoState.Founded) state, context);
+        var conduct = new DaoTransition((DaoState.Founded) state, context);
         if (ours instanceof AccountCommand.Lock) {
             events.stream()
                     .filter(AccountEvent.Locked.class::isInstance)
@@ -186,7 +186,7 @@ public final class DaoRules implements Rules<DaoState, DaoCommand, DaoEvent> {
 
     @Override
     public Decision.Accepted<DaoEvent> onBounce(DaoState state, Command ours, Refusal refusal, Context context) {
-        var conduct = new Conduct((DaoState.Founded) state, context);
+        var conduct = new DaoTransition((DaoState.Founded) state, context);
         if (ours instanceof AccountCommand.Lock || ours instanceof ConstitutionCommand) {
             conduct.fail(refusal.detail());
             conduct.advance();

@@ -35,11 +35,11 @@ final class Draws {
     /** PROJ-07: how many are asked at most for the places of one draw; eight times as many places as the law can give. */
     static final int MAX_CANDIDATES = 512;
 
-    private final Progress progress;
+    private final ProjectTransition progress;
     private final Context context;
     private final Ending ending;
 
-    Draws(Progress progress) {
+    Draws(ProjectTransition progress) {
         this.progress = progress;
         this.context = progress.context();
         this.ending = new Ending(progress);
@@ -54,7 +54,7 @@ final class Draws {
         ProjectState.Founded state = progress.state();
         Roster roster = state.drawable(role, law);
         Set<Hash> owners = state.ownersOf(involved);
-        return Progress.DRAW.draw(
+        return ProjectTransition.DRAW.draw(
                 seed,
                 roster,
                 who -> state.present(role, who)
@@ -239,7 +239,7 @@ final class Draws {
     SortedMap<Identity, Amount> weights(Stage.Running running, List<Identity> seated) {
         Proposal proposal = running.proposal();
         ProjectState.Founded state = progress.state();
-        var weights = new TreeMap<>(Progress.DRAW.poll(
+        var weights = new TreeMap<>(ProjectTransition.DRAW.poll(
                 Seeds.reserves(running.beacon(), proposal.reference()),
                 state.drawable(Role.COORDINATOR, proposal.law()),
                 proposal.law().count(Parameter.RESERVES)));

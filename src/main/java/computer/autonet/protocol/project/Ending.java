@@ -31,10 +31,10 @@ import java.util.function.UnaryOperator;
 
 /** The end of an attempt: frees, charges and pays its members. */
 final class Ending {
-    private final Progress progress;
+    private final ProjectTransition progress;
     private final Context context;
 
-    Ending(Progress progress) {
+    Ending(ProjectTransition progress) {
         this.progress = progress;
         this.context = progress.context();
     }

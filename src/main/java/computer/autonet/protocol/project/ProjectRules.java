@@ -51,7 +51,7 @@ public final class ProjectRules implements Rules<ProjectState, ProjectCommand, P
     @Override
     public Decision<ProjectEvent> decide(ProjectState state, ProjectCommand command, Context context) {
         if (state instanceof ProjectState.Founded founded) {
-            return command.accept(new FoundedProject(founded, context));
+            return command.accept(new ProjectHandler(founded, context));
         }
         if (command instanceof ProjectCommand.Found found) {
             return found(found, context);
@@ -86,7 +86,7 @@ public final class ProjectRules implements Rules<ProjectState, ProjectCommand, P
     /** A beacon, money or a proposer was waited for. */
     @Override
     public Decision.Accepted<ProjectEvent> onDeadline(ProjectState state, Context context) {
-        var progress = new Progress((ProjectState.Founded) state, context);
+        var progress = new ProjectTransition((ProjectState.Founded) state, context);
         if (progress.state().lapsed(context.timestampMillis())) {
             new Ending(progress).lapse();
         } else if (progress.state().stage() instanceof Stage.Funding) {
@@ -111,7 +111,7 @@ public final class ProjectRules implements Rules<ProjectState, ProjectCommand, P
     @Override
     public Decision.Accepted<ProjectEvent> onDone(
             ProjectState state, Command ours, List<Event> events, Context context) {
-        var progress = new Progress((ProjectState.Founded) state, context);
+        var progress = new ProjectTransition((ProjectState.Founded) state, context);
         var draws = new Draws(progress);
         if (ours instanceof AccountCommand.Lock) {
             events.stream()
@@ -132,7 +132,7 @@ public final class ProjectRules implements Rules<ProjectState, ProjectCommand, P
     }
 
     /** PROJ-25: money for an attempt that has lapsed is free again. */
-    private static void rewardLocked(Progress progress, long lock) {
+    private static void rewardLocked(ProjectTransition progress, long lock) {
         if (progress.state().stage() instanceof Stage.Funding funding) {
             progress.record(new ProjectEvent.RewardLocked(lock));
             progress.askBeacon(funding.proposal().reference());
@@ -144,7 +144,7 @@ public final class ProjectRules implements Rules<ProjectState, ProjectCommand, P
     @Override
     public Decision.Accepted<ProjectEvent> onBounce(
             ProjectState state, Command ours, Refusal refusal, Context context) {
-        var progress = new Progress((ProjectState.Founded) state, context);
+        var progress = new ProjectTransition((ProjectState.Founded) state, context);
         var draws = new Draws(progress);
         Stage stage = progress.state().stage();
         Optional<MemberKey> unbacked = progress.charged(ours);
@@ -210,7 +210,7 @@ public final class ProjectRules implements Rules<ProjectState, ProjectCommand, P
     }
 
     /** AGG-04: no model was certified. */
-    static void unpublished(Progress progress, Stage.Averaging averaging, List<MemberKey> silent) {
+    static void unpublished(ProjectTransition progress, Stage.Averaging averaging, List<MemberKey> silent) {
         var result = averaging.result();
         new Ending(progress)
                 .fail(

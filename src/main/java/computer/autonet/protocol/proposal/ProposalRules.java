@@ -46,7 +46,7 @@ public final class ProposalRules implements Rules<ProposalState, ProposalCommand
 
     @Override
     public Decision<ProposalEvent> decide(ProposalState state, ProposalCommand command, Context context) {
-        return command.accept(new ProposalAnswer(state, context));
+        return command.accept(new ProposalHandler(state, context));
     }
 
     @Override
@@ -66,7 +66,7 @@ public final class ProposalRules implements Rules<ProposalState, ProposalCommand
 
     @Override
     public Decision.Accepted<ProposalEvent> onDeadline(ProposalState state, Context context) {
-        var course = new ProposalCourse(state, context);
+        var course = new ProposalTransition(state, context);
         if (state instanceof ProposalState.Approving) {
             course.giveUp(Ending.REJECTED);
         } else if (state instanceof Discussing discussing
@@ -86,7 +86,7 @@ public final class ProposalRules implements Rules<ProposalState, ProposalCommand
     @Override
     public Decision.Accepted<ProposalEvent> onBounce(
             ProposalState state, Command ours, Refusal refusal, Context context) {
-        var course = new ProposalCourse(state, context);
+        var course = new ProposalTransition(state, context);
         if (state instanceof ProposalState.Carrying carrying) {
             course.record(new ProposalEvent.Ended(carrying.count(), Ending.FAILED, refusal.detail()));
         }

@@ -3,8 +3,8 @@ package computer.autonet.adapter.chain;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import computer.autonet.port.KeysException;
-import computer.autonet.port.KeysException.Reason;
+import computer.autonet.port.keys.KeysException;
+import computer.autonet.port.keys.KeysException.Reason;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

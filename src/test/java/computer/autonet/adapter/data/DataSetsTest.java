@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import computer.autonet.adapter.data.DataException.Reason;
-import computer.autonet.port.Examples;
+import computer.autonet.port.training.Examples;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import computer.autonet.adapter.data.DataException.Reason;
-import computer.autonet.port.Examples;
+import computer.autonet.port.training.Examples;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.List;

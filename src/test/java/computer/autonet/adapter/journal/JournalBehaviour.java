@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.typesafe.config.Config;
-import computer.autonet.port.Revisions;
+import computer.autonet.port.journal.Revisions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,7 +2,7 @@ package computer.autonet.adapter.journal;
 
 import computer.autonet.base.Bytes;
 import computer.autonet.base.Tables;
-import computer.autonet.port.Checkpoint;
+import computer.autonet.port.journal.ProcessSnapshot;
 import java.nio.ByteBuffer;
 import java.util.SortedMap;
 import java.util.function.BiConsumer;
@@ -47,7 +47,8 @@ final class Register extends EventSourcedBehavior<Register.Command, byte[], Sort
         return new Register(id, store);
     }
 
-    private record Taken(SortedMap<Long, Long> before, SortedMap<Long, Long> now, long follows) implements Checkpoint {
+    private record Taken(SortedMap<Long, Long> before, SortedMap<Long, Long> now, long follows)
+            implements ProcessSnapshot {
         @Override
         public boolean counts() {
             return true;
@@ -83,9 +84,9 @@ final class Register extends EventSourcedBehavior<Register.Command, byte[], Sort
 
     @Override
     public SortedMap<Long, Long> fromJournal(Object from) {
-        var kept = (Checkpoint.Kept) from;
+        var kept = (ProcessSnapshot.Kept) from;
         SortedMap<Long, Long> numbers = Tables.empty();
-        for (Checkpoint.Row row : kept.rows()) {
+        for (ProcessSnapshot.Row row : kept.rows()) {
             numbers = Tables.with(
                     numbers, number(row.key().toArray()), number(row.content().toArray()));
         }

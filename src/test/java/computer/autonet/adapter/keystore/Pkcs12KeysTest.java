@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import computer.autonet.base.Hash;
-import computer.autonet.port.KeysException;
-import computer.autonet.port.KeysException.Reason;
+import computer.autonet.port.keys.KeysException;
+import computer.autonet.port.keys.KeysException.Reason;
 import computer.autonet.protocol.crypto.Ed25519Key;
 import computer.autonet.protocol.crypto.Secp256k1Key;
 import computer.autonet.protocol.crypto.SigningKey;

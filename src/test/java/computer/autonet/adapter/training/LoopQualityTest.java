@@ -8,7 +8,7 @@ import computer.autonet.adapter.data.Split;
 import computer.autonet.adapter.training.LoopSimulation.Adversary;
 import computer.autonet.adapter.training.LoopSimulation.Data;
 import computer.autonet.adapter.training.LoopSimulation.Outcome;
-import computer.autonet.port.TrainingPlan;
+import computer.autonet.port.training.TrainingPlan;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

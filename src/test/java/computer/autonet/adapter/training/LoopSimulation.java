@@ -6,12 +6,12 @@ import computer.autonet.adapter.data.Partition;
 import computer.autonet.adapter.data.Split;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
-import computer.autonet.engine.work.Appraisal;
-import computer.autonet.port.Examples;
-import computer.autonet.port.ModelSpec;
-import computer.autonet.port.ModelSpec.Architecture;
-import computer.autonet.port.Trainer;
-import computer.autonet.port.TrainingPlan;
+import computer.autonet.engine.work.training.UpdateEvaluator;
+import computer.autonet.port.training.Examples;
+import computer.autonet.port.training.ModelSpec;
+import computer.autonet.port.training.ModelSpec.Architecture;
+import computer.autonet.port.training.Trainer;
+import computer.autonet.port.training.TrainingPlan;
 import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.learning.FedAvg;
 import computer.autonet.protocol.learning.Parameters;
@@ -302,7 +302,7 @@ final class LoopSimulation {
             for (int j = 0; j < all; j++) {
                 bySolver.put(solver(j), updates.get(j));
             }
-            Appraisal.Result found = new Appraisal(
+            UpdateEvaluator.Result found = new UpdateEvaluator(
                             Law.FIRST, weight, trainer, recipe.model(), run.truths(round), Runnable::run)
                     .of(run.base, bySolver, run.known, (model, models) -> {})
                     .toCompletableFuture()

@@ -2,7 +2,7 @@ package computer.autonet.adapter.training;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import computer.autonet.port.TrainingPoint;
+import computer.autonet.port.training.TrainingPoint;
 import org.junit.jupiter.api.Test;
 
 /** TRAIN-12: why a committee that repeats samples looks at the optimiser's moments. */

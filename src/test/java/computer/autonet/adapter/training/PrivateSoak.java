@@ -6,7 +6,7 @@ import computer.autonet.adapter.data.Split;
 import computer.autonet.adapter.training.LoopSimulation.Adversary;
 import computer.autonet.adapter.training.LoopSimulation.Data;
 import computer.autonet.adapter.training.LoopSimulation.Outcome;
-import computer.autonet.port.TrainingPlan;
+import computer.autonet.port.training.TrainingPlan;
 import computer.autonet.testkit.Campaign;
 import java.util.Collections;
 import java.util.List;

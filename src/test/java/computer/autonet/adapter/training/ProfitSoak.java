@@ -9,7 +9,7 @@ import computer.autonet.adapter.training.LoopSimulation.Adversary;
 import computer.autonet.adapter.training.LoopSimulation.Data;
 import computer.autonet.adapter.training.LoopSimulation.Mixture;
 import computer.autonet.adapter.training.LoopSimulation.Outcome;
-import computer.autonet.port.TrainingPlan;
+import computer.autonet.port.training.TrainingPlan;
 import computer.autonet.testkit.Campaign;
 import java.util.ArrayList;
 import java.util.List;

@@ -3,11 +3,11 @@ package computer.autonet.adapter.training;
 import computer.autonet.adapter.data.DataSets;
 import computer.autonet.adapter.data.Partition;
 import computer.autonet.base.Hash;
-import computer.autonet.port.Examples;
-import computer.autonet.port.ModelSpec;
-import computer.autonet.port.ModelSpec.Architecture;
-import computer.autonet.port.Trainer;
-import computer.autonet.port.TrainingPlan;
+import computer.autonet.port.training.Examples;
+import computer.autonet.port.training.ModelSpec;
+import computer.autonet.port.training.ModelSpec.Architecture;
+import computer.autonet.port.training.Trainer;
+import computer.autonet.port.training.TrainingPlan;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 

@@ -41,15 +41,15 @@ class BombsTest {
     private static Answer tried(byte[] module, String message) throws Exception {
         byte[] bytes = message.getBytes(StandardCharsets.US_ASCII);
         var answers = new FutureTask<>(() -> {
-            Answer compiled = tried(Code.compiled(module, Optional.empty()), bytes);
-            assertThat(tried(Code.interpreted(module), bytes)).isEqualTo(compiled);
+            Answer compiled = tried(CompiledModule.compiled(module, Optional.empty()), bytes);
+            assertThat(tried(CompiledModule.interpreted(module), bytes)).isEqualTo(compiled);
             return compiled;
         });
         new Thread(null, answers, "program", Conversation.STACK).start();
         return answers.get();
     }
 
-    private static Answer tried(Code code, byte[] message) {
+    private static Answer tried(CompiledModule code, byte[] message) {
         var program = new ProgramComputer(code);
         Hash before = program.root();
         Answer answer = program.handle(message, LIMIT);

@@ -26,7 +26,7 @@ class CompiledFilesTest {
         }
     }
 
-    private static String run(Code code) {
+    private static String run(CompiledModule code) {
         var computer = new ProgramComputer(code);
         byte[] message = "{\"Tags\":[{\"name\":\"Action\",\"value\":\"Add\"}]}".getBytes(StandardCharsets.UTF_8);
         computer.begin("{}".getBytes(StandardCharsets.UTF_8), 1_000_000_000);
@@ -45,17 +45,17 @@ class CompiledFilesTest {
         }
         Optional<CompiledFiles> known = CompiledFiles.in(temp);
         assertThat(known).isPresent();
-        String first = run(Code.compiled(module, known));
+        String first = run(CompiledModule.compiled(module, known));
         assertThat(files()).hasSize(1);
         Path file = files().get(0);
         Files.setLastModifiedTime(file, FileTime.fromMillis(1_000));
         byte[] stored = Files.readAllBytes(file);
-        assertThat(run(Code.compiled(module, CompiledFiles.in(temp)))).isEqualTo(first);
+        assertThat(run(CompiledModule.compiled(module, CompiledFiles.in(temp)))).isEqualTo(first);
         assertThat(Files.getLastModifiedTime(file).toMillis()).as("it was read").isGreaterThan(1_000);
 
         stored[stored.length / 2] ^= 1;
         Files.write(file, stored);
-        assertThat(run(Code.compiled(module, known))).isEqualTo(first);
+        assertThat(run(CompiledModule.compiled(module, known))).isEqualTo(first);
         assertThat(Files.readAllBytes(file)).as("it was made anew").isNotEqualTo(stored);
     }
 

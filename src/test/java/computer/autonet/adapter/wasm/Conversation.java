@@ -118,20 +118,20 @@ record Conversation(List<byte[]> messages) {
     // Here
 
     Past compiled() throws InterruptedException, ExecutionException, UnusableModule {
-        return here(Code.compiled(Lua.MODULE.toArray(), Optional.empty()));
+        return here(CompiledModule.compiled(Lua.MODULE.toArray(), Optional.empty()));
     }
 
     Past interpreted() throws InterruptedException, ExecutionException, UnusableModule {
-        return here(Code.interpreted(Lua.MODULE.toArray()));
+        return here(CompiledModule.interpreted(Lua.MODULE.toArray()));
     }
 
-    private Past here(Code code) throws InterruptedException, ExecutionException {
+    private Past here(CompiledModule code) throws InterruptedException, ExecutionException {
         var past = new FutureTask<>(() -> run(code));
         new Thread(null, past, "program", STACK).start();
         return past.get();
     }
 
-    private Past run(Code code) {
+    private Past run(CompiledModule code) {
         var program = new ProgramComputer(code);
         assertThat(program.begin(START, LIMIT).fault()).isEmpty();
         List<String> answers = new ArrayList<>();

@@ -42,8 +42,10 @@ final class Functions {
 
     private List<String> said(byte[] module, boolean compile) {
         try {
-            Instance program =
-                    (compile ? Code.compiled(module, Optional.empty()) : Code.interpreted(module)).instance();
+            Instance program = (compile
+                            ? CompiledModule.compiled(module, Optional.empty())
+                            : CompiledModule.interpreted(module))
+                    .instance();
             return pairs.stream()
                     .map(pair -> TestModule.outcome(program, pair[0], pair[1]))
                     .toList();

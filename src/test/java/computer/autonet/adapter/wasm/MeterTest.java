@@ -15,7 +15,7 @@ class MeterTest {
     }
 
     private static String outcome(ModuleWriter instructions) throws UnusableModule {
-        return TestModule.outcome(Code.interpreted(new TestModule().bytes(instructions)), 6, 0);
+        return TestModule.outcome(CompiledModule.interpreted(new TestModule().bytes(instructions)), 6, 0);
     }
 
     @Test
@@ -51,7 +51,7 @@ class MeterTest {
     }
 
     private static void refused(String why, byte[] module) {
-        assertThatThrownBy(() -> Code.interpreted(module))
+        assertThatThrownBy(() -> CompiledModule.interpreted(module))
                 .isInstanceOf(UnusableModule.class)
                 .hasMessageContaining(why);
     }
@@ -85,8 +85,8 @@ class MeterTest {
         for (int seed = 0; seed < 150; seed++) {
             var expression = new Expression(new SplittableRandom(seed));
             byte[] module = new TestModule().bytes(expression.of(Opcode.I64, 5));
-            Code compiled = Code.compiled(module, Optional.empty());
-            Code interpreted = Code.interpreted(module);
+            CompiledModule compiled = CompiledModule.compiled(module, Optional.empty());
+            CompiledModule interpreted = CompiledModule.interpreted(module);
             for (int[] given : new int[][] {{0, 0}, {1, -1}, {Integer.MIN_VALUE, 7}}) {
                 assertThat(TestModule.outcome(compiled, given[0], given[1]))
                         .as("seed %s of %s and %s", seed, given[0], given[1])

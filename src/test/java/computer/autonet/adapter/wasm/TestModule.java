@@ -17,7 +17,7 @@ final class TestModule {
     private int imported;
 
     /** What {@code handle} gives, or that it traps, and the gas that it takes. */
-    static String outcome(Code code, int a, int b) {
+    static String outcome(CompiledModule code, int a, int b) {
         return outcome(code.instance(), a, b);
     }
 
@@ -27,7 +27,7 @@ final class TestModule {
         instance.exports().global(Meter.DEPTH).setValue(0);
         String result;
         try {
-            result = Long.toHexString(instance.export(Code.HANDLE).apply(a, b)[0]);
+            result = Long.toHexString(instance.export(CompiledModule.HANDLE).apply(a, b)[0]);
         } catch (RuntimeException e) {
             result = gas.getValue() < 0 ? "out of gas" : "trap";
         }
@@ -77,9 +77,9 @@ final class TestModule {
                         .octets(3)
                         .name("memory")
                         .octets(MEMORY, 0)
-                        .name(Code.ALLOCATE)
+                        .name(CompiledModule.ALLOCATE)
                         .octets(0, imported)
-                        .name(Code.HANDLE)
+                        .name(CompiledModule.HANDLE)
                         .octets(0, imported + 1));
         out.bytes(sections.toBytes());
         put(

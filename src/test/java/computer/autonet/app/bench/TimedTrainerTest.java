@@ -3,9 +3,9 @@ package computer.autonet.app.bench;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import computer.autonet.app.bench.TimedTrainer.Work;
-import computer.autonet.port.Examples;
-import computer.autonet.port.ModelSpec;
-import computer.autonet.port.TrainingPlan;
+import computer.autonet.port.training.Examples;
+import computer.autonet.port.training.ModelSpec;
+import computer.autonet.port.training.TrainingPlan;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 

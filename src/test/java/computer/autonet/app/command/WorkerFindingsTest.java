@@ -2,7 +2,7 @@ package computer.autonet.app.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import computer.autonet.app.node.Console;
+import computer.autonet.app.work.Console;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;

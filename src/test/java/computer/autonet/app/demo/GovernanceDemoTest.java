@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import computer.autonet.adapter.training.PyTorchTrainer;
 import computer.autonet.base.Hash;
-import computer.autonet.port.Judge;
+import computer.autonet.port.llm.Judge;
 import computer.autonet.testkit.Recounted;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import computer.autonet.app.kubernetes.Cluster.Health;
 import computer.autonet.app.kubernetes.Cluster.Node;
-import computer.autonet.app.kubernetes.Decision.Phase;
-import computer.autonet.app.kubernetes.Decision.Replace;
-import computer.autonet.app.kubernetes.Decision.Resize;
+import computer.autonet.app.kubernetes.ReconcileDecision.Phase;
+import computer.autonet.app.kubernetes.ReconcileDecision.Replace;
+import computer.autonet.app.kubernetes.ReconcileDecision.Resize;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -30,7 +30,7 @@ class ClusterDecisionTest {
         return node(number, Health.READY, false, LAWFUL);
     }
 
-    private static Decision next(int wanted, Node... nodes) {
+    private static ReconcileDecision next(int wanted, Node... nodes) {
         int ready = (int) List.of(nodes).stream()
                 .filter(node -> node.health() == Health.READY)
                 .count();
@@ -42,7 +42,7 @@ class ClusterDecisionTest {
         assertThat(next(5, good(0), good(1), good(2)).step()).contains(new Resize(4));
         assertThat(next(2, good(0), good(1), good(2), good(3)).step()).contains(new Resize(3));
         assertThat(next(3, good(0), good(1), good(2)).phase()).isEqualTo(Phase.READY);
-        Decision waiting = next(5, good(0), node(1, Health.NOT_READY, true, LAWFUL), good(2));
+        ReconcileDecision waiting = next(5, good(0), node(1, Health.NOT_READY, true, LAWFUL), good(2));
         assertThat(waiting.step()).isEmpty();
         assertThat(waiting.why()).isEqualTo("waits for autonet-1");
         assertThat(new Cluster(5, 2, 4, 3, List.of(good(0), good(1), good(2))).next())
@@ -65,7 +65,7 @@ class ClusterDecisionTest {
 
     @Test
     void kube02FewerNodesThanTheQuorumAreRefused() {
-        Decision refused = next(1, good(0), good(1), good(2));
+        ReconcileDecision refused = next(1, good(0), good(1), good(2));
         assertThat(refused.phase()).isEqualTo(Phase.HELD);
         assertThat(refused.step()).isEmpty();
         assertThat(refused.why()).startsWith("BELOW_QUORUM: replicas is 1 and quorum is 2; ask for at least");
@@ -75,10 +75,10 @@ class ClusterDecisionTest {
     void kube03OtherNodesGetANewVersionOnlyWhenTheFirstShowsThatItHasAllLaws() {
         assertThat(next(3, old(0), old(1), old(2)).step()).contains(new Replace(old(2)));
         assertThat(next(3, old(0), old(1), good(2)).step()).contains(new Replace(old(1)));
-        Decision unknown = next(3, old(0), old(1), node(2, Health.READY, true, Optional.empty()));
+        ReconcileDecision unknown = next(3, old(0), old(1), node(2, Health.READY, true, Optional.empty()));
         assertThat(unknown.step()).isEmpty();
         assertThat(unknown.why()).startsWith("autonet-2 does not tell yet");
-        Decision lacking = next(3, old(0), old(1), node(2, Health.READY, true, LACKS_A_LAW));
+        ReconcileDecision lacking = next(3, old(0), old(1), node(2, Health.READY, true, LACKS_A_LAW));
         assertThat(lacking.phase()).isEqualTo(Phase.HELD);
         assertThat(lacking.step()).isEmpty();
         assertThat(lacking.why())
@@ -144,7 +144,7 @@ class ClusterDecisionTest {
                 int ready = (int) nodes.stream()
                         .filter(node -> node.health() == Health.READY)
                         .count();
-                Decision decision = new Cluster(wanted, 2, replicas, ready, nodes).next();
+                ReconcileDecision decision = new Cluster(wanted, 2, replicas, ready, nodes).next();
                 if (decision.step().isPresent()) {
                     boolean takesOneThatServes;
                     if (decision.step().get() instanceof Resize resize) {

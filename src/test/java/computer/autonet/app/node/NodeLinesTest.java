@@ -2,13 +2,14 @@ package computer.autonet.app.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import computer.autonet.app.work.Console;
 import computer.autonet.base.Amount;
 import computer.autonet.base.BlobId;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
-import computer.autonet.cli.OutputOptions;
+import computer.autonet.cli.common.OutputOptions;
 import computer.autonet.protocol.project.MemberKey;
 import computer.autonet.protocol.project.RoundSummary;
 import computer.autonet.protocol.role.Role;

@@ -7,10 +7,12 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigValueFactory;
 import computer.autonet.adapter.metrics.Metrics;
+import computer.autonet.app.log.LogFile;
+import computer.autonet.app.log.LogOptions;
 import computer.autonet.app.settings.Settings;
 import computer.autonet.app.settings.UserError;
 import computer.autonet.base.Hash;
-import computer.autonet.cli.CliException;
+import computer.autonet.cli.common.CliException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Path;
@@ -76,7 +78,8 @@ class SlowStartTest {
                 var metrics = new Metrics()) {
             int port = other.getLocalPort();
             Config config = settings("embedded", port);
-            assertThatThrownBy(() -> Node.system(config, Hash.digest("any"), LogFile.open(folder, LogForm.of(config))))
+            assertThatThrownBy(
+                            () -> Node.system(config, Hash.digest("any"), LogFile.open(folder, LogOptions.of(config))))
                     .isInstanceOf(UserError.class)
                     .hasMessageStartingWith("PORT_IN_USE: the cluster cannot listen at 127.0.0.1:" + port);
             ActorSystem<Void> system = ActorSystem.create(

@@ -8,7 +8,7 @@ import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigObject;
 import com.typesafe.config.ConfigValue;
 import computer.autonet.app.command.NodeCommand;
-import computer.autonet.app.node.Job;
+import computer.autonet.app.work.ParticipantConfig;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -135,10 +135,14 @@ class SettingsTest {
                                         "{ role = aggregator, identity = one }",
                                         "{ role = coordinator, identity = two, stake = 700 }"))),
                 Map.of());
-        assertThat(Job.all(config)).extracting(Job::identity).containsExactly("one", "two");
+        assertThat(ParticipantConfig.all(config))
+                .extracting(ParticipantConfig::identity)
+                .containsExactly("one", "two");
         Config byVariable =
                 Settings.load(null, Map.of(), Map.of("AUTONET_WORK", "[{ role = aggregator, identity = three }]"));
-        assertThat(Job.all(byVariable)).extracting(Job::identity).containsExactly("three");
+        assertThat(ParticipantConfig.all(byVariable))
+                .extracting(ParticipantConfig::identity)
+                .containsExactly("three");
     }
 
     @Test

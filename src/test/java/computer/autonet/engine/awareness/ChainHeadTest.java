@@ -2,8 +2,8 @@ package computer.autonet.engine.awareness;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import computer.autonet.port.Chain;
 import computer.autonet.port.ChainException;
+import computer.autonet.port.EvmChain;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(30)
 class ChainHeadTest {
     /** Does not answer while its height is 0. */
-    private static final class Moody implements Chain {
+    private static final class Moody implements EvmChain {
         static final long MALFORMED = -2;
 
         final AtomicLong height = new AtomicLong();

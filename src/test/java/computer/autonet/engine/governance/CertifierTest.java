@@ -19,7 +19,7 @@ import computer.autonet.client.NodeGateway;
 import computer.autonet.codec.BatchCodec;
 import computer.autonet.codec.Ids;
 import computer.autonet.codec.LogsSnapshot;
-import computer.autonet.port.SnapshotStore;
+import computer.autonet.port.journal.SnapshotStore;
 import computer.autonet.protocol.account.AccountCommand;
 import computer.autonet.protocol.account.AccountEvent;
 import computer.autonet.protocol.committee.Batch;

@@ -11,7 +11,7 @@ import computer.autonet.base.Asset;
 import computer.autonet.base.Hash;
 import computer.autonet.base.ProcessId;
 import computer.autonet.base.Tables;
-import computer.autonet.cli.GatewayLogSource;
+import computer.autonet.cli.common.GatewayLogSource;
 import computer.autonet.client.NodeGateway;
 import computer.autonet.protocol.account.AccountCommand;
 import computer.autonet.protocol.account.Payment;

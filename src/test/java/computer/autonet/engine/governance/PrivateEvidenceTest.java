@@ -9,7 +9,7 @@ import computer.autonet.base.Hash;
 import computer.autonet.base.ProcessId;
 import computer.autonet.client.Readers;
 import computer.autonet.client.SealedContent;
-import computer.autonet.port.Judge;
+import computer.autonet.port.llm.Judge;
 import computer.autonet.protocol.account.AccountCommand;
 import computer.autonet.protocol.account.KeyUse;
 import computer.autonet.protocol.court.CourtCommand;

@@ -14,7 +14,7 @@ import computer.autonet.client.NodeGateway;
 import computer.autonet.codec.EntryCodec;
 import computer.autonet.codec.Ids;
 import computer.autonet.codec.SealedEntry;
-import computer.autonet.port.SnapshotStore;
+import computer.autonet.port.journal.SnapshotStore;
 import computer.autonet.protocol.account.AccountCommand;
 import computer.autonet.protocol.account.KeyUse;
 import computer.autonet.protocol.committee.CommitteeCommand;

@@ -19,8 +19,8 @@ import computer.autonet.codec.StorageCodec.Read;
 import computer.autonet.codec.StorageCodec.Wish;
 import computer.autonet.gateway.LiveNode;
 import computer.autonet.gateway.Settlers;
-import computer.autonet.port.KeptShards;
-import computer.autonet.port.Stored;
+import computer.autonet.port.storage.KeptShards;
+import computer.autonet.port.storage.StoredBlob;
 import computer.autonet.protocol.account.AccountCommand;
 import computer.autonet.protocol.account.KeyUse;
 import computer.autonet.protocol.agreement.AgreementCommand;
@@ -111,7 +111,7 @@ class PaidKeepingTest {
             Wish wish =
                     Wish.spread(BlobId.of(content), content.length, new Policy(2, 1), node.clock.millis() + 600_000);
             var chunks = new SubmissionPublisher<byte[]>();
-            Stored stored = get(node.storage.access().storage().put(claim(wish), 0, reader -> {
+            StoredBlob stored = get(node.storage.access().storage().put(claim(wish), 0, reader -> {
                 chunks.subscribe(reader);
                 chunks.submit(content);
                 chunks.close();

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
+import computer.autonet.engine.work.training.Duty;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

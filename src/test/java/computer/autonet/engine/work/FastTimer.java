@@ -9,8 +9,8 @@ import java.util.concurrent.Executor;
  *
  * @param times as fast as the machine's
  */
-record FastTimer(int times, long beganMillis) implements Timer {
-    FastTimer(int times) {
+public record FastTimer(int times, long beganMillis) implements Timer {
+    public FastTimer(int times) {
         this(times, MACHINE.millis());
     }
 

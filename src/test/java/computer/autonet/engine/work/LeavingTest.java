@@ -5,7 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import computer.autonet.client.NetworkClient;
 import computer.autonet.client.NodeGateway;
 import computer.autonet.engine.adversary.Behaviour;
-import computer.autonet.port.Examples;
+import computer.autonet.engine.work.training.Duties;
+import computer.autonet.engine.work.training.Duty;
+import computer.autonet.engine.work.training.ParticipantContext;
+import computer.autonet.engine.work.training.ProjectView;
+import computer.autonet.port.training.Examples;
 import computer.autonet.protocol.project.Stage;
 import computer.autonet.protocol.role.Role;
 import computer.autonet.protocol.task.TaskState;
@@ -39,7 +43,7 @@ class LeavingTest {
         private Duty held(Duty duty) {
             return new Duty() {
                 @Override
-                public CompletionStage<Void> perform(Situation situation) {
+                public CompletionStage<Void> perform(ProjectView situation) {
                     return situation
                                     .task()
                                     .filter(task -> phase.isInstance(task.state()))
@@ -49,7 +53,7 @@ class LeavingTest {
                 }
 
                 @Override
-                public Optional<String> owed(Situation situation) {
+                public Optional<String> owed(ProjectView situation) {
                     return duty.owed(situation);
                 }
             };

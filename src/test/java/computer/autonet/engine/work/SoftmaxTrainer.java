@@ -1,13 +1,13 @@
 package computer.autonet.engine.work;
 
 import computer.autonet.base.Hash;
-import computer.autonet.port.Examples;
-import computer.autonet.port.ModelSpec;
-import computer.autonet.port.Trace;
-import computer.autonet.port.Trainer;
-import computer.autonet.port.TrainingException;
-import computer.autonet.port.TrainingPlan;
-import computer.autonet.port.TrainingPoint;
+import computer.autonet.port.training.Examples;
+import computer.autonet.port.training.ModelSpec;
+import computer.autonet.port.training.Trace;
+import computer.autonet.port.training.Trainer;
+import computer.autonet.port.training.TrainingException;
+import computer.autonet.port.training.TrainingPlan;
+import computer.autonet.port.training.TrainingPoint;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -26,11 +26,11 @@ public final class SoftmaxTrainer implements Trainer {
 
     private final Executor executor;
 
-    SoftmaxTrainer() {
+    public SoftmaxTrainer() {
         this(0);
     }
 
-    SoftmaxTrainer(float error) {
+    public SoftmaxTrainer(float error) {
         this(error, ForkJoinPool.commonPool());
     }
 
@@ -45,17 +45,17 @@ public final class SoftmaxTrainer implements Trainer {
     }
 
     /** What its points have as each second moment. */
-    volatile float moment;
+    public volatile float moment;
 
     /** What it says that a step takes. */
-    volatile Duration stepTime = Duration.ZERO;
+    public volatile Duration stepTime = Duration.ZERO;
 
     final AtomicInteger trainings = new AtomicInteger();
 
     final AtomicInteger measurements = new AtomicInteger();
 
     /** Steps of gradient descent, of whole trainings and of single segments. */
-    final AtomicInteger steps = new AtomicInteger();
+    public final AtomicInteger steps = new AtomicInteger();
 
     @Override
     public int parameterCount(ModelSpec model) {

@@ -14,10 +14,13 @@ import computer.autonet.base.Tables;
 import computer.autonet.client.NetworkClient;
 import computer.autonet.client.NodeGateway;
 import computer.autonet.engine.adversary.Behaviour;
-import computer.autonet.port.Examples;
-import computer.autonet.port.ModelSpec;
-import computer.autonet.port.TrainingPlan;
-import computer.autonet.port.WorkStore;
+import computer.autonet.engine.work.training.Duties;
+import computer.autonet.engine.work.training.Recipes;
+import computer.autonet.engine.work.training.WorkListener;
+import computer.autonet.port.training.Examples;
+import computer.autonet.port.training.ModelSpec;
+import computer.autonet.port.training.TrainingPlan;
+import computer.autonet.port.training.WorkStore;
 import computer.autonet.protocol.account.AccountCommand;
 import computer.autonet.protocol.crypto.Ed25519Key;
 import computer.autonet.protocol.crypto.SigningKey;
@@ -54,39 +57,39 @@ import org.apache.pekko.stream.Materializer;
 /** A network in memory with a project and people who work for it; time passes when nobody has anything to do. */
 public final class Town implements AutoCloseable {
     public static final ModelSpec MODEL = new ModelSpec(ModelSpec.Architecture.MLP, 4, 4, 4);
-    static final Stake STAKE = Stake.fixed(Amount.ofTokens(2_000));
+    public static final Stake STAKE = Stake.fixed(Amount.ofTokens(2_000));
 
     private static final int PEOPLE = 24;
     private static final long QUIET_MILLIS = 60;
 
-    final ActorSystem system = ActorSystem.create(
+    public final ActorSystem system = ActorSystem.create(
             "town",
             ConfigFactory.parseString("pekko.fail-mixed-versions = off\npekko.http.server.enable-http2 = on")
                     .withFallback(ConfigFactory.defaultReference()));
-    final Materializer materializer = Materializer.createMaterializer(system);
-    final ExecutorService executor = Executors.newFixedThreadPool(2);
-    final SoftmaxTrainer trainer = new SoftmaxTrainer();
-    final ConcurrentLinkedQueue<String> events = new ConcurrentLinkedQueue<>();
+    public final Materializer materializer = Materializer.createMaterializer(system);
+    public final ExecutorService executor = Executors.newFixedThreadPool(2);
+    public final SoftmaxTrainer trainer = new SoftmaxTrainer();
+    public final ConcurrentLinkedQueue<String> events = new ConcurrentLinkedQueue<>();
     final AtomicBoolean fresh = new AtomicBoolean(true);
     final Genesis genesis;
-    final InMemoryNetwork network;
-    final NetworkClient client;
-    final ProcessId project;
-    final List<Participant> participants = new ArrayList<>();
+    public final InMemoryNetwork network;
+    public final NetworkClient client;
+    public final ProcessId project;
+    public final List<Participant> participants = new ArrayList<>();
     private final List<WorkEngine> engines = new ArrayList<>();
 
     private final long privateWeight;
 
     /** Of the projects that are founded from now on. */
-    PhaseTimes phases = PhaseTimes.each(60_000);
+    public PhaseTimes phases = PhaseTimes.each(60_000);
 
-    WorkListener listener = (who, role, event) -> {};
+    public WorkListener listener = (who, role, event) -> {};
 
-    Town(int rounds, int solvers, int coordinators) {
+    public Town(int rounds, int solvers, int coordinators) {
         this(rounds, solvers, coordinators, false);
     }
 
-    Town(int rounds, int solvers, int coordinators, boolean privateData) {
+    public Town(int rounds, int solvers, int coordinators, boolean privateData) {
         this(rounds, solvers, coordinators, privateData, 1, 0);
     }
 
@@ -98,7 +101,7 @@ public final class Town implements AutoCloseable {
      * @param truths with one, anybody's serves
      * @param samples segments of six steps that committees repeat; 0: all
      */
-    Town(int rounds, int solvers, int coordinators, boolean privateData, int truths, int samples) {
+    public Town(int rounds, int solvers, int coordinators, boolean privateData, int truths, int samples) {
         this(rounds, solvers, coordinators, privateData, truths, samples, ProjectTerms.USUAL_SHARE);
     }
 
@@ -116,11 +119,11 @@ public final class Town implements AutoCloseable {
                 Parameters.of(trainer.initial(MODEL, 0)), rounds, solvers, coordinators, privateData, truths, samples);
     }
 
-    static SigningKey key(int person) {
+    public static SigningKey key(int person) {
         return Ed25519Key.ofSeed(Hash.digest("person " + person).toArray());
     }
 
-    static <T> T get(CompletionStage<T> stage) {
+    public static <T> T get(CompletionStage<T> stage) {
         try {
             return stage.toCompletableFuture().get(30, TimeUnit.SECONDS);
         } catch (Exception e) {
@@ -129,14 +132,14 @@ public final class Town implements AutoCloseable {
     }
 
     /** @param model that round 1 starts from */
-    ProcessId found(
+    public ProcessId found(
             Parameters model, int rounds, int solvers, int coordinators, boolean privateData, int truths, int samples) {
         // Enough data, steps and batch that no draw of batches leaves an honest solver without a score (τ = 0.01 nats).
         var plan = new TrainingPlan(MODEL, 7, 60, 64, 500_000, 6);
         return found(plan, model, rounds, solvers, coordinators, privateData, truths, samples);
     }
 
-    ProcessId found(
+    public ProcessId found(
             TrainingPlan plan,
             Parameters model,
             int rounds,
@@ -197,20 +200,20 @@ public final class Town implements AutoCloseable {
         return stripes(1_000L * round + attempt, 64);
     }
 
-    WorkEngine engine() {
+    public WorkEngine engine() {
         return engine(new Folder());
     }
 
-    WorkEngine engine(WorkStore store) {
+    public WorkEngine engine(WorkStore store) {
         return engine(store, trainer);
     }
 
-    WorkEngine engine(WorkStore store, SoftmaxTrainer machine) {
+    public WorkEngine engine(WorkStore store, SoftmaxTrainer machine) {
         return engine(client, store, machine);
     }
 
     /** One that reaches the network by a client of its own. */
-    WorkEngine engine(NetworkClient own) {
+    public WorkEngine engine(NetworkClient own) {
         return engine(own, new Folder(), trainer);
     }
 
@@ -224,7 +227,7 @@ public final class Town implements AutoCloseable {
     }
 
     /** Honest people in all roles: proposer 1, aggregator 2, solvers from 3 on, coordinators from 13 on. */
-    void staff(WorkEngine engine, int solvers, int coordinators) {
+    public void staff(WorkEngine engine, int solvers, int coordinators) {
         proposer(engine, 1, Behaviour.HONEST);
         aggregator(engine, 2);
         for (int i = 0; i < solvers; i++) {
@@ -235,19 +238,19 @@ public final class Town implements AutoCloseable {
         }
     }
 
-    Participant proposer(WorkEngine engine, int person, Behaviour behaviour) {
+    public Participant proposer(WorkEngine engine, int person, Behaviour behaviour) {
         return added(engine.proposer(key(person), project, STAKE, Town::truth, behaviour));
     }
 
-    Participant aggregator(WorkEngine engine, int person) {
+    public Participant aggregator(WorkEngine engine, int person) {
         return added(engine.aggregator(key(person), project, STAKE, Duties.OWED));
     }
 
-    Participant solver(WorkEngine engine, int person, Duties duties) {
+    public Participant solver(WorkEngine engine, int person, Duties duties) {
         return added(engine.solver(key(person), project, STAKE, stripes(person, 400), duties));
     }
 
-    Participant coordinator(WorkEngine engine, int person, Behaviour behaviour) {
+    public Participant coordinator(WorkEngine engine, int person, Behaviour behaviour) {
         return added(engine.coordinator(key(person), project, STAKE, behaviour));
     }
 
@@ -256,11 +259,11 @@ public final class Town implements AutoCloseable {
         return participant;
     }
 
-    ProjectState.Founded state() {
+    public ProjectState.Founded state() {
         return (ProjectState.Founded) network.state(project);
     }
 
-    Member member(Role role, int person) {
+    public Member member(Role role, int person) {
         return Tables.at(state().roster(), new MemberKey(role, key(person).identity()));
     }
 
@@ -269,7 +272,7 @@ public final class Town implements AutoCloseable {
     }
 
     /** Fails unless the role has members, and none of them was charged. */
-    void chargedNobody(Role role) {
+    public void chargedNobody(Role role) {
         assertThat(state().roster().entrySet())
                 .filteredOn(member -> member.getKey().role() == role)
                 .isNotEmpty()
@@ -277,7 +280,7 @@ public final class Town implements AutoCloseable {
     }
 
     /** Runs the project, and fails unless it is complete then. */
-    void finishes() {
+    public void finishes() {
         run();
         assertThat(state().stage()).as(String.join("\n", events)).isInstanceOf(Stage.Complete.class);
     }
@@ -288,7 +291,7 @@ public final class Town implements AutoCloseable {
     }
 
     /** Lets time pass, whenever all are idle, until the project is like that. */
-    void run(java.util.function.Predicate<ProjectState.Founded> until) {
+    public void run(java.util.function.Predicate<ProjectState.Founded> until) {
         var clock = Executors.newSingleThreadScheduledExecutor();
         try {
             long[] seen = {-1, System.nanoTime()};
@@ -328,7 +331,7 @@ public final class Town implements AutoCloseable {
     }
 
     /** Waits until the project is like that, while time stands still. */
-    void await(java.util.function.Predicate<ProjectState.Founded> until) {
+    public void await(java.util.function.Predicate<ProjectState.Founded> until) {
         var over = new java.util.concurrent.CompletableFuture<Void>();
         try (var unused = watching(() -> {
             if (until.test(state())) {
@@ -342,7 +345,7 @@ public final class Town implements AutoCloseable {
     }
 
     /** Waits until a participant has told this, while time stands still. */
-    void awaitEvent(String part) {
+    public void awaitEvent(String part) {
         await(state -> event(part).isPresent());
     }
 
@@ -352,7 +355,7 @@ public final class Town implements AutoCloseable {
         return clock::shutdownNow;
     }
 
-    Optional<String> event(String... parts) {
+    public Optional<String> event(String... parts) {
         return events.stream()
                 .filter(e -> java.util.Arrays.stream(parts).allMatch(e::contains))
                 .findFirst();
@@ -367,7 +370,7 @@ public final class Town implements AutoCloseable {
 
     /** A work folder in memory. */
     public static final class Folder implements WorkStore {
-        final Map<String, byte[]> files = new ConcurrentHashMap<>();
+        public final Map<String, byte[]> files = new ConcurrentHashMap<>();
 
         @Override
         public Optional<byte[]> load(String key) {

@@ -28,7 +28,7 @@ import computer.autonet.gateway.Problem;
 import computer.autonet.gateway.Problems;
 import computer.autonet.gateway.ScriptedLog;
 import computer.autonet.gateway.Settlers;
-import computer.autonet.port.Keys;
+import computer.autonet.port.keys.Keys;
 import computer.autonet.process.host.ProcessView;
 import computer.autonet.process.host.Question;
 import computer.autonet.protocol.constitution.ConstitutionGuard;

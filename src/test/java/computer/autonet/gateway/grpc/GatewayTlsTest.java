@@ -12,7 +12,7 @@ import computer.autonet.client.RemoteGateway;
 import computer.autonet.client.Trust;
 import computer.autonet.gateway.LiveNode;
 import computer.autonet.gateway.Settlers;
-import computer.autonet.gateway.Wires;
+import computer.autonet.gateway.TransportSettings;
 import computer.autonet.gateway.http.HttpBinding;
 import computer.autonet.peer.overlay.GrpcWire;
 import computer.autonet.v1.AskRequest;
@@ -73,7 +73,7 @@ class GatewayTlsTest {
 
         try (var node = new LiveNode(folder.resolve("node"))) {
             TlsFolder tls = TlsFolder.open(own);
-            var wires = new Wires(Optional.of(tls), 0);
+            var wires = new TransportSettings(Optional.of(tls), 0);
             GrpcBinding grpc = get(GrpcBinding.bind(
                     node.system, "127.0.0.1", 0, wires, node.endpoint, node.storage.overlay(), () -> true));
             HttpBinding http = get(HttpBinding.bind(node.system, "127.0.0.1", 0, wires, List.of(), node.endpoint));
@@ -126,7 +126,7 @@ class GatewayTlsTest {
         TlsAuthority.open(folder.resolve("others"))
                 .issue(folder.resolve("mallory"), "mallory", List.of("mallory"), Duration.ofDays(1));
         Path authority = folder.resolve("authority/ca.crt");
-        var wires = new Wires(Optional.of(TlsFolder.open(own, folder.resolve("clients/ca.crt"))), true, 0);
+        var wires = new TransportSettings(Optional.of(TlsFolder.open(own, folder.resolve("clients/ca.crt"))), true, 0);
         GrpcBinding grpc = get(GrpcBinding.bind(
                 node.system, "127.0.0.1", 0, wires, node.endpoint, node.storage.overlay(), () -> true));
         var at = new HostPort("127.0.0.1", grpc.address().getPort());

@@ -17,7 +17,7 @@ import computer.autonet.codec.EntryCodec;
 import computer.autonet.codec.StorageCodec;
 import computer.autonet.gateway.LiveNode;
 import computer.autonet.gateway.Settlers;
-import computer.autonet.gateway.Wires;
+import computer.autonet.gateway.TransportSettings;
 import computer.autonet.v1.GatewayService;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -424,7 +424,13 @@ class HttpEdgeTest {
     @Test
     void http04WhoDripsAHeaderIsCutOffAndWhoWatchesIsNot() throws Exception {
         HttpBinding hasty = await(HttpBinding.bind(
-                node.system, "127.0.0.1", 0, Wires.open(), List.of(), node.endpoint, Duration.ofMillis(700)));
+                node.system,
+                "127.0.0.1",
+                0,
+                TransportSettings.open(),
+                List.of(),
+                node.endpoint,
+                Duration.ofMillis(700)));
         try (var dripping = new Socket(
                         InetAddress.getLoopbackAddress(), hasty.address().getPort());
                 var watching = new Socket(

@@ -52,7 +52,7 @@ class EndedCardsTest {
 
     private Overlay start(ActorTestKit kit, MemoryWire wire, String name, int port, Duration every) {
         var self = new Self(key(name), NETWORK, new HostPort("127.0.0.1", port), "");
-        Overlay node = Overlay.start(kit.system(), name, self, wire, Admission.open(), clock, every);
+        Overlay node = Overlay.start(kit.system(), name, self, wire, PeerAdmission.open(), clock, every);
         wire.connect(node);
         return node;
     }

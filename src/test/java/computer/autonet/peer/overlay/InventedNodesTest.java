@@ -34,7 +34,7 @@ class InventedNodesTest {
     private static final int NODES = 20;
 
     private static final OverlayId WANTED = new OverlayId(1, 2);
-    private static final Admission NOBODY = node -> CompletableFuture.completedFuture(
+    private static final PeerAdmission NOBODY = node -> CompletableFuture.completedFuture(
             Optional.of(new Refusal(Code.STAKE_TOO_LOW, "nothing is locked", "lock it")));
 
     private final MemoryWire wire = new MemoryWire(ForkJoinPool.commonPool());
@@ -48,7 +48,7 @@ class InventedNodesTest {
                 .id();
     }
 
-    private Overlay start(ActorTestKit kit, Ed25519Key key, int port, Admission admission) {
+    private Overlay start(ActorTestKit kit, Ed25519Key key, int port, PeerAdmission admission) {
         Overlay node = Overlay.start(
                 kit.system(),
                 "node-" + port,
@@ -71,8 +71,8 @@ class InventedNodesTest {
         ActorTestKit kit =
                 ActorTestKit.create("invented", ConfigFactory.parseString("pekko.fail-mixed-versions = off"));
         try {
-            Overlay invented = start(kit, keys.get(0), 1, Admission.open());
-            Overlay liar = start(kit, keys.get(1), 2, Admission.open());
+            Overlay invented = start(kit, keys.get(0), 1, PeerAdmission.open());
+            Overlay liar = start(kit, keys.get(1), 2, PeerAdmission.open());
             liar.contacts(Set.of(invented.card().address()));
             List<Overlay> net = new ArrayList<>(List.of(liar));
             for (int i = 0; i < NODES; i++) {

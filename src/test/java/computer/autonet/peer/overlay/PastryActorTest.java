@@ -61,7 +61,7 @@ class PastryActorTest {
                     "node-" + i,
                     self,
                     wire,
-                    Admission.open(),
+                    PeerAdmission.open(),
                     InstantSource.system(),
                     Duration.ofMillis(500));
             wire.connect(node);
@@ -145,7 +145,7 @@ class PastryActorTest {
                     NETWORK,
                     new HostPort("127.0.0.1", 20_000 + three.size()),
                     "");
-            Admission admission = three.isEmpty()
+            PeerAdmission admission = three.isEmpty()
                     ? node -> CompletableFuture.completedFuture(
                             node.key()
                                             .equals(Ed25519Key.ofSeed(Hash.digest("staked")
@@ -153,7 +153,7 @@ class PastryActorTest {
                                                     .owner())
                                     ? Optional.empty()
                                     : Optional.of(new Refusal(Code.STAKE_TOO_LOW, "nothing is locked", "lock it")))
-                    : Admission.open();
+                    : PeerAdmission.open();
             Overlay node = Overlay.start(
                     kit.system(), name, self, wire, admission, InstantSource.system(), Duration.ofMillis(100));
             wire.connect(node);

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.typesafe.config.ConfigFactory;
 import computer.autonet.base.Hash;
 import computer.autonet.base.HostPort;
-import computer.autonet.port.Neighbourhood.Acquaintance;
+import computer.autonet.port.storage.Neighbourhood.Acquaintance;
 import computer.autonet.protocol.crypto.Ed25519Key;
 import java.net.ConnectException;
 import java.time.Duration;
@@ -32,7 +32,7 @@ class SilentNodesTest {
                 Hash.digest("silent nodes"),
                 new HostPort("127.0.0.1", port),
                 "");
-        return Overlay.start(kit.system(), "node-" + port, self, wire, Admission.open(), clock, every);
+        return Overlay.start(kit.system(), "node-" + port, self, wire, PeerAdmission.open(), clock, every);
     }
 
     private static Acquaintance known(Overlay host, HostPort address) {

@@ -16,9 +16,9 @@ import computer.autonet.peer.storage.Storers.Storer;
 import computer.autonet.port.BlobException;
 import computer.autonet.port.BlobException.Reason;
 import computer.autonet.port.Blobs;
-import computer.autonet.port.Compression;
-import computer.autonet.port.Storage;
-import computer.autonet.port.Stored;
+import computer.autonet.port.storage.Compression;
+import computer.autonet.port.storage.Storage;
+import computer.autonet.port.storage.StoredBlob;
 import computer.autonet.protocol.overlay.OverlayId;
 import computer.autonet.protocol.storage.Claim;
 import computer.autonet.protocol.storage.Layout;
@@ -57,12 +57,12 @@ class DispersalTest {
                         no -> assertThat(no.reason()).as(no.getMessage()).isEqualTo(reason));
     }
 
-    private static Set<Integer> shards(Stored stored) {
-        return stored.keepers().stream().map(Stored.Keeper::shard).collect(Collectors.toSet());
+    private static Set<Integer> shards(StoredBlob stored) {
+        return stored.keepers().stream().map(StoredBlob.Keeper::shard).collect(Collectors.toSet());
     }
 
-    private static Set<OverlayId> nodes(Stored stored) {
-        return stored.keepers().stream().map(Stored.Keeper::node).collect(Collectors.toSet());
+    private static Set<OverlayId> nodes(StoredBlob stored) {
+        return stored.keepers().stream().map(StoredBlob.Keeper::node).collect(Collectors.toSet());
     }
 
     @Test
@@ -70,14 +70,14 @@ class DispersalTest {
         try (var net = new Storers(folder, 14)) {
             byte[] content = content(5_000_000);
             BlobId id = BlobId.of(content);
-            Stored stored = net.put(0, claim(ADA, content, "10+4"), content);
+            StoredBlob stored = net.put(0, claim(ADA, content, "10+4"), content);
             assertThat(shards(stored)).hasSize(14);
             assertThat(nodes(stored)).as("each on a node of its own").hasSize(14);
             assertThat(stored.survives()).isGreaterThanOrEqualTo(4);
 
             // On a busy machine a node may answer too late, and a second one then has a copy of its shard.
             List<Storer> sole =
-                    stored.keepers().stream().collect(Collectors.groupingBy(Stored.Keeper::shard)).values().stream()
+                    stored.keepers().stream().collect(Collectors.groupingBy(StoredBlob.Keeper::shard)).values().stream()
                             .filter(copies -> copies.size() == 1)
                             .map(copies -> net.at(copies.get(0).address()))
                             .toList();
@@ -118,7 +118,7 @@ class DispersalTest {
             for (int turn = 0; turn < 5; turn++) {
                 byte[] content = content(4_000_000 + turn);
                 Storer victim = net.all.get(0);
-                Stored stored =
+                StoredBlob stored =
                         Storers.done(net.sending(1, claim(ADA, content, "4+1"), content, () -> net.kill(victim)));
                 assertThat(shards(stored)).as("the lost one was made anew").hasSize(5);
                 assertThat(net.get(2, BlobId.of(content)))
@@ -145,7 +145,7 @@ class DispersalTest {
             BlobId id = BlobId.of(content);
             Claim claim = claim(ADA, content, "2+1");
             var cut = new SubmissionPublisher<byte[]>();
-            CompletionStage<Stored> first = net.sending(0, claim, content, 0, 3_000_000, cut);
+            CompletionStage<StoredBlob> first = net.sending(0, claim, content, 0, 3_000_000, cut);
             awaitReceived(net, id, 3_000_000);
             cut.closeExceptionally(new IOException("the sender is gone"));
             assertThatThrownBy(() -> Storers.done(first)).hasStackTraceContaining("the sender is gone");
@@ -155,11 +155,11 @@ class DispersalTest {
                     () -> Storers.done(net.sending(
                             0, claim(BOB, content, "2+1"), content, 5, 6, new SubmissionPublisher<byte[]>())));
 
-            CompletionStage<Stored> second =
+            CompletionStage<StoredBlob> second =
                     net.sending(0, claim, content, 3_000_000, 5_000_000, new SubmissionPublisher<byte[]>());
             awaitReceived(net, id, 5_000_000);
             Claim later = claim(ADA, content, "2+1", System.currentTimeMillis() + 7_200_000);
-            Stored stored = Storers.done(
+            StoredBlob stored = Storers.done(
                     net.sending(0, later, content, 4_900_000, content.length, new SubmissionPublisher<byte[]>()));
             assertThat(stored.claims()).containsExactly(later);
             assertThat(shards(stored)).hasSize(3);
@@ -175,7 +175,7 @@ class DispersalTest {
             for (int size : List.of(0, 1, 5, 4_096, 262_144, 524_289, 1_300_000)) {
                 for (String policy : List.of("1+1", "2+1", "4+2")) {
                     byte[] content = content(size);
-                    Stored stored = net.put(size % 3, claim(ADA, content, policy), content);
+                    StoredBlob stored = net.put(size % 3, claim(ADA, content, policy), content);
                     assertThat(net.get(1, BlobId.of(content)))
                             .as("%d bytes as %s", size, policy)
                             .isEqualTo(content);
@@ -204,8 +204,8 @@ class DispersalTest {
 
             net.sweep();
             net.sweep();
-            Stored whole = net.stat(1, id).get(0);
-            assertThat(whole.keepers().stream().map(Stored.Keeper::shard).distinct())
+            StoredBlob whole = net.stat(1, id).get(0);
+            assertThat(whole.keepers().stream().map(StoredBlob.Keeper::shard).distinct())
                     .hasSize(4);
             assertThat(net.get(3, id)).isEqualTo(content);
             assertThat(file)
@@ -218,8 +218,8 @@ class DispersalTest {
 
     @Test
     void stor09ShardsAreReadNoFasterThanTheOperatorSays() {
-        assertThat(Sweep.restMillis(100_000_000, 20_000_000)).isEqualTo(5_000);
-        assertThat(Sweep.restMillis(0, 0)).isZero();
+        assertThat(Scrubber.restMillis(100_000_000, 20_000_000)).isEqualTo(5_000);
+        assertThat(Scrubber.restMillis(0, 0)).isZero();
     }
 
     @Test
@@ -318,7 +318,7 @@ class DispersalTest {
             Files.delete(disk);
             Files.writeString(disk, "no folder any more");
             byte[] content = content(400_000);
-            Stored stored = net.put(0, claim(ADA, content, "1+1"), content);
+            StoredBlob stored = net.put(0, claim(ADA, content, "1+1"), content);
             assertThat(nodes(stored))
                     .hasSize(2)
                     .doesNotContain(net.all.get(0).overlay().card().id());
@@ -340,7 +340,7 @@ class DispersalTest {
                 assertThat(next.peer().handOver(Duration.ofSeconds(20))).isZero();
                 net.kill(next);
                 assertThat(net.stat(0, id).get(0).keepers().stream()
-                                .map(Stored.Keeper::shard)
+                                .map(StoredBlob.Keeper::shard)
                                 .distinct())
                         .hasSize(3);
             }
@@ -400,7 +400,7 @@ class DispersalTest {
             for (int size : List.of(200_000, Packing.PART, 3 * Packing.PART + 17)) {
                 byte[] text = text(size);
                 BlobId id = BlobId.of(text);
-                Stored stored = net.put(size % 3, claim(ADA, text, "2+1"), text);
+                StoredBlob stored = net.put(size % 3, claim(ADA, text, "2+1"), text);
                 assertThat(stored.manifest().size()).isEqualTo(size);
                 assertThat(stored.manifest().layout().size())
                         .as("%d bytes", size)

@@ -12,13 +12,13 @@ import computer.autonet.gateway.GatewayEndpoint;
 import computer.autonet.gateway.LiveNode;
 import computer.autonet.gateway.ScriptedLog;
 import computer.autonet.gateway.Settlers;
-import computer.autonet.gateway.Wires;
+import computer.autonet.gateway.TransportSettings;
 import computer.autonet.gateway.grpc.GrpcBinding;
-import computer.autonet.peer.overlay.Admission;
 import computer.autonet.peer.overlay.GrpcWire;
 import computer.autonet.peer.overlay.Overlay;
+import computer.autonet.peer.overlay.PeerAdmission;
 import computer.autonet.peer.overlay.Self;
-import computer.autonet.port.BlobAccess;
+import computer.autonet.port.storage.BlobAccess;
 import computer.autonet.protocol.crypto.Ed25519Key;
 import computer.autonet.protocol.crypto.SignatureScheme;
 import computer.autonet.testkit.HeldBlobs;
@@ -72,7 +72,7 @@ final class DistantStorers implements AutoCloseable {
                     "node-" + port,
                     new Self(key, Storers.NETWORK, at(port), ""),
                     new GrpcWire(system, Optional.empty()),
-                    Admission.open(),
+                    PeerAdmission.open(),
                     InstantSource.system(),
                     Duration.ofMillis(500));
             Path disk = folder.resolve("node-" + port);
@@ -86,7 +86,7 @@ final class DistantStorers implements AutoCloseable {
                     Duration.ofHours(1));
             PeerStorage peer =
                     PeerStorage.start(system, overlay, Storers.NETWORK, offer, new Zstandard(), InstantSource.system());
-            GrpcBinding binding = GrpcBinding.bindNodes(system, "127.0.0.1", port, Wires.open(), overlay)
+            GrpcBinding binding = GrpcBinding.bindNodes(system, "127.0.0.1", port, TransportSettings.open(), overlay)
                     .toCompletableFuture()
                     .join();
             overlay.contacts(

@@ -11,14 +11,14 @@ import computer.autonet.base.HostPort;
 import computer.autonet.base.Identity;
 import computer.autonet.codec.StorageCodec;
 import computer.autonet.codec.StorageCodec.Read;
-import computer.autonet.peer.overlay.Admission;
 import computer.autonet.peer.overlay.MemoryWire;
 import computer.autonet.peer.overlay.Overlay;
+import computer.autonet.peer.overlay.PeerAdmission;
 import computer.autonet.peer.overlay.Self;
 import computer.autonet.port.BlobException;
-import computer.autonet.port.Compression;
-import computer.autonet.port.Quotas;
-import computer.autonet.port.Stored;
+import computer.autonet.port.storage.Compression;
+import computer.autonet.port.storage.Quotas;
+import computer.autonet.port.storage.StoredBlob;
 import computer.autonet.protocol.crypto.Ed25519Key;
 import computer.autonet.protocol.storage.Claim;
 import computer.autonet.protocol.storage.Policy;
@@ -102,7 +102,7 @@ final class Storers implements AutoCloseable {
                 "node-" + number + "-" + started++,
                 self,
                 wire,
-                Admission.open(),
+                PeerAdmission.open(),
                 InstantSource.system(),
                 Duration.ofMillis(200));
         var disk = new ShardFolder(own.resolve("shards"));
@@ -183,12 +183,12 @@ final class Storers implements AutoCloseable {
         return ((Read.Valid<Claim>) StorageCodec.claim(signed, NETWORK)).value();
     }
 
-    Stored put(int node, Claim claim, byte[] content) throws BlobException {
+    StoredBlob put(int node, Claim claim, byte[] content) throws BlobException {
         return done(sending(node, claim, content, () -> {}));
     }
 
     /** @param halfway runs when half of it was sent */
-    CompletionStage<Stored> sending(int node, Claim claim, byte[] content, Runnable halfway) {
+    CompletionStage<StoredBlob> sending(int node, Claim claim, byte[] content, Runnable halfway) {
         var chunks = new SubmissionPublisher<byte[]>(ForkJoinPool.commonPool(), 4);
         var sender = new Thread(() -> {
             for (int from = 0; from < content.length; from += 65_536) {
@@ -207,7 +207,7 @@ final class Storers implements AutoCloseable {
     }
 
     /** Sends the bytes from one place to another. If these are not the last, the sender then says nothing until the chunks are closed. */
-    CompletionStage<Stored> sending(
+    CompletionStage<StoredBlob> sending(
             int node, Claim claim, byte[] content, int from, int to, SubmissionPublisher<byte[]> chunks) {
         var sender = new Thread(() -> {
             for (int at = from; at < to; at += 65_536) {
@@ -234,7 +234,7 @@ final class Storers implements AutoCloseable {
         }
     }
 
-    List<Stored> stat(int node, BlobId id) throws BlobException {
+    List<StoredBlob> stat(int node, BlobId id) throws BlobException {
         return done(all.get(node).peer().storage().stat(id));
     }
 

@@ -14,7 +14,7 @@ import computer.autonet.gateway.grpc.GrpcBinding;
 import computer.autonet.peer.overlay.Overlay;
 import computer.autonet.port.BlobException;
 import computer.autonet.port.BlobException.Reason;
-import computer.autonet.port.Stored;
+import computer.autonet.port.storage.StoredBlob;
 import computer.autonet.protocol.overlay.Card;
 import computer.autonet.protocol.overlay.KnownNodes;
 import computer.autonet.protocol.overlay.OverlayId;
@@ -71,7 +71,7 @@ class ThreeHostsTest {
         return host;
     }
 
-    private static Stored put(DistantStorers net, Claim claim, byte[] content) throws BlobException {
+    private static StoredBlob put(DistantStorers net, Claim claim, byte[] content) throws BlobException {
         var chunks = new SubmissionPublisher<byte[]>(ForkJoinPool.commonPool(), 4);
         return done(net.here.get(0).peer().storage().put(claim, 0, reader -> {
             chunks.subscribe(reader);
@@ -108,7 +108,7 @@ class ThreeHostsTest {
     }
 
     /** Whether each storer has one shard. */
-    private static boolean isEven(Stored stored) {
+    private static boolean isEven(StoredBlob stored) {
         return stored.keepers().size() == STORERS && stored.survives() == 4;
     }
 

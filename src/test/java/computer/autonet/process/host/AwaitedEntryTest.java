@@ -7,7 +7,7 @@ import static computer.autonet.testkit.People.transfer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import computer.autonet.base.Bytes;
-import computer.autonet.entity.account.AccountActor;
+import computer.autonet.entity.AccountActor;
 import computer.autonet.testkit.Patience;
 import java.time.Duration;
 import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;

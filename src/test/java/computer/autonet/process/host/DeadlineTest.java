@@ -11,7 +11,7 @@ import computer.autonet.base.ProcessId;
 import computer.autonet.base.Tables;
 import computer.autonet.codec.PayloadCodec;
 import computer.autonet.codec.SealedEntry;
-import computer.autonet.entity.aggregator.AggregatorActor;
+import computer.autonet.entity.AggregatorActor;
 import computer.autonet.protocol.aggregator.AggregationTerms;
 import computer.autonet.protocol.aggregator.AggregatorCommand;
 import computer.autonet.protocol.aggregator.AggregatorEvent;

@@ -11,7 +11,7 @@ import computer.autonet.base.Amount;
 import computer.autonet.base.Bytes;
 import computer.autonet.base.Hash;
 import computer.autonet.codec.PayloadCodec;
-import computer.autonet.entity.account.AccountActor;
+import computer.autonet.entity.AccountActor;
 import computer.autonet.protocol.account.AccountCommand;
 import computer.autonet.protocol.process.Code;
 import computer.autonet.protocol.process.Input;

@@ -11,7 +11,7 @@ import computer.autonet.base.Amount;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Kind;
 import computer.autonet.codec.KindCodec;
-import computer.autonet.entity.account.AccountActor;
+import computer.autonet.entity.AccountActor;
 import computer.autonet.protocol.account.AccountCommand;
 import computer.autonet.protocol.constitution.ConstitutionGuard;
 import computer.autonet.protocol.law.Parameter;

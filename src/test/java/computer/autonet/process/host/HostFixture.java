@@ -9,7 +9,7 @@ import computer.autonet.codec.EntryCodec;
 import computer.autonet.codec.KindCodec;
 import computer.autonet.codec.SealedEntry;
 import computer.autonet.codec.StateCodec;
-import computer.autonet.port.Fencing;
+import computer.autonet.port.journal.Fencing;
 import computer.autonet.protocol.account.AccountState;
 import computer.autonet.protocol.constitution.ConstitutionGuard;
 import computer.autonet.protocol.law.LawSchedule;
@@ -139,7 +139,7 @@ public final class HostFixture implements AutoCloseable {
     }
 
     ActorRef<Request> start(ProcessId id, HostedKind kind, InstantSource stamps) {
-        return kit.spawn(Placement.of(id, LEASE, shard.getRef(), host.stampedBy(stamps), kind));
+        return kit.spawn(ProcessPlacement.of(id, LEASE, shard.getRef(), host.stampedBy(stamps), kind));
     }
 
     /** As a crash does it: at once, without a word. */

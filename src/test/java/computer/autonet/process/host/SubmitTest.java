@@ -11,7 +11,7 @@ import computer.autonet.codec.EntryCodec;
 import computer.autonet.codec.KindCodec;
 import computer.autonet.codec.MessageCodec;
 import computer.autonet.codec.SealedEntry;
-import computer.autonet.entity.account.AccountActor;
+import computer.autonet.entity.AccountActor;
 import computer.autonet.protocol.account.AccountCommand;
 import computer.autonet.protocol.account.AccountEvent;
 import computer.autonet.protocol.account.AccountState;

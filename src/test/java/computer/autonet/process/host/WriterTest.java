@@ -12,7 +12,7 @@ import computer.autonet.base.Kind;
 import computer.autonet.codec.CorruptEntryException;
 import computer.autonet.codec.EntryCodec;
 import computer.autonet.codec.KindCodec;
-import computer.autonet.entity.account.AccountActor;
+import computer.autonet.entity.AccountActor;
 import computer.autonet.protocol.constitution.ConstitutionGuard;
 import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.law.LawSchedule;

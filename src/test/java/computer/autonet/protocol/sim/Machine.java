@@ -8,7 +8,7 @@ import computer.autonet.engine.governance.Certifier;
 import computer.autonet.engine.work.SoftmaxTrainer;
 import computer.autonet.engine.work.Town;
 import computer.autonet.engine.work.WorkEngine;
-import computer.autonet.engine.work.WorkListener;
+import computer.autonet.engine.work.training.WorkListener;
 import computer.autonet.testkit.MemorySnapshot;
 import java.util.ArrayList;
 import java.util.List;

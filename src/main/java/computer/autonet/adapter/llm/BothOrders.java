@@ -1,0 +1,82 @@
+package computer.autonet.adapter.llm;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import computer.autonet.port.llm.Judge.Brief;
+import computer.autonet.port.llm.Judge.Judgement;
+import computer.autonet.port.llm.JudgeException;
+import computer.autonet.port.llm.JudgeException.Reason;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+
+/**
+ * Gets a ruling from an endpoint without log-probabilities, by asking for JSON twice with the options in opposite
+ * orders. Different answers show position bias and count as undecided.
+ */
+final class BothOrders implements Interview {
+    /** Room for a model that thinks aloud before it answers. */
+    private static final int TOKENS = 2_000;
+
+    private static final String ANSWER = "Answer with JSON, as in {\"ruling\": 1}; 0 if you cannot tell.";
+
+    @Override
+    public Judgement ask(ChatEndpoint endpoint, Brief brief) {
+        List<String> reversed = new ArrayList<>(brief.rulings());
+        Collections.reverse(reversed);
+        int count = reversed.size();
+        String asked = request(endpoint, brief, brief.rulings());
+        String other = request(endpoint, brief, reversed);
+        JsonNode answer = endpoint.ask(asked);
+        JsonNode otherwise = endpoint.ask(other);
+        ObjectNode transcript = JSON.createObjectNode();
+        transcript.put("asked", asked);
+        transcript.set("answered", answer);
+        transcript.put("askedInReverse", other);
+        transcript.set("answeredInReverse", otherwise);
+        int choice = ruling(answer, count);
+        int mirrored = ruling(otherwise, count);
+        return Interview.judgement(choice > 0 && choice == count + 1 - mirrored ? choice : 0, asked, transcript);
+    }
+
+    private static String request(ChatEndpoint endpoint, Brief brief, List<String> rulings) {
+        String material = Interview.material(brief.question(), brief.text(), brief.evidence(), rulings);
+        ObjectNode request = endpoint.request(INSTRUCTION, material + Interview.question(brief, ANSWER), TOKENS);
+        ObjectNode schema = request.putObject("response_format")
+                .put("type", "json_schema")
+                .putObject("json_schema")
+                .put("name", "ruling")
+                .put("strict", true)
+                .putObject("schema")
+                .put("type", "object")
+                .put("additionalProperties", false);
+        schema.putArray("required").add("ruling");
+        ArrayNode numbers = schema.putObject("properties")
+                .putObject("ruling")
+                .put("type", "integer")
+                .putArray("enum");
+        for (int number = 0; number <= rulings.size(); number++) {
+            numbers.add(number);
+        }
+        return request.toString();
+    }
+
+    private static int ruling(JsonNode answer, int rulings) {
+        String content = answer.at("/choices/0/message/content").asText();
+        try {
+            JsonNode ruling = JSON.readTree(content).path("ruling");
+            if (ruling.isInt() && ruling.asInt() >= 0 && ruling.asInt() <= rulings) {
+                return ruling.asInt();
+            }
+        } catch (JsonProcessingException e) {
+            // As useless as another form.
+        }
+        throw new JudgeException(
+                Reason.OTHER_FORM,
+                "the model does not answer as the schema says: '" + content.substring(0, Math.min(content.length(), 64))
+                        + "'",
+                "use an endpoint that supports response_format with json_schema");
+    }
+}

@@ -1,0 +1,142 @@
+package computer.autonet.app;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.Empty;
+import com.google.protobuf.Message;
+import computer.autonet.base.Hash;
+import computer.autonet.base.Kind;
+import computer.autonet.base.ProcessId;
+import computer.autonet.codec.Ids;
+import computer.autonet.codec.KindCodec;
+import computer.autonet.codec.UnfitKindException;
+import computer.autonet.v1.GetNetworkResponse;
+import computer.autonet.v1.GetNonceResponse;
+import computer.autonet.v1.Receipt;
+import computer.autonet.v1.SubmitResponse;
+import io.grpc.InsecureServerCredentials;
+import io.grpc.Metadata;
+import io.grpc.MethodDescriptor;
+import io.grpc.Server;
+import io.grpc.ServerCall;
+import io.grpc.ServerServiceDefinition;
+import io.grpc.Status;
+import io.grpc.okhttp.OkHttpServerBuilder;
+import io.grpc.protobuf.ProtoUtils;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import picocli.CommandLine;
+
+/**
+ * Loads the classes that most commands use and exits, so that the launcher can archive them (CDS) and detect an
+ * incomplete process kind. It needs no node and leaves no files.
+ */
+final class CdsWarmup {
+    /** The exit status of a program that cannot start. */
+    private static final int UNFIT = 2;
+
+    private static final String SERVICE = "autonet.v1.GatewayService";
+
+    private CdsWarmup() {}
+
+    public static void main(String[] arguments) throws IOException {
+        try {
+            KindCodec.requireComplete();
+        } catch (ExceptionInInitializerError e) {
+            System.err.println(UnfitKindException.behind(e).orElseThrow(() -> e).getMessage());
+            System.exit(UNFIT);
+        }
+        CommandLine all = Main.line();
+        all.getUsageMessage();
+        all.getSubcommands().values().forEach(CommandLine::getUsageMessage);
+        Path folder = Files.createTempDirectory("autonet-rehearsal");
+        try {
+            runCommands(folder);
+        } finally {
+            try (Stream<Path> files = Files.list(folder)) {
+                for (Path file : files.toList()) {
+                    Files.delete(file);
+                }
+            }
+            Files.delete(folder);
+        }
+        System.exit(0);
+    }
+
+    /**
+     * Runs commands that ask and that sign, with a keystore in the folder.
+     *
+     * @return their exit statuses
+     */
+    static List<Integer> runCommands(Path folder) throws IOException {
+        String keystore = "--keystore=" + folder.resolve("keys.p12");
+        String password = "--password-file=" + Files.writeString(folder.resolve("password"), "of the rehearsal");
+        Server server = gateway();
+        String gateway = "--gateway=127.0.0.1:" + server.getPort();
+        try {
+            return List.of(
+                    Main.run("--help"),
+                    Main.run("key", "create", "a", keystore, password),
+                    Main.run("project", "list", "--json", gateway),
+                    Main.run("account", "transfer", "--as=a", "--to=a", "1", keystore, password, gateway));
+        } finally {
+            server.shutdownNow();
+        }
+    }
+
+    /** A server on the loopback interface that has no processes, and a receipt for any message. */
+    private static Server gateway() throws IOException {
+        Hash hash = Hash.digest("rehearsal");
+        ByteString bytes = Ids.bytes(hash);
+        Receipt receipt = Receipt.newBuilder()
+                .setProcess(Ids.toProto(ProcessId.owned(Kind.ACCOUNT, hash, hash)))
+                .setEntryHash(bytes)
+                .build();
+        ServerServiceDefinition.Builder service = ServerServiceDefinition.builder(SERVICE);
+        answer(service, "ListProcesses");
+        answer(
+                service,
+                "GetNetwork",
+                GetNetworkResponse.newBuilder()
+                        .setNetworkId(bytes)
+                        .setTreasury(bytes)
+                        .build());
+        answer(
+                service,
+                "GetNonce",
+                GetNonceResponse.newBuilder().setNextNonce(1).build());
+        answer(
+                service,
+                "Submit",
+                SubmitResponse.newBuilder().setReceipt(receipt).build());
+        return OkHttpServerBuilder.forPort(
+                        new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), InsecureServerCredentials.create())
+                .addService(service.build())
+                .build()
+                .start();
+    }
+
+    /** Gives the same answers to any request. */
+    private static void answer(ServerServiceDefinition.Builder service, String name, Message... answers) {
+        MethodDescriptor.Marshaller<Message> any = ProtoUtils.marshaller(Empty.getDefaultInstance());
+        MethodDescriptor<Message, Message> method = MethodDescriptor.newBuilder(any, any)
+                .setType(MethodDescriptor.MethodType.SERVER_STREAMING)
+                .setFullMethodName(SERVICE + "/" + name)
+                .build();
+        service.addMethod(method, (call, headers) -> {
+            call.request(1);
+            return new ServerCall.Listener<Message>() {
+                @Override
+                public void onHalfClose() {
+                    call.sendHeaders(new Metadata());
+                    List.of(answers).forEach(call::sendMessage);
+                    call.close(Status.OK, new Metadata());
+                }
+            };
+        });
+    }
+}

@@ -1,0 +1,147 @@
+package computer.autonet.app.work;
+
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigException;
+import computer.autonet.adapter.data.DataException;
+import computer.autonet.adapter.data.DataSets;
+import computer.autonet.adapter.data.Partition;
+import computer.autonet.adapter.data.Split;
+import computer.autonet.app.settings.UserError;
+import computer.autonet.base.Amount;
+import computer.autonet.engine.work.Stake;
+import computer.autonet.engine.work.training.HoldoutSource;
+import computer.autonet.port.training.Examples;
+import computer.autonet.protocol.role.Role;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+
+/**
+ * Configures one participant of a node or worker: its identity, role and stake per project.
+ *
+ * @param data for proposers and solvers
+ */
+public record ParticipantConfig(Role role, String identity, Stake stake, Optional<Data> data) {
+    /**
+     * Which part of which data set: the same division gives disjoint parts to solvers that agree on set, seed, shares and
+     * split, and to proposers that agree on set, seed and shares.
+     */
+    public record Data(String set, long seed, int share, int shares, String split) {
+        private Partition partition() {
+            try {
+                return Partition.of(DataSets.named(set), seed);
+            } catch (DataException e) {
+                throw refused(e);
+            }
+        }
+
+        /** @throws UserError if the share cannot be had */
+        public Examples examples() {
+            requireShare();
+            try {
+                return partition().shares(shares, Split.parse(split)).get(share);
+            } catch (DataException e) {
+                throw refused(e);
+            }
+        }
+
+        private void requireShare() {
+            if (share < 0 || share >= shares) {
+                throw new UserError("DATA_INVALID", "share " + share + " of " + shares, "count shares from 0");
+            }
+        }
+
+        HoldoutSource truth(int rounds) {
+            requireShare();
+            Partition partition = partition();
+            try {
+                partition.checkRounds(rounds);
+                var unused = partition.truth(0, share, shares);
+            } catch (DataException e) {
+                throw refused(e);
+            }
+            return new PartitionedHoldout(partition, rounds, share, shares);
+        }
+
+        private static UserError refused(DataException e) {
+            return new UserError(e);
+        }
+    }
+
+    /**
+     * The jobs that settings name.
+     *
+     * @throws UserError if one is incomplete
+     */
+    public static List<ParticipantConfig> all(Config config) {
+        try {
+            return config.getConfigList("autonet.work").stream()
+                    .map(ParticipantConfig::of)
+                    .toList();
+        } catch (ConfigException e) {
+            throw new UserError(
+                    "CONFIG_INVALID", "autonet.work: " + e.getMessage(), "compare with deploy/local/a.conf", e);
+        }
+    }
+
+    private static ParticipantConfig of(Config job) {
+        Role role = role(job.getString("role"));
+        Stake stake = job.hasPath("stake") ? stake(job.getString("stake")) : Stake.USUAL;
+        Optional<Data> data = Optional.empty();
+        if (job.hasPath("data")) {
+            Config d = job.getConfig("data");
+            data = Optional.of(new Data(
+                    d.getString("set"),
+                    d.getLong("seed"),
+                    d.hasPath("share") ? d.getInt("share") : 0,
+                    d.hasPath("shares") ? d.getInt("shares") : 1,
+                    d.hasPath("split") ? d.getString("split") : "iid"));
+        }
+        return of(role, job.getString("identity"), stake, data);
+    }
+
+    public static ParticipantConfig of(Role role, String identity, Stake stake, Optional<Data> data) {
+        if (data.isEmpty() && (role == Role.PROPOSER || role == Role.SOLVER)) {
+            throw new UserError(
+                    "DATA_MISSING", "the " + role.label() + " " + identity + " has no data", "name its set and seed");
+        }
+        return new ParticipantConfig(role, identity, stake, data);
+    }
+
+    public static Role role(String label) {
+        try {
+            return Role.valueOf(label.toUpperCase(Locale.ROOT));
+        } catch (IllegalArgumentException e) {
+            throw new UserError(
+                    "ROLE_UNKNOWN",
+                    "no role is called '" + label + "'",
+                    "write proposer, solver, coordinator or aggregator",
+                    e);
+        }
+    }
+
+    public static Stake stake(String atn) {
+        try {
+            return Stake.fixed(Amount.parseTokens(atn));
+        } catch (IllegalArgumentException e) {
+            throw new UserError("STAKE_INVALID", "a stake of '" + atn + "'", "write ATN such as 100 or 0.5", e);
+        }
+    }
+
+    /**
+     * Reads its data, so that an error in them is reported before anything starts.
+     *
+     * @throws UserError if they cannot be had
+     */
+    public void requireReadable() {
+        if (role == Role.SOLVER) {
+            var unused = requiredData().examples();
+        } else if (role == Role.PROPOSER) {
+            var unused = requiredData().partition();
+        }
+    }
+
+    Data requiredData() {
+        return data.orElseThrow();
+    }
+}

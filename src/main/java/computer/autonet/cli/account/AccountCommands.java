@@ -1,0 +1,273 @@
+package computer.autonet.cli.account;
+
+import computer.autonet.base.Amount;
+import computer.autonet.base.Hash;
+import computer.autonet.base.Kind;
+import computer.autonet.base.ProcessId;
+import computer.autonet.cli.common.AssetOptions;
+import computer.autonet.cli.common.CliContext;
+import computer.autonet.cli.common.CliException;
+import computer.autonet.cli.common.GatewayOptions;
+import computer.autonet.cli.common.KeystoreOptions;
+import computer.autonet.cli.common.MandateOptions;
+import computer.autonet.cli.common.OutputOptions;
+import computer.autonet.cli.common.Parse;
+import computer.autonet.cli.common.Report;
+import computer.autonet.cli.common.Reports;
+import computer.autonet.cli.common.Session;
+import computer.autonet.cli.common.SignerOptions;
+import computer.autonet.protocol.account.AccountCommand;
+import computer.autonet.protocol.account.AccountState;
+import computer.autonet.protocol.account.Lock;
+import computer.autonet.protocol.crypto.SigningKey;
+import computer.autonet.protocol.process.Receipt;
+import computer.autonet.protocol.project.ProjectCommand;
+import computer.autonet.protocol.project.ProjectState;
+import computer.autonet.protocol.role.Role;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** {@code autonet account}: balances, transfers and stakes. */
+@Command(
+        name = "account",
+        addMethodSubcommands = false,
+        mixinStandardHelpOptions = true,
+        description = "Show an account; transfer what it holds, stake and withdraw ATN.")
+public final class AccountCommands implements Runnable {
+    private final CliContext equipment;
+
+    @Spec
+    CommandSpec spec;
+
+    public AccountCommands(CliContext equipment) {
+        this.equipment = equipment;
+        this.spec = CommandSpec.create();
+    }
+
+    @Override
+    public void run() {
+        throw new ParameterException(spec.commandLine(), "give a command: show, transfer, accept, stake or withdraw");
+    }
+
+    @Command(
+            name = "accept",
+            mixinStandardHelpOptions = true,
+            description = {
+                "Say which assets of organisations your account takes; others go back to whoever sends them.",
+                "The list takes the place of the one before. ATN, and what the network began with, it takes anyhow."
+            },
+            footer = "Example: autonet account accept 5a0c...e1 --as bob")
+    int accept(
+            @Mixin OutputOptions output,
+            @Mixin GatewayOptions gateway,
+            @Mixin SignerOptions signer,
+            @Parameters(
+                            arity = "0..*",
+                            paramLabel = "ASSET",
+                            description = "The 64 digits that dao show prints; none at all: no asset.")
+                    @Nullable
+                    List<String> assets) {
+        List<Hash> accepted = (assets == null ? List.<String>of() : assets)
+                .stream()
+                        .map(asset -> Parse.asset(asset).token())
+                        .distinct()
+                        .sorted()
+                        .toList();
+        SigningKey key = signer.key(equipment.keyFiles());
+        try (Session session = gateway.open(equipment.connector())) {
+            output.print(Reports.applied(session.submit(key, new AccountCommand.Accept(accepted)))
+                    .with("assets", accepted.size()));
+        }
+        return 0;
+    }
+
+    @Command(
+            name = "show",
+            mixinStandardHelpOptions = true,
+            description = "Show balances and locks of an identity, or the escrow of a project.",
+            footer = {
+                "Example: autonet account show alice",
+                "         autonet account show project:HEX",
+                "         autonet account show alice --proof alice.proof --lock 3"
+            })
+    int show(
+            @Mixin OutputOptions output,
+            @Mixin GatewayOptions gateway,
+            @Mixin KeystoreOptions keystore,
+            @Mixin ProofOptions proof,
+            @Parameters(
+                            paramLabel = "OWNER",
+                            arity = "0..1",
+                            description = "A name in the keystore, an address, or project:HEX.")
+                    @Nullable
+                    String owner) {
+        Hash hash =
+                keystore.owner(equipment.keyFiles(), owner == null ? keystore.onlyName(equipment.keyFiles()) : owner);
+        try (Session session = gateway.open(equipment.connector())) {
+            AccountState account = session.await(session.client().account(hash)).state();
+            Report report = new Report()
+                    .with("owner", hash)
+                    .with("account", session.account(hash))
+                    .with("balance", account.balance())
+                    .with("total", account.total())
+                    .with("assets", assets(account))
+                    .with("locks", locks(account));
+            proof.write(session, session.account(hash), report);
+            output.print(report);
+        }
+        return 0;
+    }
+
+    public static List<Report> assets(AccountState account) {
+        List<Report> assets = new ArrayList<>();
+        account.assets()
+                .forEach((asset, amount) -> assets.add(
+                        new Report().with("asset", asset).with("balance", AssetOptions.told(asset, amount))));
+        return assets;
+    }
+
+    public static List<Report> locks(AccountState account) {
+        List<Report> locks = new ArrayList<>();
+        account.locks()
+                .forEach((number, lock) -> locks.add(new Report()
+                        .with("lock", number)
+                        .with("purpose", lock.purpose())
+                        .with("holder", lock.holder())
+                        .with("amount", AssetOptions.told(lock.asset(), lock.amount()))
+                        .with("asset", AssetOptions.named(lock.asset()))
+                        .with("until", until(lock))
+                        .with("released", lock.released())));
+        return locks;
+    }
+
+    /** A process that holds a lock in its own escrow names no end. */
+    private static String until(Lock lock) {
+        return lock.untilMillis() == Long.MAX_VALUE
+                ? "released"
+                : Instant.ofEpochMilli(lock.untilMillis()).toString();
+    }
+
+    @Command(
+            name = "transfer",
+            mixinStandardHelpOptions = true,
+            description = "Send ATN or another asset to an identity, or to the escrow of a project.",
+            footer = {
+                "Example: autonet account transfer --as alice --to project:HEX 250",
+                "         autonet account transfer --as alice --to bob --asset 0x... 1250000"
+            })
+    int transfer(
+            @Mixin OutputOptions output,
+            @Mixin GatewayOptions gateway,
+            @Mixin SignerOptions signer,
+            @Mixin AssetOptions asset,
+            @Option(
+                            names = "--to",
+                            required = true,
+                            paramLabel = "OWNER",
+                            description = "An address, a name in the keystore, or project:HEX.")
+                    String to,
+            @Parameters(
+                            paramLabel = "AMOUNT",
+                            description = "In ATN, such as 12.5; of another asset, in its smallest units.")
+                    String amount) {
+        Amount sum = asset.amount(amount);
+        SigningKey key = signer.key(equipment.keyFiles());
+        Hash receiver = signer.owner(equipment.keyFiles(), to);
+        try (Session session = gateway.open(equipment.connector())) {
+            Receipt receipt = session.submit(key, new AccountCommand.Transfer(receiver, sum, asset.asset()));
+            output.print(Reports.applied(receipt)
+                    .with("to", receiver)
+                    .with("sent", AssetOptions.told(asset.asset(), sum))
+                    .with("asset", AssetOptions.named(asset.asset())));
+        }
+        return 0;
+    }
+
+    @Command(
+            name = "stake",
+            mixinStandardHelpOptions = true,
+            description = {
+                "Lock ATN for a role in a project and join it.",
+                "How much at least, the law says: see law show."
+            },
+            footer = "Example: autonet account stake --as alice --project HEX --role proposer 100")
+    int stake(
+            @Mixin OutputOptions output,
+            @Mixin GatewayOptions gateway,
+            @Mixin SignerOptions signer,
+            @Mixin MandateOptions mandate,
+            @Option(names = "--project", required = true, paramLabel = "ID", description = "The project.")
+                    String project,
+            @Option(
+                            names = "--role",
+                            paramLabel = "ROLE",
+                            required = true,
+                            description = "proposer, solver, coordinator or aggregator.")
+                    Role role,
+            @Parameters(paramLabel = "AMOUNT", description = "In ATN.") String amount) {
+        Amount sum = Parse.amount(amount);
+        SigningKey key = signer.key(equipment.keyFiles());
+        Hash owner = mandate.owner(signer, equipment.keyFiles());
+        try (Session session = gateway.open(equipment.connector())) {
+            ProcessId id = session.process(Kind.PROJECT, project);
+            requireNoPledge(session, id, role);
+            long now = session.await(session.client().network()).nowMillis();
+            var stake = ProjectCommand.Join.stake(id, role, sum, now);
+            Receipt receipt = session.submit(key, session.account(owner), mandate.lock(stake, session, owner));
+            output.print(Reports.applied(receipt)
+                    .with("project", id)
+                    .with("role", role.label())
+                    .with("staked", sum));
+        }
+        return 0;
+    }
+
+    /** PROJ-24: where data is public, a solver joins with what only its worker knows. */
+    private static void requireNoPledge(Session session, ProcessId project, Role role) {
+        if (role == Role.SOLVER
+                && session.await(session.client().project(project)).state() instanceof ProjectState.Founded founded
+                && !founded.terms().privateData()) {
+            throw CliException.users(
+                    "DATA_UNKNOWN",
+                    "a solver of " + founded.terms().name() + " joins with the root of its data set",
+                    "start a worker or a node with that data: it stakes by itself");
+        }
+    }
+
+    @Command(
+            name = "withdraw",
+            mixinStandardHelpOptions = true,
+            description = "Return a lock to the balance, once its holder has released it or it has ended.",
+            footer = {
+                "Example: autonet account withdraw --as alice 1",
+                "         autonet account withdraw --as alice --for project:HEX 4"
+            })
+    int withdraw(
+            @Mixin OutputOptions output,
+            @Mixin GatewayOptions gateway,
+            @Mixin SignerOptions signer,
+            @Option(
+                            names = "--for",
+                            paramLabel = "OWNER",
+                            description = "Whose lock, if it has ended: an address or project:HEX (default: your own).")
+                    @Nullable
+                    String owner,
+            @Parameters(paramLabel = "LOCK", description = "Its number, as account show lists it.") long lock) {
+        SigningKey key = signer.key(equipment.keyFiles());
+        try (Session session = gateway.open(equipment.connector())) {
+            Hash whose = owner == null ? key.identity().address() : signer.owner(equipment.keyFiles(), owner);
+            Receipt receipt = session.submit(key, session.account(whose), new AccountCommand.Withdraw(lock));
+            output.print(Reports.applied(receipt).with("withdrawn", lock));
+        }
+        return 0;
+    }
+}

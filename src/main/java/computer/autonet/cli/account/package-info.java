@@ -1,0 +1,5 @@
+/** Commands for accounts, keys and mandates. */
+@NullMarked
+package computer.autonet.cli.account;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,116 @@
+package computer.autonet.cli.audit;
+
+import computer.autonet.audit.ExportFolder;
+import computer.autonet.audit.Exporter;
+import computer.autonet.audit.Finding;
+import computer.autonet.audit.Verifier;
+import computer.autonet.cli.common.CliContext;
+import computer.autonet.cli.common.CliException;
+import computer.autonet.cli.common.Folders;
+import computer.autonet.cli.common.GatewayLogSource;
+import computer.autonet.cli.common.GatewayOptions;
+import computer.autonet.cli.common.OutputOptions;
+import computer.autonet.cli.common.Reports;
+import computer.autonet.cli.common.Session;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.function.Supplier;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/**
+ * {@code autonet backup}: exports the whole network, and gives the folder its final name only after verification
+ * (AUDIT-11).
+ */
+@Command(
+        name = "backup",
+        mixinStandardHelpOptions = true,
+        description = {
+            "Write a backup of the whole network to a new folder, while the network runs, and verify it.",
+            "It has every message that was acknowledged before the command began; autonet restore reads it."
+        },
+        footer = {
+            "Example: autonet backup --out backups/monday",
+            "         autonet backup --out backups/monday --keystore network/a.p12"
+        })
+public final class BackupCommand implements Callable<Integer> {
+    private final CliContext equipment;
+
+    @Mixin
+    OutputOptions output = new OutputOptions();
+
+    @Mixin
+    GatewayOptions gateway = new GatewayOptions();
+
+    @Option(
+            names = "--out",
+            required = true,
+            paramLabel = "DIR",
+            description = "A folder that does not exist. It appears when the backup is complete and holds.")
+    Path out = Path.of("");
+
+    @Option(
+            names = "--keystore",
+            paramLabel = "FILE",
+            description = "Keep a copy of this keystore in the folder keys; repeatable. It stays encrypted: keep its "
+                    + "password elsewhere.")
+    List<Path> keystores = List.of();
+
+    public BackupCommand(CliContext equipment) {
+        this.equipment = equipment;
+    }
+
+    @Override
+    public Integer call() throws IOException {
+        if (Files.exists(out)) {
+            throw CliException.users("FOLDER_EXISTS", out + " is there already", "name a new folder");
+        }
+        Path whole = out.toAbsolutePath();
+        Path parent = Files.createDirectories(whole.resolveSibling(""));
+        try (Session session = gateway.open(equipment.connector())) {
+            Path unfinished = Files.createTempDirectory(parent, whole.getFileName() + ".unfinished-");
+            var exported = exported(
+                    unfinished, () -> new Exporter(new GatewayLogSource(session), output::progress).write(unfinished));
+            requireHolds(output, unfinished);
+            keepKeys(unfinished.resolve("keys"));
+            Files.move(unfinished, whole);
+            output.print(Reports.exported(out, exported));
+        }
+        return 0;
+    }
+
+    /** One that breaks off leaves nothing behind. */
+    static Exporter.Exported exported(Path unfinished, Supplier<Exporter.Exported> export) throws IOException {
+        try {
+            return export.get();
+        } catch (RuntimeException e) {
+            Folders.delete(unfinished);
+            throw e;
+        }
+    }
+
+    /** An export that nobody could use is none. */
+    static void requireHolds(OutputOptions output, Path export) {
+        output.progress("replaying it");
+        Optional<Finding> problem =
+                new Verifier(new ExportFolder(export)).verify().problem();
+        if (problem.isPresent()) {
+            throw CliException.ours(
+                    "DOES_NOT_HOLD", problem.get() + " (left in " + export + ")", "ask another node with --gateway");
+        }
+    }
+
+    private void keepKeys(Path folder) throws IOException {
+        if (!keystores.isEmpty()) {
+            Files.createDirectory(folder);
+        }
+        for (Path keystore : keystores) {
+            Files.copy(keystore, folder.resolve(keystore.getFileName()));
+        }
+    }
+}

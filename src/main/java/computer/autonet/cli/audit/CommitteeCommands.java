@@ -1,0 +1,166 @@
+package computer.autonet.cli.audit;
+
+import computer.autonet.base.Amount;
+import computer.autonet.base.Identity;
+import computer.autonet.base.ProcessId;
+import computer.autonet.cli.common.CliContext;
+import computer.autonet.cli.common.GatewayOptions;
+import computer.autonet.cli.common.OutputOptions;
+import computer.autonet.cli.common.Parse;
+import computer.autonet.cli.common.Report;
+import computer.autonet.cli.common.Reports;
+import computer.autonet.cli.common.Session;
+import computer.autonet.cli.common.SignerOptions;
+import computer.autonet.protocol.committee.CommitteeCommand;
+import computer.autonet.protocol.committee.CommitteeState;
+import computer.autonet.protocol.committee.SignedCertificate;
+import computer.autonet.protocol.crypto.SigningKey;
+import computer.autonet.protocol.law.Law;
+import computer.autonet.protocol.law.Parameter;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** {@code autonet committee}: the validator set, which produces beacons and checkpoints. */
+@Command(
+        name = "committee",
+        addMethodSubcommands = false,
+        mixinStandardHelpOptions = true,
+        description = "Show the committee that makes the network's beacons and certifies its logs; join and leave it.")
+public final class CommitteeCommands implements Runnable {
+    private final CliContext equipment;
+
+    @Spec
+    CommandSpec spec;
+
+    public CommitteeCommands(CliContext equipment) {
+        this.equipment = equipment;
+        this.spec = CommandSpec.create();
+    }
+
+    @Override
+    public void run() {
+        throw new ParameterException(spec.commandLine(), "give a command: show, join or leave");
+    }
+
+    @Command(
+            name = "show",
+            mixinStandardHelpOptions = true,
+            description = "Show the members, the last beacon and certificate, and whose output is awaited.",
+            footer = "Example: autonet committee show")
+    int show(@Mixin OutputOptions output, @Mixin GatewayOptions gateway) {
+        try (Session session = gateway.open(equipment.connector())) {
+            CommitteeState state = session.await(session.client().committee()).state();
+            Law law = session.await(session.client().law());
+            Optional<SignedCertificate> last = state.certification().last();
+            List<Report> members = new ArrayList<>();
+            state.members()
+                    .forEach((who, member) -> members.add(new Report()
+                            .with("member", who)
+                            .with("stake", member.stake())
+                            .with("counts from", member.fromEpoch())
+                            .with("presence", member.leaving() ? "leaving" : member.present() ? "present" : "away")
+                            .with(
+                                    "output",
+                                    state.awaited().contains(who) ? "awaited" : handedIn(state, who) ? "here" : "-")));
+            output.print(new Report()
+                    .with("epoch", state.epoch())
+                    .with("doing", doing(state, law))
+                    .with("beacon", state.beacon().value())
+                    .with("waiting processes", state.waiting().size())
+                    .with("certificate", last.map(signed -> signed.certificate().id()))
+                    .with(
+                            "certificate number",
+                            last.map(signed -> signed.certificate().number()))
+                    .with("certified until", last.map(signed -> Instant.ofEpochMilli(signed.atMillis())))
+                    .with("next certificate", certifying(state))
+                    .with("members", members));
+        }
+        return 0;
+    }
+
+    private static boolean handedIn(CommitteeState state, Identity who) {
+        return state.collection()
+                .filter(open -> open.outputs().containsKey(who))
+                .isPresent();
+    }
+
+    private static String certifying(CommitteeState state) {
+        return state.certification()
+                .open()
+                .map(open -> open.agreed()
+                        ? "signed by " + open.signatures().size() + " of "
+                                + state.electorate().size()
+                        : "checked by " + open.opinions().size() + " of "
+                                + state.electorate().size())
+                .orElse("not proposed");
+    }
+
+    /** In a sentence, also for {@code project show}. */
+    public static String doing(CommitteeState state, Law law) {
+        if (state.collection().isPresent()) {
+            return "waits for " + state.awaited().size() + " of "
+                    + state.electorate().size() + " members until "
+                    + Instant.ofEpochMilli(state.collection().get().deadlineMillis());
+        }
+        return state.waiting().isEmpty()
+                ? "nobody needs a beacon"
+                : "waits for members: " + state.electorate().size() + " are there, " + law.get(Parameter.BEACON_MEMBERS)
+                        + " are needed";
+    }
+
+    @Command(
+            name = "join",
+            mixinStandardHelpOptions = true,
+            description = {
+                "Lock a stake and enrol; the identity needs registered keys for vrf and chain.",
+                "A node that works as a coordinator does all this by itself, and what members owe."
+            },
+            footer = "Example: autonet committee join --as alice")
+    int join(
+            @Mixin OutputOptions output,
+            @Mixin GatewayOptions gateway,
+            @Mixin SignerOptions signer,
+            @Parameters(
+                            paramLabel = "AMOUNT",
+                            arity = "0..1",
+                            description = "In ATN; default: as much as the law asks for.")
+                    @Nullable
+                    String amount) {
+        SigningKey key = signer.key(equipment.keyFiles());
+        try (Session session = gateway.open(equipment.connector())) {
+            Amount stake = amount == null
+                    ? session.await(session.client().law()).amount(Parameter.COMMITTEE_STAKE)
+                    : Parse.amount(amount);
+            var lock = CommitteeCommand.Enrol.stake(committee(session), stake, session.nowMillis());
+            output.print(Reports.applied(session.submit(key, lock)).with("staked", stake));
+        }
+        return 0;
+    }
+
+    @Command(
+            name = "leave",
+            mixinStandardHelpOptions = true,
+            description = "Leave the committee; the stake returns when its lock time is over.",
+            footer = "Example: autonet committee leave --as alice")
+    int leave(@Mixin OutputOptions output, @Mixin GatewayOptions gateway, @Mixin SignerOptions signer) {
+        SigningKey key = signer.key(equipment.keyFiles());
+        try (Session session = gateway.open(equipment.connector())) {
+            output.print(Reports.applied(session.submit(key, committee(session), new CommitteeCommand.Leave())));
+        }
+        return 0;
+    }
+
+    private static ProcessId committee(Session session) {
+        var network = session.await(session.client().network());
+        return ProcessId.committee(network.id());
+    }
+}

@@ -1,0 +1,62 @@
+package computer.autonet.cli.audit;
+
+import computer.autonet.audit.Exporter;
+import computer.autonet.base.ProcessId;
+import computer.autonet.cli.common.CliContext;
+import computer.autonet.cli.common.GatewayLogSource;
+import computer.autonet.cli.common.GatewayOptions;
+import computer.autonet.cli.common.OutputOptions;
+import computer.autonet.cli.common.Parse;
+import computer.autonet.cli.common.Reports;
+import computer.autonet.cli.common.Session;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** {@code autonet export}: writes all logs and the blobs that they reference to a folder. */
+@Command(
+        name = "export",
+        mixinStandardHelpOptions = true,
+        description = "Write every log of the network, and the blobs that they name, to a new folder.",
+        footer = {
+            "Example: autonet export --out audit && autonet verify audit",
+            "         autonet export --out one --process project:HEX"
+        })
+public final class ExportCommand implements Callable<Integer> {
+    private final CliContext equipment;
+
+    @Mixin
+    OutputOptions output = new OutputOptions();
+
+    @Mixin
+    GatewayOptions gateway = new GatewayOptions();
+
+    @Option(names = "--out", required = true, paramLabel = "DIR", description = "A new or empty folder.")
+    Path out = Path.of("");
+
+    @Option(
+            names = "--process",
+            paramLabel = "ID",
+            description = "Only this process, as KIND:HEX, with all that its log needs to be verified; repeatable.")
+    List<String> processes = List.of();
+
+    public ExportCommand(CliContext equipment) {
+        this.equipment = equipment;
+    }
+
+    @Override
+    public Integer call() {
+        try (Session session = gateway.open(equipment.connector())) {
+            var source = new GatewayLogSource(session);
+            var exporter = new Exporter(source, output::progress);
+            List<ProcessId> selected =
+                    processes.stream().map(Parse::process).distinct().toList();
+            output.print(
+                    Reports.exported(out, selected.isEmpty() ? exporter.write(out) : exporter.write(out, selected)));
+        }
+        return 0;
+    }
+}

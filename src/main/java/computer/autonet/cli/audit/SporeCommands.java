@@ -1,0 +1,139 @@
+package computer.autonet.cli.audit;
+
+import computer.autonet.audit.Exporter;
+import computer.autonet.audit.Spore;
+import computer.autonet.base.HostPort;
+import computer.autonet.cli.common.CliContext;
+import computer.autonet.cli.common.CliException;
+import computer.autonet.cli.common.Folders;
+import computer.autonet.cli.common.GatewayLogSource;
+import computer.autonet.cli.common.GatewayOptions;
+import computer.autonet.cli.common.OutputOptions;
+import computer.autonet.cli.common.Parse;
+import computer.autonet.cli.common.Program;
+import computer.autonet.cli.common.Report;
+import computer.autonet.cli.common.Session;
+import computer.autonet.cli.program.RemoteProgram;
+import computer.autonet.v1.GetOverlayRequest;
+import computer.autonet.v1.GetOverlayResponse;
+import computer.autonet.v1.OverlayNode;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+
+/** {@code autonet spore}: packs a network or one program into a single file (AUDIT-13). */
+@Command(
+        name = "spore",
+        mixinStandardHelpOptions = true,
+        description = "Put a network into one file, from which an empty machine grows it again.")
+public final class SporeCommands implements Runnable {
+    private final CliContext equipment;
+
+    @Spec
+    CommandSpec spec = CommandSpec.create();
+
+    public SporeCommands(CliContext equipment) {
+        this.equipment = equipment;
+    }
+
+    @Override
+    public void run() {
+        throw new ParameterException(spec.commandLine(), "give a command: make or grow");
+    }
+
+    @Command(
+            name = "make",
+            mixinStandardHelpOptions = true,
+            description = {
+                "Write one file that says all about the network as it is now: its genesis, each log and its end, and",
+                "each blob by its hash. Whoever grows it fetches logs and blobs from nodes, or has them in the file."
+            },
+            footer = {
+                "Example: autonet spore make --out network.spore",
+                "         autonet spore make --out token.spore --program ID --whole"
+            })
+    int make(
+            @Mixin OutputOptions output,
+            @Mixin GatewayOptions gateway,
+            @Option(names = "--out", required = true, paramLabel = "FILE", description = "A new file.") Path out,
+            @Option(
+                            names = "--whole",
+                            description = "With all logs and blobs, so that it grows also when no node is left.")
+                    boolean whole,
+            @Option(
+                            names = "--seed",
+                            paramLabel = "HOST:PORT",
+                            description = "A gateway that will have what is not in the file; repeatable. Those of all"
+                                    + " nodes that the asked one knows are named in any case.")
+                    @Nullable
+                    List<String> seeds,
+            @Option(
+                            names = "--program",
+                            paramLabel = "ID",
+                            description = "Only this program, with its memory and money.")
+                    @Nullable
+                    String program)
+            throws IOException {
+        if (Files.exists(out)) {
+            throw CliException.users("FILE_EXISTS", out + " is there already", "name a new file");
+        }
+        Set<HostPort> known = new LinkedHashSet<>();
+        if (seeds != null) {
+            seeds.forEach(seed -> known.add(address(seed)));
+        }
+        Path parent = Files.createDirectories(out.toAbsolutePath().resolveSibling(""));
+        try (Session session = gateway.open(equipment.connector())) {
+            Path export = Files.createTempDirectory(parent, out.getFileName() + ".unfinished-");
+            Exporter.Exported exported = BackupCommand.exported(
+                    export,
+                    () -> program == null
+                            ? new Exporter(new GatewayLogSource(session), output::progress).write(export)
+                            : new RemoteProgram(session, Parse.program(program)).export(output, export));
+            BackupCommand.requireHolds(output, export);
+            known.addAll(gateways(session));
+            Spore.write(export, out, List.copyOf(known), Program.hash(), whole);
+            output.print(new Report()
+                    .with("file", out)
+                    .with("bytes", Files.size(out))
+                    .with("processes", exported.processes())
+                    .with("entries", exported.entries())
+                    .with("blobs", exported.blobs())
+                    .with(
+                            "seeds",
+                            String.join(
+                                    ", ", known.stream().map(HostPort::toString).toList())));
+            Folders.delete(export);
+        }
+        return 0;
+    }
+
+    private static HostPort address(String seed) {
+        try {
+            return HostPort.parse(seed);
+        } catch (IllegalArgumentException e) {
+            throw CliException.users("GATEWAY_INVALID", "--seed: " + e.getMessage());
+        }
+    }
+
+    /** Where the asked node and all that it knows can be reached. */
+    private static List<HostPort> gateways(Session session) {
+        GetOverlayResponse overlay =
+                session.await(session.gateway().getOverlay(GetOverlayRequest.getDefaultInstance()));
+        return Stream.concat(Stream.of(overlay.getSelf()), overlay.getNodesList().stream())
+                .map(OverlayNode::getAddress)
+                .map(HostPort::parse)
+                .filter(address -> address.port() > 0)
+                .toList();
+    }
+}

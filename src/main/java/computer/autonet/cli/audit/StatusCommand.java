@@ -1,0 +1,87 @@
+package computer.autonet.cli.audit;
+
+import computer.autonet.base.Kind;
+import computer.autonet.base.ProcessId;
+import computer.autonet.cli.common.CliContext;
+import computer.autonet.cli.common.CliException;
+import computer.autonet.cli.common.GatewayOptions;
+import computer.autonet.cli.common.OutputOptions;
+import computer.autonet.cli.common.Report;
+import computer.autonet.cli.common.Session;
+import computer.autonet.client.NetworkInfo;
+import computer.autonet.codec.Ids;
+import computer.autonet.protocol.program.ProgramState;
+import computer.autonet.v1.GetNetworkRequest;
+import computer.autonet.v1.ListProcessesRequest;
+import java.time.Instant;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.TimeUnit;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+/** {@code autonet status}: a node's health and a summary of its network. */
+@Command(
+        name = "status",
+        mixinStandardHelpOptions = true,
+        description = "Show whether a node answers, its network, and how many processes that has.",
+        footer = {"Example: autonet status --gateway 127.0.0.1:9090", "Exit 0 if the node serves, 1 if it does not."})
+public final class StatusCommand implements Callable<Integer> {
+    private final CliContext equipment;
+
+    @Mixin
+    OutputOptions output = new OutputOptions();
+
+    @Mixin
+    GatewayOptions gateway = new GatewayOptions();
+
+    public StatusCommand(CliContext equipment) {
+        this.equipment = equipment;
+    }
+
+    @Override
+    public Integer call() {
+        try (Session session = gateway.open(equipment.connector())) {
+            boolean serves = session.await(session.gateway().serves());
+            long askedNanos = System.nanoTime();
+            NetworkInfo network = session.await(session.client().network());
+            long answeredMillis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - askedNanos);
+            Report report = new Report()
+                    .with("gateway", gateway.gateway.address())
+                    .with("serves", serves)
+                    .with("network", network.id())
+                    .with("name", network.name())
+                    .with("lua module", luaModule(session))
+                    .with("answered in", answeredMillis + " ms")
+                    .with("clock ahead", network.clockAheadMillis() + " ms");
+            if (serves) {
+                List<ProcessId> processes =
+                        session.all(session.gateway().listProcesses(ListProcessesRequest.getDefaultInstance())).stream()
+                                .map(response -> Ids.fromProto(response.getProcess()))
+                                .toList();
+                report.with("processes", processes.size())
+                        .with(
+                                "projects",
+                                processes.stream()
+                                        .filter(process -> process.kind() == Kind.PROJECT)
+                                        .count());
+                session.await(session.client().committee())
+                        .state()
+                        .certification()
+                        .last()
+                        .ifPresent(last -> report.with(
+                                        "certificate", last.certificate().number())
+                                .with("certified until", Instant.ofEpochMilli(last.atMillis())));
+            }
+            output.print(report);
+            return serves ? 0 : CliException.OURS;
+        }
+    }
+
+    /** What programs in Lua are founded from, as ao's clients write it. */
+    private static String luaModule(Session session) {
+        return ProgramState.text(
+                Ids.hash(session.await(session.gateway().getNetwork(GetNetworkRequest.getDefaultInstance()))
+                        .getLuaModule()));
+    }
+}

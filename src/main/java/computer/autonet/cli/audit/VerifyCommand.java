@@ -1,0 +1,130 @@
+package computer.autonet.cli.audit;
+
+import computer.autonet.audit.AuditReport;
+import computer.autonet.audit.ExportFolder;
+import computer.autonet.audit.Finding;
+import computer.autonet.audit.Verifier;
+import computer.autonet.base.Asset;
+import computer.autonet.base.Hash;
+import computer.autonet.cli.common.CliException;
+import computer.autonet.cli.common.OutputOptions;
+import computer.autonet.cli.common.Report;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code autonet verify}: verifies an export offline (CLI-03). */
+@Command(
+        name = "verify",
+        mixinStandardHelpOptions = true,
+        description = {
+            "Check an export without a node.",
+            "Checks every signature, hash, decision, state root and blob, and that no money appeared or vanished."
+        },
+        footer = {"Example: autonet verify audit", "Exit 0: it holds. 1: it does not. 2: the folder is no export."})
+public final class VerifyCommand implements Callable<Integer> {
+    private static final double NANOS = 1e9;
+
+    @Mixin
+    OutputOptions output = new OutputOptions();
+
+    @Parameters(paramLabel = "DIR", description = "An export: the output folder of autonet export.")
+    Path folder = Path.of("");
+
+    @Option(
+            names = "--network",
+            paramLabel = "HEX",
+            description = "The network that it must be of: its id, or at least its first 8 digits. Anybody can make an "
+                    + "export that holds, of a network of their own.")
+    String network = "";
+
+    @Option(
+            names = "--certificate",
+            paramLabel = "HEX",
+            description =
+                    "A certificate that it must have, such as the newest that another node shows (committee show). "
+                            + "Without one, the end of a history can be missing.")
+    @Nullable
+    String certificate;
+
+    @Option(
+            names = "--skip-programs",
+            description =
+                    "Believe the logs in what programs answered, instead of computing it again: that takes most of the "
+                            + "time where there are many.")
+    boolean skipsPrograms;
+
+    @Override
+    public Integer call() {
+        if (!network.isEmpty() && !network.matches("[0-9a-f]{8,64}")) {
+            throw CliException.users(
+                    "NETWORK_INVALID", "'" + network + "' is no network's id", "give 8 to 64 digits from 0 to f");
+        }
+        output.progress("replaying " + folder);
+        long start = System.nanoTime();
+        AuditReport verdict = new Verifier(new ExportFolder(folder), known(), skipsPrograms).verify();
+        double seconds = (System.nanoTime() - start) / NANOS;
+        output.progress(String.format("checked %d entries in %.1f s", verdict.entries(), seconds));
+        Optional<String> problem = verdict.problem().map(Finding::toString).or(() -> otherNetwork(verdict.networkId()));
+        Report report = new Report()
+                .with("holds", problem.isEmpty())
+                .with("network", verdict.networkId())
+                .with("processes", verdict.processes())
+                .with("entries", verdict.entries())
+                .with("signatures", verdict.messages())
+                .with("blobs", verdict.blobs())
+                .with("absent blobs", verdict.absentBlobs())
+                .with("certificate", verdict.certified().map(AuditReport.Certified::id))
+                .with("certified entries", verdict.certified().map(AuditReport.Certified::entries))
+                .with("certified until", verdict.certified().map(last -> Instant.ofEpochMilli(last.atMillis())))
+                .with("issued", verdict.issued(Asset.ATN))
+                .with("found", verdict.held(Asset.ATN))
+                .with("programs", skipsPrograms ? "not computed again" : "computed again")
+                .with("problem", problem);
+        List<Report> assets = assets(verdict);
+        output.print(assets.isEmpty() ? report : report.with("assets", assets));
+        if (problem.isPresent()) {
+            output.progress("DOES_NOT_HOLD: " + problem.get()
+                    + "; compare with an export from another node, and do not rely on this one");
+            return CliException.OURS;
+        }
+        return 0;
+    }
+
+    private Optional<Hash> known() {
+        if (certificate == null) {
+            return Optional.empty();
+        }
+        if (!certificate.matches("[0-9a-f]{64}")) {
+            throw CliException.users(
+                    "CERTIFICATE_INVALID",
+                    "'" + certificate + "' is no certificate's id",
+                    "give 64 digits from 0 to f");
+        }
+        return Optional.of(Hash.ofHex(certificate));
+    }
+
+    private Optional<String> otherNetwork(String found) {
+        return found.startsWith(network)
+                ? Optional.empty()
+                : Optional.of("it is an export of network " + found + ", not of " + network);
+    }
+
+    /** What was issued and found of assets other than ATN. */
+    private static List<Report> assets(AuditReport verdict) {
+        return verdict.issued().keySet().stream()
+                .filter(asset -> !asset.isAtn())
+                .map(asset -> new Report()
+                        .with("asset", asset)
+                        .with("issued", asset.write(verdict.issued(asset)))
+                        .with("found", verdict.held(asset).map(asset::write)))
+                .toList();
+    }
+}

@@ -1,0 +1,121 @@
+package computer.autonet.cli.common;
+
+import computer.autonet.base.HostPort;
+import computer.autonet.client.Trust;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import javax.net.ssl.SSLContext;
+import picocli.CommandLine.Option;
+
+/** The gateway to connect to. From a comma-separated list, the first reachable one is used. */
+@Topic("Gateway")
+public final class GatewayAddress {
+    @Option(
+            names = "--gateway",
+            paramLabel = "HOST:PORT",
+            defaultValue = "${env:AUTONET_GATEWAY:-127.0.0.1:9090}",
+            description = "The node's gateway (default: 127.0.0.1:9090; AUTONET_GATEWAY).")
+    public String gateway = "127.0.0.1:9090";
+
+    /** How many of them were given up. */
+    private int gone;
+
+    @Option(
+            names = "--ca",
+            paramLabel = "FILE",
+            defaultValue = "${env:AUTONET_CA:-}",
+            description = "For a gateway with TLS: the authority that signed its certificate, such as the ca.crt of "
+                    + "network create (AUTONET_CA).")
+    String authority = "";
+
+    @Option(
+            names = "--client-certificate",
+            paramLabel = "DIR",
+            defaultValue = "${env:AUTONET_CLIENT_CERTIFICATE:-}",
+            description = "For a gateway that asks who calls: a folder with your tls.crt and tls.key "
+                    + "(AUTONET_CLIENT_CERTIFICATE).")
+    String certificate = "";
+
+    /** A gateway without TLS. */
+    public static GatewayAddress of(HostPort address) {
+        var place = new GatewayAddress();
+        place.gateway = address.toString();
+        return place;
+    }
+
+    /** @param authority the file of the one that signed its certificate; empty: it has no TLS */
+    public static GatewayAddress of(HostPort address, String authority) {
+        GatewayAddress place = of(address);
+        place.authority = authority;
+        return place;
+    }
+
+    /**
+     * Whom to trust there, and what to show; nobody is asked who he is if no authority is named.
+     *
+     * @throws CliException if a file has no certificate or key
+     */
+    Optional<SSLContext> tls() {
+        Optional<Path> own = certificate.isEmpty() ? Optional.empty() : Optional.of(Path.of(certificate));
+        if (authority.isEmpty()) {
+            if (own.isPresent()) {
+                throw CliException.users(
+                        "CA_MISSING",
+                        "--client-certificate is given and --ca is not",
+                        "name the authority that signed the gateway's certificate with --ca");
+            }
+            return Optional.empty();
+        }
+        SSLContext trusting;
+        try {
+            trusting = Trust.in(Path.of(authority));
+        } catch (IOException e) {
+            throw CliException.users(
+                    "CA_UNREADABLE", "--ca " + authority + ": " + e.getMessage(), "name a PEM file with certificates");
+        }
+        try {
+            return Optional.of(own.isPresent() ? Trust.in(Path.of(authority), own) : trusting);
+        } catch (IOException e) {
+            throw CliException.users(
+                    "CERTIFICATE_UNREADABLE",
+                    "--client-certificate " + certificate + ": " + e.getMessage(),
+                    "name a folder with tls.crt and its tls.key (PKCS #8 without a password)");
+        }
+    }
+
+    /**
+     * Where it listens; of several the first that was not given up.
+     *
+     * @throws CliException if one of them is no address
+     */
+    public HostPort address() {
+        return addresses().get(gone);
+    }
+
+    /** Gives up the one that was asked; false, and nothing changes, if there is no other. */
+    public boolean next() {
+        boolean another = gone + 1 < addresses().size();
+        gone += another ? 1 : 0;
+        return another;
+    }
+
+    private List<HostPort> addresses() {
+        String from = gateway.equals(System.getenv("AUTONET_GATEWAY")) ? "AUTONET_GATEWAY: " : "";
+        try {
+            List<HostPort> addresses =
+                    Stream.of(gateway.split(",", -1)).map(HostPort::parse).toList();
+            if (addresses.stream().allMatch(address -> address.port() > 0)) {
+                return addresses;
+            }
+        } catch (IllegalArgumentException e) {
+            throw CliException.users("GATEWAY_INVALID", from + e.getMessage());
+        }
+        throw CliException.users(
+                "GATEWAY_INVALID",
+                from + "no node listens at port 0",
+                "write the port that the node printed at its start");
+    }
+}

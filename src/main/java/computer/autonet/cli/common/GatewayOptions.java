@@ -1,0 +1,43 @@
+package computer.autonet.cli.common;
+
+import java.time.Duration;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** Flags that set the gateway and the timeout. */
+@Topic("Gateway")
+public final class GatewayOptions {
+    /** A day. */
+    private static final long MOST_SECONDS = 24 * 3600;
+
+    @Mixin
+    public GatewayAddress gateway = new GatewayAddress();
+
+    @Option(
+            names = "--timeout",
+            paramLabel = "SECONDS",
+            defaultValue = "60",
+            description = "How long one answer may take (default: ${DEFAULT-VALUE}).")
+    long timeoutSeconds = 60;
+
+    /** How long one answer may take. */
+    public Duration timeout() {
+        return Duration.ofSeconds(timeoutSeconds);
+    }
+
+    /** For transfers, which may take as long as they move. Whether somebody answers at all is known before. */
+    public Session openPatiently(Connector connector) {
+        try (Session session = open(connector)) {
+            var unused = session.await(session.gateway().serves());
+        }
+        return connector.connect(gateway, Duration.ofSeconds(MOST_SECONDS));
+    }
+
+    public Session open(Connector connector) {
+        if (timeoutSeconds < 1 || timeoutSeconds > MOST_SECONDS) {
+            throw CliException.users(
+                    "TIMEOUT_INVALID", "--timeout is " + timeoutSeconds, "give --timeout 1 to " + MOST_SECONDS);
+        }
+        return connector.connect(gateway, Duration.ofSeconds(timeoutSeconds));
+    }
+}

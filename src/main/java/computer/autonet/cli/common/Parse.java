@@ -1,0 +1,188 @@
+package computer.autonet.cli.common;
+
+import computer.autonet.base.Amount;
+import computer.autonet.base.Asset;
+import computer.autonet.base.BlobId;
+import computer.autonet.base.Cid;
+import computer.autonet.base.Hash;
+import computer.autonet.base.Kind;
+import computer.autonet.base.ProcessId;
+import computer.autonet.protocol.law.Unit;
+import computer.autonet.protocol.program.ProgramRules;
+import computer.autonet.protocol.program.ProgramState;
+import computer.autonet.protocol.storage.Policy;
+import java.math.BigInteger;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Parses ids, amounts and durations from the command line. */
+public final class Parse {
+    private static final Pattern HEX = Pattern.compile("[0-9a-fA-F]{64}");
+    private static final Pattern TIME = Pattern.compile("(\\d{1,6})([hdy])");
+    private static final Map<String, Duration> UNITS =
+            Map.of("h", Duration.ofHours(1), "d", Duration.ofDays(1), "y", Duration.ofDays(365));
+
+    private static final Pattern PACE = Pattern.compile("(\\d+)([smhdw])");
+    private static final Map<String, String> PACES =
+            Map.of("s", "seconds", "m", "minutes", "h", "hours", "d", "days", "w", "weeks");
+
+    private Parse() {}
+
+    public static ProcessId process(String text) {
+        try {
+            return ProcessId.parse(text);
+        } catch (IllegalArgumentException e) {
+            throw CliException.users(
+                    "ID_INVALID",
+                    "'" + text + "' names no process",
+                    "write KIND:HEX with all 64 digits, as --json prints it; most commands also take the first eight");
+        }
+    }
+
+    /** {@code KIND:HEX} or the digits alone. */
+    public static ProcessId process(Kind kind, String text) {
+        ProcessId id = process(text.contains(":") ? text : kind.label() + ":" + text);
+        if (id.kind() != kind) {
+            throw otherKind(kind, text);
+        }
+        return id;
+    }
+
+    static CliException otherKind(Kind wanted, String text) {
+        return CliException.users(
+                "ID_INVALID", text + " is no " + wanted.label(), "give an id that begins with " + wanted.label() + ":");
+    }
+
+    /** {@code prog...} as ao writes ids, or {@code program:HEX}. */
+    public static ProcessId program(String text) {
+        // In hexadecimal digits there is no p.
+        if (text.startsWith("p") && !text.contains(":") && ProgramState.id(text).isEmpty()) {
+            throw CliException.users(
+                    "ID_INVALID",
+                    "'" + text + "' is no program's whole id",
+                    "write all 43 characters, as spawn printed them");
+        }
+        return ProgramState.id(text)
+                .map(hash -> new ProcessId(ProgramRules.KIND, hash))
+                .orElseGet(() -> process(ProgramRules.KIND, text));
+    }
+
+    /** Whether it says which of a program's messages is meant, and not the message's id. */
+    public static boolean isMessageNumber(String message) {
+        return message.matches("[0-9]{1,18}");
+    }
+
+    /** The id of a program's message. */
+    public static Hash message(String text) {
+        return ProgramState.id(text)
+                .orElseThrow(() -> CliException.users(
+                        "ID_INVALID",
+                        "'" + text + "' is no message",
+                        "write its number, or the 43 characters of its id"));
+    }
+
+    public static Asset asset(String text) {
+        try {
+            return Asset.parse(text);
+        } catch (IllegalArgumentException e) {
+            throw CliException.users(
+                    "ASSET_INVALID",
+                    "'" + text + "' names no asset",
+                    "write ATN, the 0x-address of a token's contract, or its 64 digits");
+        }
+    }
+
+    /** One that no int holds becomes the greatest or the least, and is refused by whoever knows the bounds. */
+    public static int number(String text) {
+        return (int) Math.max(Integer.MIN_VALUE, Math.min(Integer.MAX_VALUE, Unit.NUMBER.parse(text)));
+    }
+
+    /** Of an asset that does not exist yet. */
+    public static Amount units(String text) {
+        if (!text.matches("0|[1-9][0-9]{0,33}")) {
+            throw CliException.users(
+                    "AMOUNT_INVALID", "'" + text + "' is no number of units", "write a whole number, such as 1000000");
+        }
+        return new Amount(new BigInteger(text));
+    }
+
+    /** Of ATN in tokens, of any other asset in its smallest units. */
+    public static Amount amount(Asset asset, String text) {
+        if (asset.isAtn()) {
+            return amount(text);
+        }
+        try {
+            return asset.parseAmount(text);
+        } catch (IllegalArgumentException e) {
+            throw CliException.users(
+                    "AMOUNT_INVALID",
+                    "'" + text + "' is no amount of asset " + asset,
+                    "write a whole number of its smallest units, such as 1250");
+        }
+    }
+
+    public static Amount amount(String text) {
+        try {
+            return Amount.parseTokens(text);
+        } catch (IllegalArgumentException e) {
+            throw CliException.users(
+                    "AMOUNT_INVALID", "'" + text + "' is no amount of ATN", "write a decimal number, such as 12.5");
+        }
+    }
+
+    /** 64 hexadecimal digits, or a CID. */
+    public static BlobId blob(String text) {
+        try {
+            return HEX.matcher(text).matches() ? BlobId.ofHex(text) : Cid.parse(text);
+        } catch (IllegalArgumentException e) {
+            throw CliException.users(
+                    "ID_INVALID",
+                    "'" + text + "' names no blob",
+                    "write the 64 hexadecimal digits that blob put printed, or the CID");
+        }
+    }
+
+    public static Policy policy(String text) {
+        return Policy.parse(text)
+                .orElseThrow(() -> CliException.users(
+                        "POLICY_INVALID",
+                        "--policy is '" + text + "'",
+                        "write the shards that are needed, +, and how many more there are, such as 4+1: "
+                                + Policy.range()));
+    }
+
+    /** Before anything else is done, since it is named by its path then. */
+    public static void readable(Path file) {
+        if (!Files.isRegularFile(file) || !Files.isReadable(file)) {
+            throw CliException.users("FILE_UNREADABLE", file + " is no file that can be read", "name another file");
+        }
+    }
+
+    /** @param flag whose value it is */
+    public static Duration time(String flag, String text) {
+        Matcher parts = TIME.matcher(text);
+        if (!parts.matches()) {
+            throw CliException.users(
+                    "DURATION_INVALID",
+                    flag + " is '" + text + "'",
+                    "write hours, days or years, such as 12h, 30d or 2y");
+        }
+        return UNITS.getOrDefault(parts.group(2), Duration.ZERO).multipliedBy(Long.parseLong(parts.group(1)));
+    }
+
+    /** How often a program's clock is to tick, as its tag is written: {@code 5s} is {@code 5-seconds}. All else stays as it is. */
+    public static String pace(String text) {
+        if (text.matches("[0-9]+")) {
+            throw CliException.users(
+                    "DURATION_INVALID",
+                    "--cron is '" + text + "'",
+                    "write seconds, minutes or hours: " + text + "s, " + text + "m or " + text + "h");
+        }
+        Matcher parts = PACE.matcher(text);
+        return parts.matches() ? parts.group(1) + "-" + PACES.get(parts.group(2)) : text;
+    }
+}

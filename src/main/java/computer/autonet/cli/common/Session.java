@@ -1,0 +1,259 @@
+package computer.autonet.cli.common;
+
+import computer.autonet.base.Causes;
+import computer.autonet.base.Hash;
+import computer.autonet.base.HostPort;
+import computer.autonet.base.Kind;
+import computer.autonet.base.ProcessId;
+import computer.autonet.client.Failures;
+import computer.autonet.client.Folded;
+import computer.autonet.client.GatewayApi;
+import computer.autonet.client.NetworkClient;
+import computer.autonet.client.RefusedException;
+import computer.autonet.client.Timer;
+import computer.autonet.client.UnreachableException;
+import computer.autonet.codec.EntryCodec;
+import computer.autonet.codec.Ids;
+import computer.autonet.codec.KindCodec;
+import computer.autonet.codec.SealedEntry;
+import computer.autonet.protocol.crypto.SigningKey;
+import computer.autonet.protocol.process.Code;
+import computer.autonet.protocol.process.Command;
+import computer.autonet.protocol.process.Existence;
+import computer.autonet.protocol.process.Receipt;
+import computer.autonet.v1.GetNetworkRequest;
+import computer.autonet.v1.ListProcessesRequest;
+import computer.autonet.v1.ReadEntriesRequest;
+import io.grpc.StatusRuntimeException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Flow.Publisher;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+
+/** A command's blocking connection to a gateway. A request that gets no answer fails the command. */
+public final class Session implements AutoCloseable {
+    /** An id that is not whole, with at least as many digits as tables show. */
+    private static final Pattern SHORT = Pattern.compile("[a-z0-9]+:[0-9a-f]{8,63}");
+
+    /** CLI-05: the pauses between questions for a process that is not there, three seconds in all. */
+    private static final List<Integer> PAUSES_MILLIS = List.of(25, 50, 100, 200, 400, 800, 1_500);
+
+    private final GatewayApi gateway;
+    private final NetworkClient client;
+    private final HostPort address;
+    private final Duration timeout;
+    private final Runnable onClose;
+
+    /** None once something has not come: a command waits in vain only once. */
+    private List<Integer> pausesMillis;
+
+    public Session(GatewayApi gateway, HostPort address, Duration timeout, Runnable onClose) {
+        this(gateway, address, timeout, PAUSES_MILLIS, onClose);
+    }
+
+    /** @param pausesMillis between questions for a process that is not there */
+    public Session(
+            GatewayApi gateway, HostPort address, Duration timeout, List<Integer> pausesMillis, Runnable onClose) {
+        this.pausesMillis = List.copyOf(pausesMillis);
+        this.gateway = gateway;
+        this.client = new NetworkClient(gateway);
+        this.address = address;
+        this.timeout = timeout;
+        this.onClose = onClose;
+    }
+
+    public GatewayApi gateway() {
+        return gateway;
+    }
+
+    public NetworkClient client() {
+        return client;
+    }
+
+    public <T> T await(CompletionStage<T> answer) {
+        try {
+            return answer.toCompletableFuture().get(timeout.toMillis(), TimeUnit.MILLISECONDS);
+        } catch (ExecutionException e) {
+            throw failure(e);
+        } catch (TimeoutException e) {
+            throw CliException.unanswered(
+                    "TIMED_OUT",
+                    address + " did not answer within " + timeout.toSeconds() + " s",
+                    "try again, or wait longer with --timeout");
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw CliException.ours("INTERRUPTED", "the command was interrupted", "run it again");
+        }
+    }
+
+    private RuntimeException failure(ExecutionException failure) {
+        Throwable cause = Causes.of(failure);
+        var refusal = Failures.refusal(cause);
+        if (refusal.isPresent()) {
+            return refusal.get();
+        }
+        Optional<String> insecure = Failures.insecure(cause);
+        if (insecure.isPresent()) {
+            return CliException.users(
+                    "CONNECTION_INSECURE",
+                    "no secure connection to " + address + " (" + insecure.get() + ")",
+                    "name the authority that signed its certificate with --ca");
+        }
+        if (cause instanceof StatusRuntimeException) {
+            return Failures.said(cause)
+                    .<RuntimeException>map(word -> new UnreachableException(address + " cannot answer: " + word, cause))
+                    .orElseGet(() -> CliException.unanswered(
+                            "UNAVAILABLE",
+                            address + " accepted the connection and ended it",
+                            "try again, and see that this is the port for gRPC, not for HTTP; a gateway with TLS needs --ca, "
+                                    + "and --client-certificate if it asks who calls"));
+        }
+        return cause instanceof RuntimeException known ? known : new IllegalStateException(cause);
+    }
+
+    /** What ends a command whose gateway is not there. */
+    public static CliException nothingAnswers(HostPort address) {
+        return CliException.unanswered(
+                "UNAVAILABLE",
+                "nothing answers at " + address,
+                "start a node with " + Program.called()
+                        + " node --config FILE, or name another with --gateway HOST:PORT");
+    }
+
+    public <T> List<T> all(Publisher<T> stream) {
+        return await(Folded.list(stream));
+    }
+
+    /** The node's time, milliseconds since 1970. */
+    public long nowMillis() {
+        return await(gateway.getNetwork(GetNetworkRequest.getDefaultInstance())).getNowMillis();
+    }
+
+    /**
+     * CLI-05: asks until there is an answer, or the pauses are used up. A process is named by the entry of its creator, and begins
+     * when that entry's message has arrived.
+     */
+    private <T> Optional<T> soon(Supplier<Optional<T>> question) {
+        for (int pause : pausesMillis) {
+            Optional<T> answer = question.get();
+            if (answer.isPresent()) {
+                return answer;
+            }
+            CompletableFuture.runAsync(() -> {}, Timer.MACHINE.after(pause)).join();
+        }
+        Optional<T> last = question.get();
+        if (last.isEmpty()) {
+            pausesMillis = List.of();
+        }
+        return last;
+    }
+
+    /** Empty where the gateway says that nobody created the process. */
+    private <T> Optional<T> ifCreated(CompletionStage<T> answer) {
+        try {
+            return Optional.of(await(answer));
+        } catch (RefusedException e) {
+            if (e.is(Code.NO_SUCH_PROCESS)) {
+                return Optional.empty();
+            }
+            throw e;
+        }
+    }
+
+    /** The state of a process that another one has created and named; empty if it is of another type, or does not begin. */
+    public <S> Optional<S> created(ProcessId id, Class<S> type) {
+        return soon(() -> ifCreated(client.state(id, type)).flatMap(state -> state));
+    }
+
+    /** Waits briefly for a process that another one creates. If it does not begin, the command's own question says so. */
+    private ProcessId awaited(ProcessId id) {
+        if (!pausesMillis.isEmpty() && KindCodec.of(id.kind()).existence() instanceof Existence.CreatedBy) {
+            soon(() -> ifCreated(client.process(id, 0, 1)).filter(seen -> seen.nextSlot() > 0));
+        }
+        return id;
+    }
+
+    /** {@code KIND:HEX} with all digits, or with the first ones as tables show them. */
+    public ProcessId process(String text) {
+        if (!SHORT.matcher(text).matches()) {
+            return awaited(Parse.process(text));
+        }
+        List<ProcessId> found = soon(() -> Optional.of(beginningWith(text)).filter(ids -> !ids.isEmpty()))
+                .orElse(List.of());
+        if (found.size() == 1) {
+            return found.get(0);
+        }
+        throw CliException.users(
+                "ID_INVALID",
+                found.isEmpty()
+                        ? "no process has an id that begins with " + text
+                        : Report.count(found.size(), "process") + " have ids that begin with " + text,
+                found.isEmpty()
+                        ? "look it up: lists of projects, organisations and proposals print ids, and project show those of tasks"
+                        : "write more digits of it, or all 64; --json prints whole ids");
+    }
+
+    private List<ProcessId> beginningWith(String text) {
+        return all(gateway.listProcesses(ListProcessesRequest.getDefaultInstance())).stream()
+                .map(response -> Ids.fromProto(response.getProcess()))
+                .filter(id -> id.toString().startsWith(text))
+                .toList();
+    }
+
+    /** {@code KIND:HEX} or the digits alone, all or the first ones. */
+    public ProcessId process(Kind kind, String text) {
+        String named = text.contains(":") ? text : kind.label() + ":" + text;
+        if (!SHORT.matcher(named).matches()) {
+            return awaited(Parse.process(kind, text));
+        }
+        if (!named.startsWith(kind.label() + ":")) {
+            throw Parse.otherKind(kind, text);
+        }
+        return process(named);
+    }
+
+    /** The account of an identity or, as escrow, of a process. */
+    public ProcessId account(Hash owner) {
+        return await(client.network()).owned(Kind.ACCOUNT, owner);
+    }
+
+    /** An act: without an answer nobody knows whether it was applied, and a repetition would be a second one. */
+    public Receipt submit(SigningKey key, ProcessId target, Command command) {
+        try {
+            return await(client.submit(key, target, command));
+        } catch (CliException | UnreachableException e) {
+            throw CliException.ours(
+                    "OUTCOME_UNKNOWN",
+                    address + " did not say whether it applied the act on " + target,
+                    "look at the account or project before you repeat it, since that would be a second act");
+        }
+    }
+
+    /** To the signer's own account. */
+    public Receipt submit(SigningKey key, Command command) {
+        return submit(key, account(key.identity().address()), command);
+    }
+
+    /** The entries of a process that stand now, from a slot on; their hashes are checked. */
+    public List<SealedEntry> entries(ProcessId process, long fromSlot) {
+        return all(gateway.readEntries(ReadEntriesRequest.newBuilder()
+                        .setProcess(Ids.toProto(process))
+                        .setFromSlot(fromSlot)
+                        .build()))
+                .stream()
+                .map(response -> EntryCodec.read(process, Ids.bytes(response.getEntry())))
+                .toList();
+    }
+
+    @Override
+    public void close() {
+        onClose.run();
+    }
+}

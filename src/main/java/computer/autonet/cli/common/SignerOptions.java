@@ -1,0 +1,46 @@
+package computer.autonet.cli.common;
+
+import computer.autonet.base.Hash;
+import computer.autonet.port.keys.KeyFiles;
+import computer.autonet.protocol.crypto.SigningKey;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** Flags that select the keystore identity that signs a command. */
+@Topic("Keystore")
+public final class SignerOptions {
+    @Mixin
+    public KeystoreOptions keystore = new KeystoreOptions();
+
+    @Option(
+            names = "--as",
+            required = true,
+            paramLabel = "NAME",
+            description = "The identity that acts: its name in the keystore.")
+    String name = "";
+
+    /** What signs. */
+    public SigningKey key(KeyFiles files) {
+        return keystore.signer(files, name);
+    }
+
+    public Hash owner(KeyFiles files, String text) {
+        return keystore.owner(files, text);
+    }
+
+    /** The name in the keystore. */
+    public String name() {
+        return name;
+    }
+
+    /**
+     * The keystore, opened; the identity is in it.
+     *
+     * @throws computer.autonet.port.keys.KeysException with NAME_UNKNOWN and what the keystore has
+     */
+    public KeyFiles.Store open(KeyFiles files) {
+        KeyFiles.Store store = keystore.open(files);
+        var unused = store.signer(name);
+        return store;
+    }
+}

@@ -1,0 +1,217 @@
+package computer.autonet.cli.governance;
+
+import computer.autonet.base.Amount;
+import computer.autonet.base.Hash;
+import computer.autonet.base.Identity;
+import computer.autonet.base.ProcessId;
+import computer.autonet.cli.common.CliException;
+import computer.autonet.cli.common.OutputOptions;
+import computer.autonet.cli.common.Parse;
+import computer.autonet.cli.common.Report;
+import computer.autonet.cli.common.TextFile;
+import computer.autonet.codec.StrictJson;
+import computer.autonet.protocol.charter.Charter;
+import computer.autonet.protocol.charter.Count;
+import computer.autonet.protocol.law.Law;
+import computer.autonet.protocol.law.Unit;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.math.BigInteger;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** {@code autonet charter}: shows and simulates voting rules without an organisation. */
+@Command(
+        name = "charter",
+        addMethodSubcommands = false,
+        mixinStandardHelpOptions = true,
+        description = "Show and check charters, by which organisations decide, and try what they would have decided.")
+public final class CharterCommands implements Runnable {
+    @Spec
+    CommandSpec spec = CommandSpec.create();
+
+    @Override
+    public void run() {
+        throw new ParameterException(spec.commandLine(), "give a command: show, check or simulate");
+    }
+
+    /** Whom a name means does not matter before there is an organisation. */
+    private static Identity anybody(String name) {
+        return new Identity(Hash.digest(name));
+    }
+
+    private static Charter charter(String file) {
+        return CharterFile.read(file, Map.of())
+                .charter(CharterCommands::anybody, (kind, text) -> new ProcessId(kind, Hash.digest(text)));
+    }
+
+    @Command(
+            name = "show",
+            mixinStandardHelpOptions = true,
+            description = "Print a charter that comes with the program, to begin with.",
+            footer = "Example: autonet charter show circle > ours.json")
+    int show(
+            @Mixin OutputOptions output,
+            @Parameters(paramLabel = "NAME", description = "stakers, council, circle, nomic or jury.") String name) {
+        if (!CharterFile.BUILT_IN.contains(name)) {
+            throw CliException.users(
+                    "CHARTER_UNKNOWN", "no charter is called '" + name + "'", "take one of " + CharterFile.BUILT_IN);
+        }
+        output.raw(CharterFile.builtIn(name));
+        return 0;
+    }
+
+    @Command(
+            name = "check",
+            mixinStandardHelpOptions = true,
+            description = "Say whether an organisation can decide by a charter, and how it would.",
+            footer = "Example: autonet charter check ours.json")
+    int check(@Mixin OutputOptions output, @Parameters(paramLabel = "FILE", description = "A charter.") String file) {
+        output.print(CharterFile.add(new Report(), charter(file)));
+        return 0;
+    }
+
+    record Cast(String member, Amount weight, List<Integer> ranking) {}
+
+    @Command(
+            name = "simulate",
+            mixinStandardHelpOptions = true,
+            description = {
+                "Say what a charter would have decided with some votes, and who could have decided alone.",
+                "The votes are a JSON list: [{\"member\": \"ann\", \"weight\": 100, \"ranking\": [1]}, ...].",
+                "A ranking names alternatives, the best first; 0 is none of them; none at all abstains.",
+                "Where jurors decide, the votes are theirs."
+            },
+            footer = "Example: autonet charter simulate ours.json --votes votes.json")
+    int simulate(
+            @Mixin OutputOptions output,
+            @Option(names = "--votes", required = true, paramLabel = "FILE", description = "All members' votes.")
+                    Path votes,
+            @Parameters(paramLabel = "FILE", description = "A charter.") String file) {
+        Charter charter = charter(file);
+        List<Cast> cast = votes(votes);
+        int alternatives = cast.stream()
+                .flatMap(vote -> vote.ranking().stream())
+                .mapToInt(Integer::intValue)
+                .max()
+                .orElse(1);
+        var piles = new TreeMap<String, Amount>();
+        Amount all = Amount.ZERO;
+        for (Cast vote : cast) {
+            all = all.plus(vote.weight());
+            piles.merge(Count.pile(vote.ranking()), vote.weight(), Amount::plus);
+        }
+        Count count = Count.of(piles, Math.max(1, alternatives));
+        boolean adopted = charter.procedure().adopts(count, all);
+        output.print(new Report()
+                .with("decision", adopted ? "alternative " + count.winner() : "none")
+                .with("for", share(count.support(), all))
+                .with("against", share(count.against(), all))
+                .with("abstained", share(count.abstained(), all))
+                .with("weaknesses", weaknesses(charter, cast, all)));
+        return 0;
+    }
+
+    private static String share(Amount part, Amount all) {
+        return Unit.SHARE.write(
+                all.isZero()
+                        ? 0
+                        : part.units()
+                                .multiply(BigInteger.valueOf(Law.WHOLE))
+                                .divide(all.units())
+                                .longValueExact());
+    }
+
+    public static List<Cast> votes(Path file) {
+        try {
+            return StrictJson.read(TextFile.read(file)).items().stream()
+                    .map(vote -> new Cast(
+                            vote.object(Set.of("member", "weight", "ranking"))
+                                    .field("member")
+                                    .map(StrictJson::string)
+                                    .orElseThrow(() -> vote.wrong("a vote has no member")),
+                            vote.field("weight", "1", CharterCommands::weight),
+                            ranking(vote)))
+                    .toList();
+        } catch (IllegalArgumentException e) {
+            throw CliException.users(
+                    "VOTES_INVALID",
+                    file + ": " + e.getMessage(),
+                    "write a list of votes, each with a member, a whole weight, and a ranking of 0 to "
+                            + Count.MAX_ALTERNATIVES);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static Amount weight(String text) {
+        if (!text.matches("[0-9]{1,30}")) {
+            throw new IllegalArgumentException("'" + text + "' is no whole weight");
+        }
+        return new Amount(new BigInteger(text));
+    }
+
+    private static List<Integer> ranking(StrictJson vote) {
+        List<Integer> ranking = vote.items("ranking").stream()
+                .map(alternative -> alternative.as(Parse::number))
+                .toList();
+        if (!Count.isRanking(ranking, Count.MAX_ALTERNATIVES)) {
+            throw vote.wrong(ranking + " is no ranking");
+        }
+        return ranking;
+    }
+
+    /** How few could decide if the others stayed away, how few could stop all others, and what that would take. */
+    private static List<Report> weaknesses(Charter charter, List<Cast> cast, Amount all) {
+        List<Report> found = new ArrayList<>();
+        found.add(new Report()
+                .with("what", "fewest who decide if the others stay away")
+                .with("value", fewest(cast, all, weight -> decides(charter, weight, all))));
+        found.add(new Report()
+                .with("what", "fewest who stop what all others want")
+                .with("value", fewest(cast, all, weight -> stops(charter, weight, all))));
+        long alone = cast.stream()
+                .filter(vote -> decides(charter, vote.weight(), all))
+                .count();
+        found.add(new Report().with("what", "members who can decide alone").with("value", alone));
+        charter.veto()
+                .ifPresent(veto -> found.add(new Report()
+                        .with("what", "holders to buy for a veto")
+                        .with("value", veto.needed() + " of " + veto.holders().size())));
+        return found;
+    }
+
+    /** How many of the heaviest members it takes until their weight is enough. */
+    private static String fewest(List<Cast> cast, Amount all, Predicate<Amount> enough) {
+        List<Cast> heaviest = cast.stream()
+                .sorted(Comparator.comparing(Cast::weight).reversed())
+                .toList();
+        Amount sum = Amount.ZERO;
+        int few = 0;
+        while (few < heaviest.size() && !enough.test(sum)) {
+            sum = sum.plus(heaviest.get(few++).weight());
+        }
+        return few + " of " + cast.size() + ", with " + share(sum, all);
+    }
+
+    private static boolean stops(Charter charter, Amount weight, Amount all) {
+        return !charter.procedure().adopts(new Count(1, all.minus(weight), weight, Amount.ZERO), all);
+    }
+
+    private static boolean decides(Charter charter, Amount weight, Amount all) {
+        return charter.procedure().adopts(new Count(1, weight, Amount.ZERO, Amount.ZERO), all);
+    }
+}

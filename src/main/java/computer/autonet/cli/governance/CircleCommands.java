@@ -1,0 +1,108 @@
+package computer.autonet.cli.governance;
+
+import computer.autonet.base.ProcessId;
+import computer.autonet.cli.common.CliContext;
+import computer.autonet.cli.common.CliException;
+import computer.autonet.cli.common.GatewayOptions;
+import computer.autonet.cli.common.OutputOptions;
+import computer.autonet.cli.common.Program;
+import computer.autonet.cli.common.Report;
+import computer.autonet.cli.common.Reports;
+import computer.autonet.cli.common.Session;
+import computer.autonet.cli.common.SignerOptions;
+import computer.autonet.protocol.charter.Count;
+import computer.autonet.protocol.charter.Procedure;
+import computer.autonet.protocol.crypto.SigningKey;
+import computer.autonet.protocol.proposal.Motion;
+import computer.autonet.protocol.proposal.ProposalCommand;
+import computer.autonet.protocol.proposal.ProposalRules;
+import computer.autonet.protocol.proposal.ProposalState;
+import java.util.List;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** {@code autonet circle}: multi-signature groups. */
+@Command(
+        name = "circle",
+        addMethodSubcommands = false,
+        mixinStandardHelpOptions = true,
+        description = {
+            "Sign what a circle does, or decline to. It does only what enough of its members have signed.",
+            "Found one with dao create --charter circle, and propose something with proposal create."
+        })
+public final class CircleCommands implements Runnable {
+    private final CliContext equipment;
+
+    @Spec
+    CommandSpec spec = CommandSpec.create();
+
+    public CircleCommands(CliContext equipment) {
+        this.equipment = equipment;
+    }
+
+    @Override
+    public void run() {
+        throw new ParameterException(spec.commandLine(), "give a command: approve or decline");
+    }
+
+    @Command(
+            name = "approve",
+            mixinStandardHelpOptions = true,
+            description = "Sign a proposal. When enough members have, it takes effect.",
+            footer = "Example: autonet circle approve proposal:1234abcd --as alice")
+    int approve(
+            @Mixin OutputOptions output,
+            @Mixin GatewayOptions gateway,
+            @Mixin SignerOptions signer,
+            @Parameters(paramLabel = "ID", description = "The proposal.") String proposal) {
+        return sign(output, gateway, signer, proposal, 1);
+    }
+
+    @Command(
+            name = "decline",
+            mixinStandardHelpOptions = true,
+            description = "Say that you will not sign a proposal. When too few are left who could, it is over.",
+            footer = "Example: autonet circle decline proposal:1234abcd --as alice")
+    int decline(
+            @Mixin OutputOptions output,
+            @Mixin GatewayOptions gateway,
+            @Mixin SignerOptions signer,
+            @Parameters(paramLabel = "ID", description = "The proposal.") String proposal) {
+        return sign(output, gateway, signer, proposal, 0);
+    }
+
+    private int sign(OutputOptions output, GatewayOptions gateway, SignerOptions signer, String proposal, int choice) {
+        SigningKey key = signer.key(equipment.keyFiles());
+        try (Session session = gateway.open(equipment.connector())) {
+            ProcessId id = session.process(ProposalRules.KIND, proposal);
+            Motion motion = ProposalCommands.read(session, id).motion();
+            if (!(motion.charter().procedure() instanceof Procedure.Signatures signatures)) {
+                throw CliException.users(
+                        "NOT_A_CIRCLE",
+                        motion.dao().brief() + " decides without signatures",
+                        "see " + Program.called() + " proposal show " + id.brief() + " for how it does");
+            }
+            Report report = Reports.applied(session.submit(
+                    key,
+                    id,
+                    new ProposalCommand.Vote(
+                            List.of(choice), ProposalCommands.entry(ProposalCommands.book(session, motion), key))));
+            ProposalState.Put put = ProposalCommands.read(session, id);
+            output.print(
+                    put instanceof ProposalState.Voting voting
+                            ? report.with("signatures", signed(voting) + " of " + signatures.needed())
+                            : report.with("stage", ProposalReport.stage(put)));
+        }
+        return 0;
+    }
+
+    private static long signed(ProposalState.Voting voting) {
+        return voting.ballots().values().stream()
+                .filter(ballot -> !ballot.byAgent() && ballot.pile().equals(Count.pile(List.of(1))))
+                .count();
+    }
+}

@@ -1,0 +1,292 @@
+package computer.autonet.cli.governance;
+
+import computer.autonet.base.Amount;
+import computer.autonet.base.Asset;
+import computer.autonet.base.ProcessId;
+import computer.autonet.cli.common.CliContext;
+import computer.autonet.cli.common.CliException;
+import computer.autonet.cli.common.GatewayOptions;
+import computer.autonet.cli.common.OutputOptions;
+import computer.autonet.cli.common.Parse;
+import computer.autonet.cli.common.Program;
+import computer.autonet.cli.common.Report;
+import computer.autonet.cli.common.Reports;
+import computer.autonet.cli.common.Session;
+import computer.autonet.cli.common.SignerOptions;
+import computer.autonet.protocol.account.AccountCommand;
+import computer.autonet.protocol.court.CourtCommand;
+import computer.autonet.protocol.court.CourtRules;
+import computer.autonet.protocol.court.CourtState;
+import computer.autonet.protocol.crypto.SigningKey;
+import computer.autonet.protocol.law.Unit;
+import computer.autonet.protocol.process.Receipt;
+import computer.autonet.protocol.trial.CourtTerms;
+import java.util.ArrayList;
+import java.util.List;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** {@code autonet court}: courts and their pools of staked jurors. */
+@Command(
+        name = "court",
+        addMethodSubcommands = false,
+        mixinStandardHelpOptions = true,
+        description = {
+            "Found a court, or be a juror at one. What jurors decide: see jury.",
+            "Judges with language models: see judge."
+        })
+public final class CourtCommands implements Runnable {
+    private final CliContext equipment;
+
+    @Spec
+    CommandSpec spec = CommandSpec.create();
+
+    public CourtCommands(CliContext equipment) {
+        this.equipment = equipment;
+    }
+
+    @Override
+    public void run() {
+        throw new ParameterException(spec.commandLine(), "give a command: create, list, show, enlist or resign");
+    }
+
+    @Command(
+            name = "create",
+            mixinStandardHelpOptions = true,
+            description = "Found a court. Jurors decide whether they want to serve there.",
+            footer = "Example: autonet court create --as alice --name fair --seats 3 --fee 1 --bond 5")
+    int create(
+            @Mixin OutputOptions output,
+            @Mixin GatewayOptions gateway,
+            @Mixin SignerOptions signer,
+            @Option(names = "--name", required = true, paramLabel = "TEXT", description = "What it is called.")
+                    String name,
+            @Option(
+                            names = "--seats",
+                            defaultValue = "3",
+                            paramLabel = "N",
+                            description = "Of a first panel: 3, 5 or 7 (default: ${DEFAULT-VALUE}).")
+                    int seats,
+            @Option(
+                            names = "--fee",
+                            defaultValue = "1",
+                            paramLabel = "ATN",
+                            description = "What a seat earns (default: ${DEFAULT-VALUE}).")
+                    String fee,
+            @Option(
+                            names = "--bond",
+                            defaultValue = "5",
+                            paramLabel = "ATN",
+                            description = "What a juror risks for a seat (default: ${DEFAULT-VALUE}).")
+                    String bond,
+            @Option(
+                            names = "--evidence",
+                            defaultValue = "3d",
+                            paramLabel = "TIME",
+                            description = "How long parties bring evidence (default: ${DEFAULT-VALUE}).")
+                    String evidence,
+            @Option(
+                            names = "--vote",
+                            defaultValue = "2d",
+                            paramLabel = "TIME",
+                            description = "How long jurors have to seal their votes, and again to open them "
+                                    + "(default: ${DEFAULT-VALUE}).")
+                    String vote,
+            @Option(
+                            names = "--appeal",
+                            defaultValue = "3d",
+                            paramLabel = "TIME",
+                            description = "How long a ruling can be appealed (default: ${DEFAULT-VALUE}).")
+                    String appeal,
+            @Option(
+                            names = "--models",
+                            defaultValue = "0",
+                            paramLabel = "N",
+                            description =
+                                    "Have language models judge, 2 or more different ones for a ruling; 0: people.")
+                    int models) {
+        var terms = new CourtTerms(
+                seats,
+                Parse.amount(fee),
+                Parse.amount(bond),
+                millis("--evidence", evidence),
+                millis("--vote", vote),
+                millis("--vote", vote),
+                millis("--appeal", appeal),
+                models);
+        SigningKey key = signer.key(equipment.keyFiles());
+        try (Session session = gateway.open(equipment.connector())) {
+            Receipt receipt = session.submit(
+                    key,
+                    new AccountCommand.Create(
+                            new CourtCommand.Found(key.identity(), name, terms), Amount.ZERO, Asset.ATN));
+            ProcessId court = receipt.created().get(0);
+            output.print(new Report()
+                    .with("court", court)
+                    .with("name", name)
+                    .with(
+                            "next",
+                            models == 0
+                                    ? Program.called() + " court enlist " + court.brief() + " --as JUROR"
+                                    : Program.called() + " judge serve --court " + court.hash() + " --as JUDGE"));
+        }
+        return 0;
+    }
+
+    private long millis(String flag, String text) {
+        try {
+            return Unit.TIME.parse(text);
+        } catch (IllegalArgumentException e) {
+            throw new ParameterException(spec.commandLine(), flag + ": " + e.getMessage(), e);
+        }
+    }
+
+    static String judges(CourtTerms terms) {
+        return terms.models() == 0 ? "people" : terms.models() + " language models or more";
+    }
+
+    static CourtState.Founded founded(Session session, ProcessId court) {
+        return session.created(court, CourtState.Founded.class)
+                .orElseThrow(() -> CliException.users("NO_SUCH_PROCESS", "nobody founded " + court, "see court list"));
+    }
+
+    @Command(
+            name = "list",
+            mixinStandardHelpOptions = true,
+            description = "List all courts.",
+            footer = "Example: autonet court list")
+    int list(@Mixin OutputOptions output, @Mixin GatewayOptions gateway) {
+        try (Session session = gateway.open(equipment.connector())) {
+            List<Report> lines = new ArrayList<>();
+            for (ProcessId id : session.await(session.client().processes())) {
+                if (id.kind() == CourtRules.KIND) {
+                    CourtState.Founded state = founded(session, id);
+                    lines.add(new Report()
+                            .with("court", id.brief())
+                            .with("name", state.name())
+                            .with("jurors", state.jurors().size())
+                            .with("trials", state.trials().size())
+                            .with("seat", state.terms().fee())
+                            .with("bond", state.terms().bond())
+                            .with("judges", state.terms().models() == 0 ? "people" : "language models"));
+                }
+            }
+            output.print(new Report().with("courts", lines));
+        }
+        return 0;
+    }
+
+    @Command(
+            name = "show",
+            mixinStandardHelpOptions = true,
+            description = "Show the terms, the jurors and the trials of a court.",
+            footer = "Example: autonet court show court:1234abcd")
+    int show(
+            @Mixin OutputOptions output,
+            @Mixin GatewayOptions gateway,
+            @Parameters(paramLabel = "ID", description = "The court.") String court) {
+        try (Session session = gateway.open(equipment.connector())) {
+            ProcessId id = session.process(CourtRules.KIND, court);
+            CourtState.Founded state = founded(session, id);
+            CourtTerms terms = state.terms();
+            List<Report> jurors = new ArrayList<>();
+            state.jurors()
+                    .forEach((who, juror) -> jurors.add(new Report()
+                            .with("juror", who)
+                            .with("stake", juror.stake())
+                            .with("risked", juror.risked())
+                            .with("model", juror.model())
+                            .with("leaving", state.resigned().containsKey(who))));
+            List<Report> trials = new ArrayList<>();
+            state.trials()
+                    .forEach((number, docket) -> trials.add(new Report()
+                            .with("number", number)
+                            .with("trial", docket.trial())
+                            .with("question", docket.question())
+                            .with("sum", docket.sum())
+                            .with("over", docket.over())));
+            output.print(new Report()
+                    .with("court", id)
+                    .with("name", state.name())
+                    .with("seats", terms.seats())
+                    .with("fee", terms.fee())
+                    .with("bond", terms.bond())
+                    .with("evidence", Unit.TIME.write(terms.evidenceMillis()))
+                    .with("vote", Unit.TIME.write(terms.sealMillis()))
+                    .with("appeal", Unit.TIME.write(terms.appealMillis()))
+                    .with("judges", judges(terms))
+                    .with("jurors", jurors)
+                    .with("trials", trials));
+        }
+        return 0;
+    }
+
+    @Command(
+            name = "enlist",
+            mixinStandardHelpOptions = true,
+            description = {
+                "Lock a stake to be drawn as a juror; the more, the likelier.",
+                "Each seat risks one bond of it, which you lose if you are silent or outvoted in the end.",
+                "If you never had an encryption key one is registered: private evidence is encrypted to it."
+            },
+            footer = "Example: autonet court enlist court:1234abcd 20 --as bob")
+    int enlist(
+            @Mixin OutputOptions output,
+            @Mixin GatewayOptions gateway,
+            @Mixin SignerOptions signer,
+            @Parameters(index = "0", paramLabel = "ID", description = "The court.") String court,
+            @Parameters(index = "1", paramLabel = "AMOUNT", description = "In ATN.") String amount) {
+        Amount stake = Parse.amount(amount);
+        SigningKey key = signer.key(equipment.keyFiles());
+        try (Session session = gateway.open(equipment.connector())) {
+            ProcessId id = session.process(CourtRules.KIND, court);
+            CourtState.Founded state = founded(session, id);
+            if (!stake.covers(state.terms().bond())) {
+                throw CliException.users(
+                        "STAKE_TOO_LOW",
+                        stake + " ATN, and a seat risks " + state.terms().bond(),
+                        "lock at least that much");
+            }
+            if (state.terms().models() > 0) {
+                throw CliException.users(
+                        "COURT_UNFIT",
+                        "language models judge at " + state.name(),
+                        "see " + Program.called() + " judge serve");
+            }
+            PrivateTrial.register(session, key);
+            output.print(Reports.applied(session.submit(
+                            key,
+                            CourtCommand.lock(
+                                    id,
+                                    CourtCommand.Enlist.PURPOSE,
+                                    stake,
+                                    session.nowMillis(),
+                                    new CourtCommand.Enlist(""))))
+                    .with("staked", stake));
+        }
+        return 0;
+    }
+
+    @Command(
+            name = "resign",
+            mixinStandardHelpOptions = true,
+            description = "Be a juror no more, once your trials are over.",
+            footer = "Example: autonet court resign court:1234abcd --as bob")
+    int resign(
+            @Mixin OutputOptions output,
+            @Mixin GatewayOptions gateway,
+            @Mixin SignerOptions signer,
+            @Parameters(paramLabel = "ID", description = "The court.") String court) {
+        SigningKey key = signer.key(equipment.keyFiles());
+        try (Session session = gateway.open(equipment.connector())) {
+            output.print(Reports.applied(
+                    session.submit(key, session.process(CourtRules.KIND, court), new CourtCommand.Resign())));
+        }
+        return 0;
+    }
+}

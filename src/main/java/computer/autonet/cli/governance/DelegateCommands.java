@@ -1,0 +1,169 @@
+package computer.autonet.cli.governance;
+
+import computer.autonet.base.Identity;
+import computer.autonet.base.ProcessId;
+import computer.autonet.cli.common.CliContext;
+import computer.autonet.cli.common.GatewayOptions;
+import computer.autonet.cli.common.OutputOptions;
+import computer.autonet.cli.common.Parse;
+import computer.autonet.cli.common.Report;
+import computer.autonet.cli.common.Reports;
+import computer.autonet.cli.common.Session;
+import computer.autonet.cli.common.SignerOptions;
+import computer.autonet.protocol.charter.Delegation;
+import computer.autonet.protocol.charter.Voter;
+import computer.autonet.protocol.crypto.SigningKey;
+import computer.autonet.protocol.dao.DaoCommand;
+import computer.autonet.protocol.dao.DaoRules;
+import computer.autonet.protocol.dao.DaoState;
+import computer.autonet.protocol.law.Unit;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** {@code autonet delegate}: delegation of voting weight. */
+@Command(
+        name = "delegate",
+        addMethodSubcommands = false,
+        mixinStandardHelpOptions = true,
+        description = {
+            "Have another member vote for you where you do not vote yourself.",
+            "Or an agent: a key of nobody who is a member. It votes in your name, and is shown as an agent."
+        })
+public final class DelegateCommands implements Runnable {
+    private final CliContext equipment;
+
+    @Spec
+    CommandSpec spec = CommandSpec.create();
+
+    public DelegateCommands(CliContext equipment) {
+        this.equipment = equipment;
+    }
+
+    @Override
+    public void run() {
+        throw new ParameterException(spec.commandLine(), "give a command: grant, revoke or show");
+    }
+
+    @Command(
+            name = "grant",
+            mixinStandardHelpOptions = true,
+            description = "Delegate your vote on proposals that are put from now on.",
+            footer = "Example: autonet delegate grant dao:1234abcd bob --as alice --topic money --time 90d")
+    int grant(
+            @Mixin OutputOptions output,
+            @Mixin GatewayOptions gateway,
+            @Mixin SignerOptions signer,
+            @Option(
+                            names = "--topic",
+                            defaultValue = "",
+                            paramLabel = "TOPIC",
+                            description = "One of the charter's (default: all for which you name nobody else).")
+                    String topic,
+            @Option(
+                            names = "--share",
+                            defaultValue = "100%",
+                            paramLabel = "PERCENT",
+                            description = "How much of your weight (default: ${DEFAULT-VALUE}).")
+                    String share,
+            @Option(
+                            names = "--time",
+                            defaultValue = "1y",
+                            paramLabel = "TIME",
+                            description = "For how long, such as 90d (default: ${DEFAULT-VALUE}).")
+                    String time,
+            @Option(
+                            names = "--depth",
+                            paramLabel = "TIMES",
+                            description =
+                                    "How often it may be passed on, 0 to 8 (default: 1; an agent passes nothing on).")
+                    @Nullable
+                    Integer depth,
+            @Parameters(index = "0", paramLabel = "ID", description = "The organisation.") String dao,
+            @Parameters(
+                            index = "1",
+                            paramLabel = "WHO",
+                            description = "A member or an agent: an address or a name in the keystore.")
+                    String to) {
+        long millis = Parse.time("--time", time).toMillis();
+        long millionths;
+        try {
+            millionths = Unit.SHARE.parse(share);
+        } catch (IllegalArgumentException e) {
+            throw new ParameterException(spec.commandLine(), "--share: " + e.getMessage(), e);
+        }
+        SigningKey key = signer.key(equipment.keyFiles());
+        var member = new Identity(signer.owner(equipment.keyFiles(), to));
+        try (Session session = gateway.open(equipment.connector())) {
+            ProcessId id = session.process(DaoRules.KIND, dao);
+            boolean agent = !DaoCommands.founded(session, id).members().containsKey(member);
+            var delegation = new Delegation(
+                    member, millionths, session.nowMillis() + millis, depth != null ? depth : agent ? 0 : 1);
+            output.print(
+                    Reports.applied(session.submit(key, id, new DaoCommand.Delegate(topic, Optional.of(delegation))))
+                            .with("to", member)
+                            .with("as", agent ? "agent" : "member")
+                            .with("until", Instant.ofEpochMilli(delegation.untilMillis())));
+        }
+        return 0;
+    }
+
+    @Command(
+            name = "revoke",
+            mixinStandardHelpOptions = true,
+            description = "Vote yourself again, on proposals that are put from now on.",
+            footer = "Example: autonet delegate revoke dao:1234abcd --as alice --topic money")
+    int revoke(
+            @Mixin OutputOptions output,
+            @Mixin GatewayOptions gateway,
+            @Mixin SignerOptions signer,
+            @Option(names = "--topic", defaultValue = "", paramLabel = "TOPIC", description = "As you named it.")
+                    String topic,
+            @Parameters(paramLabel = "ID", description = "The organisation.") String dao) {
+        SigningKey key = signer.key(equipment.keyFiles());
+        try (Session session = gateway.open(equipment.connector())) {
+            output.print(Reports.applied(session.submit(
+                    key, session.process(DaoRules.KIND, dao), new DaoCommand.Delegate(topic, Optional.empty()))));
+        }
+        return 0;
+    }
+
+    @Command(
+            name = "show",
+            mixinStandardHelpOptions = true,
+            description = "Show who votes for whom in an organisation.",
+            footer = "Example: autonet delegate show dao:1234abcd")
+    int show(
+            @Mixin OutputOptions output,
+            @Mixin GatewayOptions gateway,
+            @Parameters(paramLabel = "ID", description = "The organisation.") String dao) {
+        try (Session session = gateway.open(equipment.connector())) {
+            DaoState.Founded state = DaoCommands.founded(session, session.process(DaoRules.KIND, dao));
+            List<Report> rows = new ArrayList<>();
+            state.members().forEach((member, voter) -> add(rows, state, member, voter));
+            output.print(new Report().with("delegations", rows));
+        }
+        return 0;
+    }
+
+    private static void add(List<Report> rows, DaoState.Founded state, Identity member, Voter voter) {
+        voter.delegations()
+                .forEach((topic, to) -> rows.add(new Report()
+                        .with("member", member)
+                        .with("topic", topic.isEmpty() ? "all others" : topic)
+                        .with("to", to.to())
+                        .with("as", state.members().containsKey(to.to()) ? "member" : "agent")
+                        .with("share", Unit.SHARE.write(to.share()))
+                        .with("until", Instant.ofEpochMilli(to.untilMillis()))
+                        .with("passed on", to.depth() + " times at most")));
+    }
+}

@@ -1,0 +1,226 @@
+package computer.autonet.cli.governance;
+
+import computer.autonet.base.Amount;
+import computer.autonet.base.Hash;
+import computer.autonet.base.ProcessId;
+import computer.autonet.cli.common.CliContext;
+import computer.autonet.cli.common.CliException;
+import computer.autonet.cli.common.GatewayOptions;
+import computer.autonet.cli.common.OutputOptions;
+import computer.autonet.cli.common.Program;
+import computer.autonet.cli.common.Report;
+import computer.autonet.cli.common.Reports;
+import computer.autonet.cli.common.Session;
+import computer.autonet.cli.common.SignerOptions;
+import computer.autonet.protocol.account.Backed;
+import computer.autonet.protocol.constitution.ConstitutionState;
+import computer.autonet.protocol.constitution.ConstitutionState.Amendment;
+import computer.autonet.protocol.constitution.ConstitutionState.Verdict;
+import computer.autonet.protocol.constitution.ConstitutionalText;
+import computer.autonet.protocol.court.CourtCommand;
+import computer.autonet.protocol.court.CourtRules;
+import computer.autonet.protocol.court.CourtState;
+import computer.autonet.protocol.court.Docket;
+import computer.autonet.protocol.crypto.SigningKey;
+import computer.autonet.protocol.trial.CourtTerms;
+import computer.autonet.protocol.trial.JurySeat;
+import computer.autonet.protocol.trial.Reasoning;
+import computer.autonet.protocol.trial.Ruling;
+import computer.autonet.protocol.trial.TrialRules;
+import computer.autonet.protocol.trial.TrialState;
+import computer.autonet.protocol.trial.TrialState.Stage;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** {@code autonet judge}: language-model jurors. The application adds the subcommand that runs one. */
+@Command(
+        name = "judge",
+        addMethodSubcommands = false,
+        mixinStandardHelpOptions = true,
+        description = {
+            "Ask judges, see what language models were asked and answered, or judge with one.",
+            "Where models do not agree nothing is decided, and people can be asked."
+        })
+public final class JudgeCommands implements Runnable {
+    private final CliContext equipment;
+
+    @Spec
+    CommandSpec spec = CommandSpec.create();
+
+    public JudgeCommands(CliContext equipment) {
+        this.equipment = equipment;
+    }
+
+    @Override
+    public void run() {
+        throw new ParameterException(spec.commandLine(), "give a command: ask, show or serve");
+    }
+
+    @Command(
+            name = "ask",
+            mixinStandardHelpOptions = true,
+            description = {
+                "Ask the judges of a court a question that has yes or no for an answer; you pay the first panel.",
+                "Or ask whether a text that guardians support can stand beside the principles of the constitution."
+            },
+            footer = {
+                "Example: autonet judge ask \"Is the logo as agreed?\" --court court:1234abcd --as alice",
+                "         autonet judge ask --amendment 2 --as alice"
+            })
+    int ask(
+            @Mixin OutputOptions output,
+            @Mixin GatewayOptions gateway,
+            @Mixin SignerOptions signer,
+            @Option(names = "--court", paramLabel = "ID", description = "Whose judges answer the question.") @Nullable
+                    String court,
+            @Option(names = "--text", defaultValue = "", paramLabel = "TEXT", description = "What you say of it.")
+                    String text,
+            @Option(
+                            names = "--amendment",
+                            paramLabel = "NUMBER",
+                            description = "The text, as listed by law show. The constitution names the court.")
+                    @Nullable
+                    Long amendment,
+            @Parameters(arity = "0..1", paramLabel = "QUESTION", description = "In at most 100 characters.") @Nullable
+                    String question) {
+        if ((amendment == null) != (question != null && court != null)
+                || amendment != null && (question != null || court != null || !text.isEmpty())) {
+            throw new ParameterException(spec.commandLine(), "give a question with its --court, or --amendment alone");
+        }
+        SigningKey key = signer.key(equipment.keyFiles());
+        try (Session session = gateway.open(equipment.connector())) {
+            ProcessId id;
+            Backed asked;
+            if (amendment != null) {
+                ConstitutionState constitution = LawCommands.constitutionOf(session);
+                asked = new CourtCommand.Review(waiting(constitution, amendment));
+                id = judging(constitution);
+            } else {
+                id = session.process(CourtRules.KIND, String.valueOf(court));
+                var rulings = List.of(new Ruling("yes", Optional.empty()), new Ruling("no", Optional.empty()));
+                asked = new CourtCommand.Claim(String.valueOf(question), text, List.of(), rulings, Amount.ZERO);
+            }
+            CourtTerms terms = CourtCommands.founded(session, id).terms();
+            Amount fees = terms.fee().share(terms.seats(), 1);
+            output.print(Reports.applied(session.submit(
+                            key, CourtCommand.lock(id, CourtCommand.Claim.PURPOSE, fees, session.nowMillis(), asked)))
+                    .with("court", id)
+                    .with("judges", CourtCommands.judges(terms))
+                    .with("locked", fees)
+                    .with(
+                            "next",
+                            amendment != null
+                                    ? Program.called() + " judge show --amendment " + amendment
+                                    : Program.called() + " court show " + id.brief() + " lists the trial in a moment"));
+        }
+        return 0;
+    }
+
+    private static ProcessId judging(ConstitutionState constitution) {
+        return constitution
+                .court()
+                .orElseThrow(() -> CliException.users(
+                        "NO_COURT",
+                        "the constitution names no court, so no text can be adopted",
+                        "have guardians adopt one: " + Program.called() + " law propose --court ID"));
+    }
+
+    private static Amendment text(ConstitutionState constitution, long number) {
+        return Optional.ofNullable(constitution.amendments().get(number))
+                .filter(Amendment::isText)
+                .orElseThrow(() -> CliException.users(
+                        "NO_SUCH_AMENDMENT",
+                        "amendment " + number + " is no text",
+                        "take one that " + Program.called() + " law show lists"));
+    }
+
+    private static ConstitutionalText waiting(ConstitutionState constitution, long number) {
+        Amendment amendment = text(constitution, number);
+        if (amendment.verdict() != Verdict.WAITING) {
+            throw CliException.users(
+                    "WRONG_PHASE",
+                    "amendment " + number + " does not wait for judges: " + LawCommands.told(amendment.verdict()),
+                    "ask when enough people support it, and before it is decided");
+        }
+        return ConstitutionalText.of(number, amendment);
+    }
+
+    @Command(
+            name = "show",
+            mixinStandardHelpOptions = true,
+            description = {
+                "Show what judges were asked, with which language model each of them judged, and what came of it.",
+                "What a model was asked and answered, word for word, is the blob beside its vote: see blob get."
+            },
+            footer = {"Example: autonet judge show trial:1234abcd", "         autonet judge show --amendment 2"})
+    int show(
+            @Mixin OutputOptions output,
+            @Mixin GatewayOptions gateway,
+            @Option(names = "--amendment", paramLabel = "NUMBER", description = "The last trial of this text.")
+                    @Nullable
+                    Long amendment,
+            @Parameters(arity = "0..1", paramLabel = "ID", description = "The trial.") @Nullable String trial) {
+        if ((amendment == null) == (trial == null)) {
+            throw new ParameterException(spec.commandLine(), "give a trial, or --amendment");
+        }
+        try (Session session = gateway.open(equipment.connector())) {
+            ProcessId id = amendment != null
+                    ? trialOf(session, amendment)
+                    : session.process(TrialRules.KIND, String.valueOf(trial));
+            TrialState.Opened state = JuryCommands.read(session, id);
+            List<Report> votes = new ArrayList<>();
+            for (int round = 0; round < state.panels().size(); round++) {
+                for (JurySeat seat : state.panels().get(round).seats()) {
+                    votes.add(new Report()
+                            .with("round", round + 1)
+                            .with("judge", seat.juror())
+                            .with("model", seat.model().isEmpty() ? "a person" : seat.model())
+                            .with("vote", JuryCommands.vote(state, seat))
+                            .with("prompt", seat.reasoning().map(Reasoning::prompt))
+                            .with("blob", seat.reasoning().map(Reasoning::transcript)));
+                }
+            }
+            output.print(new Report()
+                    .with("trial", id)
+                    .with("question", state.matter().question())
+                    .with("text", state.matter().text())
+                    .with("judges", CourtCommands.judges(state.matter().terms()))
+                    .with("stage", JuryCommands.stage(state))
+                    .with("ruling", ruling(state))
+                    .with("votes", votes));
+        }
+        return 0;
+    }
+
+    private static ProcessId trialOf(Session session, long number) {
+        ConstitutionState constitution = LawCommands.constitutionOf(session);
+        Hash text = ConstitutionalText.of(number, text(constitution, number)).hash();
+        CourtState.Founded court = CourtCommands.founded(session, judging(constitution));
+        return court.trials().values().stream()
+                .filter(docket -> docket.text().filter(text::equals).isPresent())
+                .reduce((first, second) -> second)
+                .map(Docket::trial)
+                .orElseThrow(() -> CliException.users(
+                        "NO_SUCH_PROCESS",
+                        "nobody has asked " + court.name() + " about amendment " + number,
+                        "ask: " + Program.called() + " judge ask --amendment " + number));
+    }
+
+    private static String ruling(TrialState.Opened state) {
+        if (state.ruling() > 0 || state.stage() != Stage.OVER) {
+            return JuryCommands.ruling(state, state.ruling());
+        }
+        int models = state.matter().terms().models();
+        return "none: more than half of all seats must agree"
+                + (models > 1 ? ", with at least " + models + " different models" : "") + "; people can be asked";
+    }
+}

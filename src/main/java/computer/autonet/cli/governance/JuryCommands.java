@@ -1,0 +1,408 @@
+package computer.autonet.cli.governance;
+
+import computer.autonet.base.Amount;
+import computer.autonet.base.BlobId;
+import computer.autonet.base.Hash;
+import computer.autonet.base.ProcessId;
+import computer.autonet.cli.common.CliContext;
+import computer.autonet.cli.common.CliException;
+import computer.autonet.cli.common.GatewayOptions;
+import computer.autonet.cli.common.OutputOptions;
+import computer.autonet.cli.common.Parse;
+import computer.autonet.cli.common.Program;
+import computer.autonet.cli.common.Report;
+import computer.autonet.cli.common.Reports;
+import computer.autonet.cli.common.Session;
+import computer.autonet.cli.common.SignerOptions;
+import computer.autonet.cli.storage.EncryptedFiles;
+import computer.autonet.protocol.court.CourtCommand;
+import computer.autonet.protocol.court.CourtRules;
+import computer.autonet.protocol.court.CourtState;
+import computer.autonet.protocol.crypto.SigningKey;
+import computer.autonet.protocol.trial.JurySeat;
+import computer.autonet.protocol.trial.Panel;
+import computer.autonet.protocol.trial.Ruling;
+import computer.autonet.protocol.trial.TrialCommand;
+import computer.autonet.protocol.trial.TrialRules;
+import computer.autonet.protocol.trial.TrialState;
+import computer.autonet.protocol.trial.TrialState.Stage;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** {@code autonet jury}: files disputes, submits evidence and votes on them. */
+@Command(
+        name = "jury",
+        addMethodSubcommands = false,
+        mixinStandardHelpOptions = true,
+        description = "Have jurors decide a question, such as who gets a sum; bring evidence, vote, appeal.")
+public final class JuryCommands implements Runnable {
+    private final CliContext equipment;
+
+    @Spec
+    CommandSpec spec = CommandSpec.create();
+
+    public JuryCommands(CliContext equipment) {
+        this.equipment = equipment;
+    }
+
+    @Override
+    public void run() {
+        throw new ParameterException(
+                spec.commandLine(), "give a command: open, show, evidence, disclose, read, vote, reveal or appeal");
+    }
+
+    @Command(
+            name = "open",
+            mixinStandardHelpOptions = true,
+            description = {
+                "Claim something at a court. You lock the sum in dispute and the fees of the first jurors.",
+                "The sum goes to whom the ruling names, otherwise back to you.",
+                "With --work-by jurors decide whether you must accept somebody's work, and pay for it.",
+                "With --private only parties and jurors can read the evidence."
+            },
+            footer = {
+                "Example: autonet jury open court:1234abcd --as alice --question \"Is the logo as agreed?\" \\",
+                "             --sum 50 --ruling yes=bob --ruling no=",
+                "         autonet jury open court:1234abcd --as alice --work-by bob --sum 50 --text \"The logo\""
+            })
+    int open(
+            @Mixin OutputOptions output,
+            @Mixin GatewayOptions gateway,
+            @Mixin SignerOptions signer,
+            @Option(names = "--question", paramLabel = "TEXT", description = "What jurors decide.") @Nullable
+                    String question,
+            @Option(names = "--text", defaultValue = "", paramLabel = "TEXT", description = "What you say of it.")
+                    String text,
+            @Option(names = "--sum", defaultValue = "0", paramLabel = "ATN", description = "What is in dispute.")
+                    String sum,
+            @Option(
+                            names = "--ruling",
+                            paramLabel = "TEXT=OWNER",
+                            description = "A ruling, and who gets the sum by it; repeatable.")
+                    @Nullable
+                    Map<String, String> rulings,
+            @Option(
+                            names = "--work-by",
+                            paramLabel = "OWNER",
+                            description = "Instead of these: who gets the sum if its work is accepted.")
+                    @Nullable
+                    String worker,
+            @Option(names = "--private", description = "Only parties and jurors can read the evidence.")
+                    boolean confidential,
+            @Parameters(paramLabel = "ID", description = "The court.") String court) {
+        if (worker == null ? question == null || rulings == null : question != null || rulings != null) {
+            throw new ParameterException(spec.commandLine(), "give --question and --ruling, or --work-by alone");
+        }
+        if (confidential && !text.isEmpty()) {
+            throw new ParameterException(
+                    spec.commandLine(), "everybody could read --text: bring it as evidence, with jury evidence");
+        }
+        Amount disputed = Parse.amount(sum);
+        SigningKey key = signer.key(equipment.keyFiles());
+        List<Ruling> possible = new ArrayList<>();
+        payees(worker, rulings)
+                .forEach((ruling, payee) -> possible.add(new Ruling(
+                        ruling,
+                        payee.isBlank() ? Optional.empty() : Optional.of(signer.owner(equipment.keyFiles(), payee)))));
+        try (Session session = gateway.open(equipment.connector())) {
+            ProcessId id = session.process(CourtRules.KIND, court);
+            CourtState.Founded state = CourtCommands.founded(session, id);
+            Amount fees = state.terms().fee().share(state.terms().seats(), 1);
+            var claim = new CourtCommand.Claim(
+                    question == null ? "Is the work accepted?" : question, text, List.of(), possible, disputed);
+            if (confidential) {
+                PrivateTrial.register(session, key);
+                possible.stream()
+                        .flatMap(ruling -> ruling.payee().stream())
+                        .forEach(payee -> EncryptedFiles.key(session, payee));
+                claim = claim.inPrivate();
+            }
+            output.print(Reports.applied(session.submit(
+                            key,
+                            CourtCommand.lock(
+                                    id, CourtCommand.Claim.PURPOSE, fees.plus(disputed), session.nowMillis(), claim)))
+                    .with("locked", fees.plus(disputed))
+                    .with("next", Program.called() + " court show " + id.brief() + " lists the trial in a moment"));
+        }
+        return 0;
+    }
+
+    /** Who gets the sum by which ruling. */
+    private static Map<String, String> payees(@Nullable String worker, @Nullable Map<String, String> rulings) {
+        var payees = new LinkedHashMap<String, String>();
+        if (worker != null) {
+            payees.put("accepted", worker);
+            payees.put("refused", "");
+        } else if (rulings != null) {
+            payees.putAll(rulings);
+        }
+        return payees;
+    }
+
+    static TrialState.Opened read(Session session, ProcessId trial) {
+        return session.created(trial, TrialState.Opened.class)
+                .orElseThrow(() -> CliException.users("NO_SUCH_PROCESS", "nobody opened " + trial, "see court show"));
+    }
+
+    @Command(
+            name = "show",
+            mixinStandardHelpOptions = true,
+            description = "Show a trial: evidence, jurors and their votes, and the ruling.",
+            footer = "Example: autonet jury show trial:1234abcd")
+    int show(
+            @Mixin OutputOptions output,
+            @Mixin GatewayOptions gateway,
+            @Parameters(paramLabel = "ID", description = "The trial.") String trial) {
+        try (Session session = gateway.open(equipment.connector())) {
+            ProcessId id = session.process(TrialRules.KIND, trial);
+            TrialState.Opened state = read(session, id);
+            List<Report> evidence = new ArrayList<>();
+            state.evidence()
+                    .forEach(exhibit -> evidence.add(new Report()
+                            .with("party", exhibit.party())
+                            .with("text", exhibit.text())
+                            .with("blob", exhibit.blob())));
+            List<Report> votes = new ArrayList<>();
+            for (int round = 0; round < state.panels().size(); round++) {
+                for (JurySeat seat : state.panels().get(round).seats()) {
+                    votes.add(new Report()
+                            .with("round", round + 1)
+                            .with("juror", seat.juror())
+                            .with("model", seat.model())
+                            .with("vote", vote(state, seat)));
+                }
+            }
+            output.print(new Report()
+                    .with("trial", id)
+                    .with("court", state.matter().court())
+                    .with("question", state.matter().question())
+                    .with("text", state.matter().text())
+                    .with("stage", stage(state))
+                    .with("ruling", ruling(state, state.ruling()))
+                    .with("evidence for", state.matter().confidential() ? "parties and jurors" : "everybody")
+                    .with("evidence", evidence)
+                    .with("votes", votes));
+        }
+        return 0;
+    }
+
+    static String ruling(TrialState.Opened state, int choice) {
+        return choice == 0 ? "none" : state.matter().rulings().get(choice - 1).text();
+    }
+
+    static String vote(TrialState.Opened state, JurySeat seat) {
+        if (seat.choice() == JurySeat.SILENT) {
+            return seat.seal().isPresent() ? "sealed" : "";
+        }
+        return seat.choice() == 0 ? "cannot tell" : ruling(state, seat.choice());
+    }
+
+    static String stage(TrialState.Opened state) {
+        Instant until = Instant.ofEpochMilli(state.dueMillis());
+        return switch (state.stage()) {
+            case HEARING -> "parties bring evidence until " + until;
+            case CONVENING, DRAWING -> "jurors are drawn";
+            case SEALING -> "jurors seal their votes until " + until;
+            case OPENING -> "jurors open their votes until " + until;
+            case RULED -> "ruled, can be appealed until " + until;
+            case OVER -> "over";
+        };
+    }
+
+    /** What a party or a juror does in a trial. */
+    @FunctionalInterface
+    private interface Deed {
+        Report in(Session session, SigningKey key, ProcessId id, TrialState.Opened state) throws IOException;
+    }
+
+    private int act(OutputOptions output, GatewayOptions gateway, SignerOptions signer, String trial, Deed deed) {
+        SigningKey key = signer.key(equipment.keyFiles());
+        try (Session session = gateway.open(equipment.connector())) {
+            ProcessId id = session.process(TrialRules.KIND, trial);
+            output.print(deed.in(session, key, id, read(session, id)));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return 0;
+    }
+
+    @Command(
+            name = "evidence",
+            mixinStandardHelpOptions = true,
+            description = {
+                "As a party, bring evidence.",
+                "In a private trial it is encrypted to the parties; show it to jurors with disclose."
+            },
+            footer = "Example: autonet jury evidence trial:1234abcd \"The draft that I got\" --file logo.png --as"
+                    + " alice")
+    int evidence(
+            @Mixin OutputOptions output,
+            @Mixin GatewayOptions gateway,
+            @Mixin SignerOptions signer,
+            @Option(names = "--file", paramLabel = "FILE", description = "What shows it.") @Nullable Path file,
+            @Parameters(index = "0", paramLabel = "ID", description = "The trial.") String trial,
+            @Parameters(index = "1", paramLabel = "TEXT", description = "What it shows.") String text) {
+        return act(output, gateway, signer, trial, (session, key, id, state) -> {
+            Optional<byte[]> content = file == null ? Optional.empty() : Optional.of(Files.readAllBytes(file));
+            if (state.matter().confidential()) {
+                return new PrivateTrial(session, key, id, state).bring(text, content);
+            }
+            Optional<BlobId> blob =
+                    content.map(bytes -> session.await(session.client().putBlob(key, bytes)));
+            return Reports.applied(session.submit(key, id, new TrialCommand.Submit(text, blob)));
+        });
+    }
+
+    @Command(
+            name = "disclose",
+            mixinStandardHelpOptions = true,
+            description = {
+                "As a party of a private trial, let the jurors read all evidence.",
+                "Do it while they seal their votes, and again after an appeal, which has other jurors."
+            },
+            footer = "Example: autonet jury disclose trial:1234abcd --as alice")
+    int disclose(
+            @Mixin OutputOptions output,
+            @Mixin GatewayOptions gateway,
+            @Mixin SignerOptions signer,
+            @Parameters(paramLabel = "ID", description = "The trial.") String trial) {
+        return act(
+                output,
+                gateway,
+                signer,
+                trial,
+                (session, key, id, state) -> new PrivateTrial(session, key, id, state).disclose());
+    }
+
+    @Command(
+            name = "read",
+            mixinStandardHelpOptions = true,
+            description = "As a party or a juror of a private trial, decrypt its evidence into a folder.",
+            footer = "Example: autonet jury read trial:1234abcd --as dave --out evidence")
+    int read(
+            @Mixin OutputOptions output,
+            @Mixin GatewayOptions gateway,
+            @Mixin SignerOptions signer,
+            @Option(names = "--out", required = true, paramLabel = "DIR", description = "Where to write it.") Path out,
+            @Parameters(paramLabel = "ID", description = "The trial.") String trial) {
+        return act(
+                output,
+                gateway,
+                signer,
+                trial,
+                (session, key, id, state) -> new PrivateTrial(session, key, id, state).read(out));
+    }
+
+    private static Hash salt(SigningKey key, ProcessId trial, TrialState.Opened state) {
+        return Hash.of(key.salt(trial, state.round(), "vote").toArray());
+    }
+
+    private static Hash seal(SigningKey key, ProcessId trial, TrialState.Opened state, int choice) {
+        return Panel.seal(trial, state.round(), key.identity(), choice, salt(key, trial, state));
+    }
+
+    @Command(
+            name = "vote",
+            mixinStandardHelpOptions = true,
+            description = "As a juror, seal your vote. Open it with reveal when all have, or you lose your bond.",
+            footer = "Example: autonet jury vote trial:1234abcd yes --as bob")
+    int vote(
+            @Mixin OutputOptions output,
+            @Mixin GatewayOptions gateway,
+            @Mixin SignerOptions signer,
+            @Parameters(index = "0", paramLabel = "ID", description = "The trial.") String trial,
+            @Parameters(index = "1", paramLabel = "RULING", description = "Its text, or none if you cannot tell.")
+                    String ruling) {
+        return act(output, gateway, signer, trial, (session, key, id, state) -> {
+            List<String> rulings =
+                    state.matter().rulings().stream().map(Ruling::text).toList();
+            int choice = ruling.equals("none") ? 0 : rulings.indexOf(ruling) + 1;
+            if (choice == 0 && !ruling.equals("none")) {
+                throw CliException.users(
+                        "RULING_UNKNOWN", "there is no ruling '" + ruling + "'", "take none or one of " + rulings);
+            }
+            return Reports.applied(session.submit(key, id, new TrialCommand.Seal(seal(key, id, state, choice))))
+                    .with(
+                            "next",
+                            Program.called() + " jury reveal " + id.brief() + " --as " + signer.name()
+                                    + " when jurors open their votes");
+        });
+    }
+
+    @Command(
+            name = "reveal",
+            mixinStandardHelpOptions = true,
+            description = "As a juror, open the vote that you sealed.",
+            footer = "Example: autonet jury reveal trial:1234abcd --as bob")
+    int reveal(
+            @Mixin OutputOptions output,
+            @Mixin GatewayOptions gateway,
+            @Mixin SignerOptions signer,
+            @Parameters(paramLabel = "ID", description = "The trial.") String trial) {
+        return act(output, gateway, signer, trial, (session, key, id, state) -> {
+            Optional<Hash> sealed = state.panels().isEmpty() || state.stage() == Stage.DRAWING
+                    ? Optional.empty()
+                    : state.panel().seat(key.identity()).flatMap(JurySeat::seal);
+            // The key finds the salt again, and there are few rulings.
+            int choice = IntStream.rangeClosed(0, state.matter().rulings().size())
+                    .filter(each ->
+                            sealed.filter(seal(key, id, state, each)::equals).isPresent())
+                    .findFirst()
+                    .orElseThrow(() -> CliException.users(
+                            "VOTE_MISSING",
+                            key.identity().brief() + " has sealed no vote in this round",
+                            "vote first, while jurors seal their votes"));
+            return Reports.applied(session.submit(
+                            key, id, new TrialCommand.Reveal(choice, salt(key, id, state), Optional.empty())))
+                    .with("vote", ruling(state, choice));
+        });
+    }
+
+    @Command(
+            name = "appeal",
+            mixinStandardHelpOptions = true,
+            description = "Pay for twice as many other jurors, and one more, who judge again. Three times at most.",
+            footer = "Example: autonet jury appeal trial:1234abcd --as alice")
+    int appeal(
+            @Mixin OutputOptions output,
+            @Mixin GatewayOptions gateway,
+            @Mixin SignerOptions signer,
+            @Parameters(paramLabel = "ID", description = "The trial.") String trial) {
+        return act(output, gateway, signer, trial, (session, key, id, state) -> {
+            if (state.stage() != Stage.RULED) {
+                throw CliException.users(
+                        "WRONG_PHASE", stage(state), "appeal when there is a ruling, before it stands");
+            }
+            var terms = state.matter().terms();
+            int jurors = terms.seats(state.round() + 1);
+            Amount fees = terms.fee().share(jurors, 1);
+            return Reports.applied(session.submit(
+                            key,
+                            CourtCommand.lock(
+                                    state.matter().court(),
+                                    CourtCommand.Claim.PURPOSE,
+                                    fees,
+                                    session.nowMillis(),
+                                    new CourtCommand.Contest(state.matter().number()))))
+                    .with("locked", fees)
+                    .with("jurors", jurors);
+        });
+    }
+}

@@ -1,0 +1,263 @@
+package computer.autonet.cli.governance;
+
+import computer.autonet.base.Amount;
+import computer.autonet.base.Kind;
+import computer.autonet.base.ProcessId;
+import computer.autonet.cli.common.CliContext;
+import computer.autonet.cli.common.CliException;
+import computer.autonet.cli.common.GatewayOptions;
+import computer.autonet.cli.common.OutputOptions;
+import computer.autonet.cli.common.Program;
+import computer.autonet.cli.common.Report;
+import computer.autonet.cli.common.Reports;
+import computer.autonet.cli.common.Session;
+import computer.autonet.cli.common.SignerOptions;
+import computer.autonet.codec.LawCodec;
+import computer.autonet.protocol.constitution.ConstitutionCommand;
+import computer.autonet.protocol.constitution.ConstitutionEvent;
+import computer.autonet.protocol.constitution.ConstitutionState;
+import computer.autonet.protocol.court.CourtRules;
+import computer.autonet.protocol.crypto.SigningKey;
+import computer.autonet.protocol.dao.DaoRules;
+import computer.autonet.protocol.law.Law;
+import computer.autonet.protocol.law.Parameter;
+import computer.autonet.protocol.process.Receipt;
+import computer.autonet.v1.GetNetworkRequest;
+import computer.autonet.v1.GetNetworkResponse;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** {@code autonet law}: shows and amends the protocol parameters. */
+@Command(
+        name = "law",
+        addMethodSubcommands = false,
+        mixinStandardHelpOptions = true,
+        description = "Show the parameters by which the network decides; propose and judge changes.")
+public final class LawCommands implements Runnable {
+    private final CliContext equipment;
+
+    @Spec
+    CommandSpec spec;
+
+    public LawCommands(CliContext equipment) {
+        this.equipment = equipment;
+        this.spec = CommandSpec.create();
+    }
+
+    @Override
+    public void run() {
+        throw new ParameterException(spec.commandLine(), "give a command: show, propose or judge");
+    }
+
+    @Command(
+            name = "show",
+            mixinStandardHelpOptions = true,
+            description =
+                    "Show the law in force, enacted changes with their times, and whether the node supports them.",
+            footer = "Example: autonet law show")
+    int show(@Mixin OutputOptions output, @Mixin GatewayOptions gateway) {
+        try (Session session = gateway.open(equipment.connector())) {
+            GetNetworkResponse network =
+                    session.await(session.gateway().getNetwork(GetNetworkRequest.getDefaultInstance()));
+            Law now = LawCodec.fromProto(network.getLaw());
+            ConstitutionState constitution = constitutionOf(session);
+            var report = new Report();
+            for (Parameter parameter : Parameter.values()) {
+                report.with(parameter.label().replace('-', ' '), parameter.write(now.get(parameter)));
+            }
+            List<Report> enacted = new ArrayList<>();
+            network.getEnactedList()
+                    .forEach(next -> enacted.add(new Report()
+                            .with("from", Instant.ofEpochMilli(next.getFromMillis()))
+                            .with("law", next.getChanged())
+                            .with("node", next.getLacking().isEmpty() ? "ready" : next.getLacking())));
+            List<Report> texts = new ArrayList<>();
+            constitution.amendments().forEach((number, amendment) -> {
+                if (amendment.isText()) {
+                    texts.add(new Report()
+                            .with("amendment", number)
+                            .with("title", amendment.title())
+                            .with("verdict", told(amendment.verdict())));
+                }
+            });
+            output.print(report.with("enacted", enacted)
+                    .with("governor", constitution.governor())
+                    .with("court", constitution.court())
+                    .with("texts", texts));
+        }
+        return 0;
+    }
+
+    static String told(ConstitutionState.Verdict verdict) {
+        return switch (verdict) {
+            case OPEN -> "guardians decide";
+            case WAITING -> "supported, not judged";
+            case ADOPTED -> "stands beside the principles";
+            case REJECTED, OUTDATED -> "rejected";
+        };
+    }
+
+    static ConstitutionState constitutionOf(Session session) {
+        ProcessId constitution = constitution(session);
+        return session.await(session.client().state(constitution, ConstitutionState.class))
+                .orElseThrow(() ->
+                        CliException.users("NO_SUCH_PROCESS", constitution + " is not there", "try again in a moment"));
+    }
+
+    @Command(
+            name = "propose",
+            mixinStandardHelpOptions = true,
+            description = {
+                "Propose new values of parameters; they are in force some days after the guardians adopt them.",
+                "Or propose a text to stand beside the principles, which judges must find to fit them.",
+                "Whoever is no guardian pays the amendment-fee of law show."
+            },
+            footer = {
+                "Example: autonet law propose --as alice --title \"Dearer work\" solver-stake=60",
+                "         autonet law propose --as alice --title \"Let members govern\" --governor dao:1234abcd",
+                "         autonet law propose --as alice --title \"Let judges look\" --court court:1234abcd",
+                "         autonet law propose --as alice --title Clarity --text \"Say what you mean.\""
+            })
+    int propose(
+            @Mixin OutputOptions output,
+            @Mixin GatewayOptions gateway,
+            @Mixin SignerOptions signer,
+            @Option(names = "--title", required = true, paramLabel = "TEXT", description = "What it is.") String title,
+            @Option(
+                            names = "--reason",
+                            defaultValue = "",
+                            paramLabel = "TEXT",
+                            description = "Why the guardians should adopt it.")
+                    String reason,
+            @Option(
+                            names = "--governor",
+                            paramLabel = "DAO",
+                            description = "Let this organisation change the law, too; none ends that.")
+                    @Nullable
+                    String governor,
+            @Option(
+                            names = "--court",
+                            paramLabel = "COURT",
+                            description = "Have this court judge texts; none ends that.")
+                    @Nullable
+                    String court,
+            @Option(
+                            names = "--text",
+                            paramLabel = "TEXT",
+                            description = "What shall stand beside the principles; nothing else changes with it.")
+                    @Nullable
+                    String text,
+            @Parameters(
+                            arity = "0..*",
+                            paramLabel = "NAME=VALUE",
+                            description = "As printed by law show, such as solver-stake=60.")
+                    @Nullable
+                    Map<String, String> changes) {
+        SortedMap<String, Long> values = new TreeMap<>();
+        if (changes != null) {
+            changes.forEach((label, value) -> values.put(label, parsed(label, value)));
+        }
+        boolean change = changes != null || governor != null || court != null;
+        if (change == (text != null)) {
+            throw new ParameterException(
+                    spec.commandLine(),
+                    change
+                            ? "--text stands alone: what comes with a change is its --reason"
+                            : "there is nothing to propose: give NAME=VALUE or --text");
+        }
+        SigningKey key = signer.key(equipment.keyFiles());
+        try (Session session = gateway.open(equipment.connector())) {
+            ProcessId constitution = constitution(session);
+            var amendment = new ConstitutionCommand.ProposeAmendment(
+                    title,
+                    text != null ? text : reason.isBlank() ? title : reason,
+                    "",
+                    values,
+                    named(session, DaoRules.KIND, governor),
+                    named(session, CourtRules.KIND, court));
+            if (!session.await(session.client().genesis()).guardians().contains(key.identity())) {
+                Amount fee = session.await(session.client().law()).amount(Parameter.AMENDMENT_FEE);
+                output.print(
+                        Reports.applied(session.submit(key, amendment.paid(constitution, fee, session.nowMillis())))
+                                .with("fee", fee)
+                                .with("next", Program.called() + " law show lists it in a moment"));
+                return 0;
+            }
+            Receipt receipt = session.submit(key, constitution, amendment);
+            long number = session.entries(constitution, receipt.slot()).get(0).draft().events().stream()
+                    .filter(ConstitutionEvent.AmendmentProposed.class::isInstance)
+                    .map(event -> ((ConstitutionEvent.AmendmentProposed) event).number())
+                    .findFirst()
+                    .orElseThrow();
+            output.print(Reports.applied(receipt).with("amendment", number));
+        }
+        return 0;
+    }
+
+    /** The constitution's own name stands for nobody. */
+    static Optional<ProcessId> named(Session session, Kind kind, @Nullable String name) {
+        return name == null
+                ? Optional.empty()
+                : Optional.of(name.equals("none") ? constitution(session) : session.process(kind, name));
+    }
+
+    /** A parameter's value as people write it. */
+    static long parsed(String label, String value) {
+        try {
+            return Parameter.ofLabel(label)
+                    .orElseThrow(() -> Law.unknown(label))
+                    .unit()
+                    .parse(value);
+        } catch (IllegalArgumentException e) {
+            throw CliException.users(
+                    "PARAMETER_INVALID",
+                    String.valueOf(e.getMessage()),
+                    "compare with " + Program.called() + " law show");
+        }
+    }
+
+    @Command(
+            name = "judge",
+            mixinStandardHelpOptions = true,
+            description = "As a guardian, vote on an amendment; the vote is final.",
+            footer = "Example: autonet law judge --as guardian --support yes 1")
+    int judge(
+            @Mixin OutputOptions output,
+            @Mixin GatewayOptions gateway,
+            @Mixin SignerOptions signer,
+            @Option(names = "--support", required = true, paramLabel = "yes|no", description = "For or against it.")
+                    String support,
+            @Option(names = "--reason", defaultValue = "", paramLabel = "TEXT", description = "Why.") String reason,
+            @Parameters(paramLabel = "NUMBER", description = "As printed by law propose.") long amendment) {
+        if (!support.equals("yes") && !support.equals("no")) {
+            throw new ParameterException(spec.commandLine(), "--support " + support + ": write yes or no");
+        }
+        SigningKey key = signer.key(equipment.keyFiles());
+        try (Session session = gateway.open(equipment.connector())) {
+            Receipt receipt = session.submit(
+                    key,
+                    constitution(session),
+                    new ConstitutionCommand.GiveOpinion(amendment, support.equals("yes"), reason));
+            output.print(Reports.applied(receipt).with("amendment", amendment));
+        }
+        return 0;
+    }
+
+    static ProcessId constitution(Session session) {
+        var network = session.await(session.client().network());
+        return network.owned(Kind.CONSTITUTION, network.id());
+    }
+}

@@ -1,0 +1,177 @@
+package computer.autonet.cli.governance;
+
+import computer.autonet.base.Asset;
+import computer.autonet.base.Hash;
+import computer.autonet.base.Identity;
+import computer.autonet.cli.common.Parse;
+import computer.autonet.cli.common.Session;
+import computer.autonet.cli.common.Topic;
+import computer.autonet.cli.program.MessageOptions;
+import computer.autonet.protocol.account.Payment;
+import computer.autonet.protocol.charter.Measure;
+import computer.autonet.protocol.court.CourtRules;
+import computer.autonet.protocol.dao.DaoRules;
+import computer.autonet.protocol.problem.ProblemCommand;
+import computer.autonet.protocol.problem.ProblemRules;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** Flags that set the actions of a proposal, which are executed if it passes. */
+@Topic("What follows if it is adopted")
+final class MeasureOptions {
+    @Option(names = "--pay", paramLabel = "OWNER=AMOUNT", description = "Pay from the treasury; repeatable.")
+    @Nullable
+    Map<String, String> pay;
+
+    @Option(names = "--asset", defaultValue = "ATN", paramLabel = "ASSET", description = "What is paid.")
+    String asset = "ATN";
+
+    @Option(
+            names = "--law",
+            paramLabel = "NAME=VALUE",
+            description = "Change the law of the network, if the organisation governs it; repeatable.")
+    @Nullable
+    Map<String, String> law;
+
+    @Option(names = "--admit", paramLabel = "OWNER", description = "Take a member; repeatable.")
+    @Nullable
+    List<String> admit;
+
+    @Option(names = "--expel", paramLabel = "OWNER", description = "Send a member away; repeatable.")
+    @Nullable
+    List<String> expel;
+
+    @Option(
+            names = "--replace",
+            paramLabel = "OLD=NEW",
+            description = "Give a member's place to another key; repeatable.")
+    @Nullable
+    Map<String, String> replace;
+
+    @Option(names = "--charter", paramLabel = "FILE", description = "Decide by another charter from then on.")
+    @Nullable
+    String charter;
+
+    @Option(
+            names = "--enter",
+            paramLabel = "PROBLEM=OWNER",
+            description = "Enter a problem with a stake from the treasury; the owner answers for the organisation.")
+    @Nullable
+    Map<String, String> enter;
+
+    @Option(names = "--stake", defaultValue = "10", paramLabel = "AMOUNT", description = "For --enter, in ATN.")
+    String stake = "10";
+
+    @Option(
+            names = "--skill",
+            paramLabel = "SKILL=AMOUNT",
+            description = "For --enter: how much of the stake is put on a skill that pieces need; repeatable.")
+    @Nullable
+    Map<String, String> skills;
+
+    @Option(
+            names = "--instruct",
+            paramLabel = "PROGRAM",
+            description = "Send a program the message that --action, --tag and --data make.")
+    @Nullable
+    String program;
+
+    @Option(
+            names = "--ratify",
+            description =
+                    "Put title and text beside the principles of the constitution, when judges have found that they "
+                            + "fit; or make the changes of --law, --governor and --court. In the guardians' place.")
+    boolean ratify;
+
+    @Option(
+            names = "--governor",
+            paramLabel = "DAO",
+            description = "For --ratify: who decides from then on; none gives it back to the guardians.")
+    @Nullable
+    String governor;
+
+    @Option(
+            names = "--court",
+            paramLabel = "COURT",
+            description = "For --ratify: which judges texts from then on; none ends that.")
+    @Nullable
+    String court;
+
+    /** What changes the constitution, if that is wanted. */
+    Optional<Measure> ratified(Session session, String title, String text) {
+        if (!ratify) {
+            return Optional.empty();
+        }
+        return Optional.of(new Measure.Ratify(
+                title,
+                text,
+                changes(),
+                LawCommands.named(session, DaoRules.KIND, governor),
+                LawCommands.named(session, CourtRules.KIND, court)));
+    }
+
+    private SortedMap<String, Long> changes() {
+        var changes = new TreeMap<String, Long>();
+        if (law != null) {
+            law.forEach((label, value) -> changes.put(label, LawCommands.parsed(label, value)));
+        }
+        return changes;
+    }
+
+    /** Those for which the network must be asked. */
+    List<Measure> asked(Session session, Function<String, Hash> owners) {
+        List<Measure> measures = new ArrayList<>(entrusted(session, owners));
+        if (charter != null) {
+            measures.add(new Measure.Amend(CharterFile.read(charter, Map.of())
+                    .charter(who -> new Identity(owners.apply(who)), session::process)));
+        }
+        return measures;
+    }
+
+    private List<Measure> entrusted(Session session, Function<String, Hash> owners) {
+        return (enter == null ? Map.<String, String>of() : enter)
+                .entrySet().stream()
+                        .<Measure>map(entry -> new Measure.Entrust(ProblemCommand.Enter.lock(
+                                session.process(ProblemRules.KIND, entry.getKey()),
+                                new Identity(owners.apply(entry.getValue())),
+                                Parse.amount(stake),
+                                ProblemCommands.skills(skills),
+                                session.nowMillis())))
+                        .toList();
+    }
+
+    /** @param letter what a program is told */
+    List<Measure> measures(Function<String, Hash> owners, MessageOptions letter) {
+        List<Measure> measures = new ArrayList<>();
+        if (program != null) {
+            measures.add(new Measure.Instruct(Parse.program(program), letter.marked(), letter.data()));
+        }
+        if (pay != null) {
+            Asset paid = Parse.asset(asset);
+            List<Payment> payments = new ArrayList<>();
+            pay.forEach((who, amount) -> payments.add(new Payment(owners.apply(who), Parse.amount(paid, amount))));
+            measures.add(new Measure.Pay(paid, payments));
+        }
+        if (law != null && !ratify) {
+            measures.add(new Measure.ChangeLaw(changes()));
+        }
+        if (admit != null) {
+            admit.forEach(who -> measures.add(new Measure.Admit(new Identity(owners.apply(who)))));
+        }
+        if (expel != null) {
+            expel.forEach(who -> measures.add(new Measure.Expel(new Identity(owners.apply(who)))));
+        }
+        if (replace != null) {
+            replace.forEach((old, next) -> measures.add(
+                    new Measure.Replace(new Identity(owners.apply(old)), new Identity(owners.apply(next)))));
+        }
+        return measures;
+    }
+}

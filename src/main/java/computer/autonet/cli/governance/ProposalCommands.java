@@ -1,0 +1,553 @@
+package computer.autonet.cli.governance;
+
+import computer.autonet.base.Amount;
+import computer.autonet.base.Identity;
+import computer.autonet.base.ProcessId;
+import computer.autonet.cli.common.CliContext;
+import computer.autonet.cli.common.CliException;
+import computer.autonet.cli.common.GatewayOptions;
+import computer.autonet.cli.common.OutputOptions;
+import computer.autonet.cli.common.Parse;
+import computer.autonet.cli.common.Program;
+import computer.autonet.cli.common.Report;
+import computer.autonet.cli.common.Reports;
+import computer.autonet.cli.common.Session;
+import computer.autonet.cli.common.SignerOptions;
+import computer.autonet.cli.program.MessageOptions;
+import computer.autonet.client.RefusedException;
+import computer.autonet.client.RollBook;
+import computer.autonet.protocol.charter.Alternative;
+import computer.autonet.protocol.charter.Measure;
+import computer.autonet.protocol.charter.Procedure;
+import computer.autonet.protocol.charter.RollEntry;
+import computer.autonet.protocol.court.CourtCommand;
+import computer.autonet.protocol.crypto.SigningKey;
+import computer.autonet.protocol.dao.DaoCommand;
+import computer.autonet.protocol.dao.DaoRules;
+import computer.autonet.protocol.dao.DaoState;
+import computer.autonet.protocol.process.Code;
+import computer.autonet.protocol.process.Receipt;
+import computer.autonet.protocol.proposal.Chain;
+import computer.autonet.protocol.proposal.Motion;
+import computer.autonet.protocol.proposal.ProposalCommand;
+import computer.autonet.protocol.proposal.ProposalRules;
+import computer.autonet.protocol.proposal.ProposalState;
+import computer.autonet.protocol.proposal.Remark;
+import computer.autonet.protocol.trial.CourtTerms;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** {@code autonet proposal}: creates, discusses and votes on an organisation's proposals. */
+@Command(
+        name = "proposal",
+        addMethodSubcommands = false,
+        mixinStandardHelpOptions = true,
+        description = "Propose something to an organisation, discuss it, and vote.")
+public final class ProposalCommands implements Runnable {
+    private static final long LOOK_AGAIN_MILLIS = 1_000;
+
+    /** Rows in one message, each of less than a kilobyte. */
+    private static final int ROWS = 200;
+
+    private final CliContext equipment;
+
+    @Spec
+    CommandSpec spec = CommandSpec.create();
+
+    public ProposalCommands(CliContext equipment) {
+        this.equipment = equipment;
+    }
+
+    @Override
+    public void run() {
+        throw new ParameterException(
+                spec.commandLine(),
+                "give a command: create, list, show, discuss, summary, explain, hide, vote, refer, veto, cancel or execute");
+    }
+
+    @Command(
+            name = "create",
+            mixinStandardHelpOptions = true,
+            description = {
+                "Propose something to an organisation that you are a member of.",
+                "If it is adopted, all that the options name takes effect together, or none of it."
+            },
+            footer = {
+                "Example: autonet proposal create dao:1234abcd --as alice --title \"Pay for the logo\" --pay bob=25",
+                "         autonet proposal create dao:1234abcd --as alice --title Colour \\",
+                "             --choice red --choice green --choice blue"
+            })
+    int create(
+            @Mixin OutputOptions output,
+            @Mixin GatewayOptions gateway,
+            @Mixin SignerOptions signer,
+            @Mixin MeasureOptions measures,
+            @Mixin MessageOptions letter,
+            @Option(names = "--title", required = true, paramLabel = "TEXT", description = "What it is.") String title,
+            @Option(names = "--text", defaultValue = "", paramLabel = "TEXT", description = "Why, and whatever helps.")
+                    String text,
+            @Option(
+                            names = "--topic",
+                            defaultValue = "",
+                            paramLabel = "TOPIC",
+                            description = "One of the charter's, by which members delegate their votes.")
+                    String topic,
+            @Option(
+                            names = "--choice",
+                            paramLabel = "TEXT",
+                            description = "One of several to choose from, in a poll; repeatable.")
+                    @Nullable
+                    List<String> choices,
+            @Parameters(paramLabel = "ID", description = "The organisation.") String dao) {
+        SigningKey key = signer.key(equipment.keyFiles());
+        List<Measure> wanted = measures.measures(who -> signer.owner(equipment.keyFiles(), who), letter);
+        if (choices != null && (!wanted.isEmpty() || measures.enter != null || measures.charter != null)) {
+            throw new ParameterException(
+                    spec.commandLine(), "--choice makes a poll, from which nothing follows: leave out the rest");
+        }
+        try (Session session = gateway.open(equipment.connector())) {
+            measures.ratified(session, title, text).ifPresent(wanted::add);
+            wanted.addAll(measures.asked(session, who -> signer.owner(equipment.keyFiles(), who)));
+            List<Alternative> alternatives = choices == null
+                    ? List.of(new Alternative("", wanted))
+                    : choices.stream()
+                            .map(choice -> new Alternative(choice, List.of()))
+                            .toList();
+            ProcessId id = session.process(DaoRules.KIND, dao);
+            Receipt receipt = session.submit(key, id, new DaoCommand.Propose(title, text, topic, alternatives));
+            output.print(new Report()
+                    .with("proposal", receipt.created().get(0))
+                    .with("title", title)
+                    .with("organisation", id)
+                    .with(
+                            "next",
+                            Program.called() + " proposal show "
+                                    + receipt.created().get(0).brief()));
+        }
+        return 0;
+    }
+
+    static ProposalState.Put read(Session session, ProcessId proposal) {
+        return session.created(proposal, ProposalState.Put.class)
+                .orElseThrow(() -> CliException.users(
+                        "NO_SUCH_PROCESS",
+                        "nobody put " + proposal,
+                        "compare it with proposal list; one that was put just now is there a moment later"));
+    }
+
+    @Command(
+            name = "list",
+            mixinStandardHelpOptions = true,
+            description = {
+                "List the proposals of an organisation.",
+                "With --for only those that somebody can vote on now, and has not."
+            },
+            footer = {
+                "Example: autonet proposal list dao:1234abcd",
+                "         autonet proposal list dao:1234abcd --for alice"
+            })
+    int list(
+            @Mixin OutputOptions output,
+            @Mixin GatewayOptions gateway,
+            @Mixin VoterOptions voter,
+            @Parameters(paramLabel = "ID", description = "The organisation.") String dao) {
+        Optional<Identity> who = voter.voter(equipment.keyFiles());
+        try (Session session = gateway.open(equipment.connector())) {
+            ProcessId id = session.process(DaoRules.KIND, dao);
+            DaoState.Founded state = DaoCommands.founded(session, id);
+            output.print(new Report()
+                    .with(
+                            "proposals",
+                            who.map(member -> OpenVote.of(session, state, member).stream()
+                                            .map(OpenVote::report)
+                                            .toList())
+                                    .orElseGet(() -> DaoCommands.proposals(state))));
+        }
+        return 0;
+    }
+
+    @Command(
+            name = "show",
+            mixinStandardHelpOptions = true,
+            description = "Show a proposal: what it says, what was said about it, and who voted with whose weight.",
+            footer = "Example: autonet proposal show proposal:1234abcd")
+    int show(
+            @Mixin OutputOptions output,
+            @Mixin GatewayOptions gateway,
+            @Parameters(paramLabel = "ID", description = "The proposal.") String proposal) {
+        try (Session session = gateway.open(equipment.connector())) {
+            ProcessId id = session.process(ProposalRules.KIND, proposal);
+            ProposalState.Put put = read(session, id);
+            output.print(ProposalReport.of(id, put));
+        }
+        return 0;
+    }
+
+    @Command(
+            name = "summary",
+            mixinStandardHelpOptions = true,
+            description = {
+                "Have a language model of your own summarise what was said about a proposal.",
+                "Each sentence names the remarks that it rests on. Nothing of it is sent to the network."
+            },
+            footer = {
+                "Example: autonet proposal summary proposal:1234abcd \\",
+                "             --endpoint http://127.0.0.1:8080/v1 --model qwen2.5-1.5b"
+            })
+    int summary(
+            @Mixin OutputOptions output,
+            @Mixin GatewayOptions gateway,
+            @Mixin WriterOptions writer,
+            @Parameters(paramLabel = "ID", description = "The proposal.") String proposal) {
+        try (Session session = gateway.open(equipment.connector())) {
+            ProcessId id = session.process(ProposalRules.KIND, proposal);
+            ProposalState.Put put = read(session, id);
+            var remarks = new TreeMap<Long, String>();
+            put.remarks().forEach((number, remark) -> {
+                if (remark.hidden().isEmpty()) {
+                    remarks.put(number, remark.text());
+                }
+            });
+            if (remarks.isEmpty()) {
+                throw CliException.users("NO_REMARKS", "nobody has said anything about it", "be the first");
+            }
+            String title = put.motion().title();
+            var summary = CitedSummary.of(writer.open(equipment.writers()), title, remarks);
+            output.print(written(id, title, writer.model, summary, "summary", "remarks"));
+        }
+        return 0;
+    }
+
+    @Command(
+            name = "explain",
+            mixinStandardHelpOptions = true,
+            description = {
+                "Have a language model of your own tell in plain words what a proposal would do.",
+                "Each sentence names the facts that it rests on. Nothing of it is sent to the network."
+            },
+            footer = {
+                "Example: autonet proposal explain proposal:1234abcd \\",
+                "             --endpoint http://127.0.0.1:8080/v1 --model qwen2.5-1.5b"
+            })
+    int explain(
+            @Mixin OutputOptions output,
+            @Mixin GatewayOptions gateway,
+            @Mixin WriterOptions writer,
+            @Parameters(paramLabel = "ID", description = "The proposal.") String proposal) {
+        try (Session session = gateway.open(equipment.connector())) {
+            ProcessId id = session.process(ProposalRules.KIND, proposal);
+            Motion motion = read(session, id).motion();
+            SortedMap<Long, String> facts = ProposalFacts.of(motion);
+            var told = CitedSummary.explaining(writer.open(equipment.writers()), motion.title(), facts);
+            List<Report> listed = new ArrayList<>();
+            facts.forEach((number, fact) ->
+                    listed.add(new Report().with("number", number).with("fact", fact)));
+            output.print(written(id, motion.title(), writer.model, told, "in plain words", "facts")
+                    .with("facts", listed));
+        }
+        return 0;
+    }
+
+    private static Report written(
+            ProcessId proposal, String title, String model, CitedSummary text, String name, String sources) {
+        return new Report()
+                .with("proposal", proposal)
+                .with("title", title)
+                .with("by", model)
+                .with("left out", text.dropped() + " that say what nobody said, or not who did")
+                .with(
+                        name,
+                        text.sentences().stream()
+                                .map(sentence -> new Report()
+                                        .with("sentence", sentence.text())
+                                        .with(
+                                                sources,
+                                                sentence.remarks().stream()
+                                                        .map(String::valueOf)
+                                                        .collect(Collectors.joining(" "))))
+                                .toList());
+    }
+
+    @Command(
+            name = "discuss",
+            mixinStandardHelpOptions = true,
+            description = "Say something about a proposal.",
+            footer = "Example: autonet proposal discuss proposal:1234abcd \"Too dear\" --as bob")
+    int discuss(
+            @Mixin OutputOptions output,
+            @Mixin GatewayOptions gateway,
+            @Mixin SignerOptions signer,
+            @Option(
+                            names = "--answer",
+                            defaultValue = "0",
+                            paramLabel = "NUMBER",
+                            description = "The remark that this answers.")
+                    long answers,
+            @Option(
+                            names = "--side",
+                            defaultValue = "NEITHER",
+                            paramLabel = "SIDE",
+                            description = "for or against, where the charter has a debate before the vote.")
+                    Remark.Side side,
+            @Parameters(index = "0", paramLabel = "ID", description = "The proposal.") String proposal,
+            @Parameters(index = "1", paramLabel = "TEXT", description = "What you say.") String text) {
+        SigningKey key = signer.key(equipment.keyFiles());
+        try (Session session = gateway.open(equipment.connector())) {
+            ProcessId id = session.process(ProposalRules.KIND, proposal);
+            RollEntry entry = entry(book(session, read(session, id).motion()), key);
+            output.print(
+                    Reports.applied(session.submit(key, id, new ProposalCommand.Post(text, answers, entry, side))));
+        }
+        return 0;
+    }
+
+    static RollBook book(Session session, Motion motion) {
+        return session.await(RollBook.read(session.client(), motion));
+    }
+
+    static RollEntry entry(RollBook book, SigningKey key) {
+        return book.entry(key.identity())
+                .orElseThrow(() -> CliException.users(
+                        Code.NOT_A_MEMBER.name(),
+                        key.identity().brief() + " was no member when this was proposed",
+                        "join, and vote on later proposals"));
+    }
+
+    @Command(
+            name = "hide",
+            mixinStandardHelpOptions = true,
+            description = "As a moderator, hide a remark. Its text stays in the log.",
+            footer = "Example: autonet proposal hide proposal:1234abcd 3 --reason rude --as moderator")
+    int hide(
+            @Mixin OutputOptions output,
+            @Mixin GatewayOptions gateway,
+            @Mixin SignerOptions signer,
+            @Option(names = "--reason", required = true, paramLabel = "TEXT", description = "Why.") String reason,
+            @Parameters(index = "0", paramLabel = "ID", description = "The proposal.") String proposal,
+            @Parameters(index = "1", paramLabel = "NUMBER", description = "Of the remark.") long remark) {
+        return act(output, gateway, signer, proposal, new ProposalCommand.Hide(remark, reason));
+    }
+
+    private int act(
+            OutputOptions output,
+            GatewayOptions gateway,
+            SignerOptions signer,
+            String proposal,
+            ProposalCommand command) {
+        SigningKey key = signer.key(equipment.keyFiles());
+        try (Session session = gateway.open(equipment.connector())) {
+            output.print(Reports.applied(session.submit(key, session.process(ProposalRules.KIND, proposal), command)));
+        }
+        return 0;
+    }
+
+    @Command(
+            name = "vote",
+            mixinStandardHelpOptions = true,
+            description = {
+                "Vote, for yourself and for those who have delegated their votes to you.",
+                "An agent, which is no member, votes only for those who have named it.",
+                "A later vote takes the place of an earlier one."
+            },
+            footer = {
+                "Example: autonet proposal vote proposal:1234abcd yes --as alice",
+                "         autonet proposal vote proposal:1234abcd 2,1 --as alice"
+            })
+    int vote(
+            @Mixin OutputOptions output,
+            @Mixin GatewayOptions gateway,
+            @Mixin SignerOptions signer,
+            @Parameters(index = "0", paramLabel = "ID", description = "The proposal.") String proposal,
+            @Parameters(
+                            index = "1",
+                            arity = "0..1",
+                            defaultValue = "yes",
+                            paramLabel = "VOTE",
+                            description = "yes, no or abstain; of several alternatives their numbers, the best first, "
+                                    + "where 0 is none of them.")
+                    String vote) {
+        List<Integer> ranking = ranked(vote);
+        SigningKey key = signer.key(equipment.keyFiles());
+        try (Session session = gateway.open(equipment.connector())) {
+            ProcessId id = session.process(ProposalRules.KIND, proposal);
+            Motion motion = read(session, id).motion();
+            if (motion.charter().procedure() instanceof Procedure.Signatures) {
+                throw CliException.users(
+                        "NOT_A_VOTE",
+                        "members sign what " + motion.dao().brief() + " does",
+                        "see " + Program.called() + " circle");
+            }
+            RollBook book = book(session, motion);
+            RollEntry entry = book.ballot(key.identity()).orElseGet(() -> entry(book, key));
+            Receipt receipt = session.submit(key, id, new ProposalCommand.Vote(ranking, entry));
+            int others = represent(session, key, id, book.chains(key.identity()));
+            output.print(Reports.applied(receipt).with("vote", vote).with("also for", Report.count(others, "member")));
+        }
+        return 0;
+    }
+
+    private List<Integer> ranked(String vote) {
+        return switch (vote) {
+            case "yes" -> List.of(1);
+            case "no" -> List.of(0);
+            case "abstain" -> List.of();
+            default -> numbers(vote);
+        };
+    }
+
+    private List<Integer> numbers(String vote) {
+        if (!vote.matches("[0-9](,[0-9])*")) {
+            throw new ParameterException(
+                    spec.commandLine(), "the vote is '" + vote + "': write yes, no, abstain or numbers as in 2,1");
+        }
+        return Arrays.stream(vote.split(",", -1)).map(Integer::valueOf).toList();
+    }
+
+    /** Shows who has delegated to the signer, in as many messages as that takes. */
+    private static int represent(Session session, SigningKey key, ProcessId proposal, List<Chain> chains) {
+        List<Chain> next = new ArrayList<>();
+        int rows = 0;
+        for (Chain chain : chains) {
+            if (rows + chain.entries().size() > ROWS) {
+                submit(session, key, proposal, next);
+                next.clear();
+                rows = 0;
+            }
+            next.add(chain);
+            rows += chain.entries().size();
+        }
+        if (!next.isEmpty()) {
+            submit(session, key, proposal, next);
+        }
+        return chains.size();
+    }
+
+    private static void submit(Session session, SigningKey key, ProcessId proposal, List<Chain> chains) {
+        try {
+            session.submit(key, proposal, new ProposalCommand.Represent(chains));
+        } catch (RefusedException e) {
+            // All of them vote themselves, or the vote that was just cast has ended it.
+            if (!e.is(Code.ALREADY_DONE) && !e.is(Code.WRONG_PHASE)) {
+                throw e;
+            }
+        }
+    }
+
+    @Command(
+            name = "refer",
+            mixinStandardHelpOptions = true,
+            description = {
+                "As its author, have jurors decide about a proposal, where the charter says so.",
+                "You lock their fees."
+            },
+            footer = "Example: autonet proposal refer proposal:1234abcd --as alice")
+    int refer(
+            @Mixin OutputOptions output,
+            @Mixin GatewayOptions gateway,
+            @Mixin SignerOptions signer,
+            @Parameters(paramLabel = "ID", description = "The proposal.") String proposal) {
+        SigningKey key = signer.key(equipment.keyFiles());
+        try (Session session = gateway.open(equipment.connector())) {
+            ProcessId id = session.process(ProposalRules.KIND, proposal);
+            if (!(read(session, id).motion().charter().procedure() instanceof Procedure.Jury jury)) {
+                throw CliException.users("NO_JURY", "members decide about " + id.brief(), "vote on it");
+            }
+            CourtTerms terms = CourtCommands.founded(session, jury.court()).terms();
+            Amount fees = terms.fee().share(terms.seats(), 1);
+            output.print(Reports.applied(session.submit(
+                            key,
+                            CourtCommand.lock(
+                                    jury.court(),
+                                    CourtCommand.Claim.PURPOSE,
+                                    fees,
+                                    session.nowMillis(),
+                                    new CourtCommand.Refer(id))))
+                    .with("locked", fees)
+                    .with(
+                            "next",
+                            Program.called() + " court show " + jury.court().brief() + " lists the trial in a moment"));
+        }
+        return 0;
+    }
+
+    @Command(
+            name = "veto",
+            mixinStandardHelpOptions = true,
+            description = "As a holder of the veto, stop what is adopted before it takes effect.",
+            footer = "Example: autonet proposal veto proposal:1234abcd --reason \"against the law\" --as carol")
+    int veto(
+            @Mixin OutputOptions output,
+            @Mixin GatewayOptions gateway,
+            @Mixin SignerOptions signer,
+            @Option(names = "--reason", required = true, paramLabel = "TEXT", description = "Why.") String reason,
+            @Parameters(paramLabel = "ID", description = "The proposal.") String proposal) {
+        return act(output, gateway, signer, proposal, new ProposalCommand.Veto(reason));
+    }
+
+    @Command(
+            name = "cancel",
+            mixinStandardHelpOptions = true,
+            description = "Take back your own proposal while members discuss it.",
+            footer = "Example: autonet proposal cancel proposal:1234abcd --as alice")
+    int cancel(
+            @Mixin OutputOptions output,
+            @Mixin GatewayOptions gateway,
+            @Mixin SignerOptions signer,
+            @Parameters(paramLabel = "ID", description = "The proposal.") String proposal) {
+        return act(output, gateway, signer, proposal, new ProposalCommand.Cancel());
+    }
+
+    @Command(
+            name = "execute",
+            mixinStandardHelpOptions = true,
+            description = {
+                "Wait until a proposal has taken effect, and show what it did.",
+                "That happens by itself, when its delay is over; this fails if it was stopped or came to nothing."
+            },
+            footer = "Example: autonet proposal execute proposal:1234abcd --within 2d")
+    int execute(
+            @Mixin OutputOptions output,
+            @Mixin GatewayOptions gateway,
+            @Option(
+                            names = "--within",
+                            defaultValue = "1d",
+                            paramLabel = "TIME",
+                            description = "How long to wait at most (default: ${DEFAULT-VALUE}).")
+                    String within,
+            @Parameters(paramLabel = "ID", description = "The proposal.") String proposal)
+            throws InterruptedException {
+        long end = System.nanoTime() + Parse.time("--within", within).toNanos();
+        try (Session session = gateway.open(equipment.connector())) {
+            ProcessId id = session.process(ProposalRules.KIND, proposal);
+            ProposalState.Put put = read(session, id);
+            String told = "";
+            while (!(put instanceof ProposalState.Closed)) {
+                String stage = ProposalReport.stage(put);
+                if (System.nanoTime() - end >= 0) {
+                    throw CliException.ours("NOT_YET", stage, "give the command again, or wait longer with --within");
+                }
+                if (!stage.equals(told)) {
+                    output.progress(stage);
+                    told = stage;
+                }
+                Thread.sleep(LOOK_AGAIN_MILLIS);
+                put = read(session, id);
+            }
+            output.print(ProposalReport.done(id, (ProposalState.Closed) put));
+        }
+        return 0;
+    }
+}

@@ -1,0 +1,216 @@
+package computer.autonet.cli.governance;
+
+import computer.autonet.base.Amount;
+import computer.autonet.base.Asset;
+import computer.autonet.base.Identity;
+import computer.autonet.base.ProcessId;
+import computer.autonet.cli.common.CliException;
+import computer.autonet.cli.common.Program;
+import computer.autonet.cli.common.Report;
+import computer.autonet.cli.program.ProgramReport;
+import computer.autonet.protocol.charter.Alternative;
+import computer.autonet.protocol.charter.Count;
+import computer.autonet.protocol.charter.Measure;
+import computer.autonet.protocol.charter.Procedure;
+import computer.autonet.protocol.program.ProgramState;
+import computer.autonet.protocol.proposal.Motion;
+import computer.autonet.protocol.proposal.ProposalState;
+import computer.autonet.protocol.proposal.Remark;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+
+/** Formats a proposal's text, tally, voters and discussion for display. */
+final class ProposalReport {
+    private ProposalReport() {}
+
+    static Report of(ProcessId id, ProposalState.Put put) {
+        Motion motion = put.motion();
+        Asset asset = DaoCommands.asset(motion.charter());
+        Report report = new Report()
+                .with("proposal", id)
+                .with("organisation", motion.dao())
+                .with("number", motion.number())
+                .with("title", motion.title())
+                .with("text", motion.text())
+                .with("author", motion.author())
+                .with("stage", stage(put));
+        count(put)
+                .ifPresent(count -> report.with("leads", leads(motion, count))
+                        .with("for", DaoCommands.weight(asset, count.support()))
+                        .with("against", DaoCommands.weight(asset, count.against()))
+                        .with("abstained", DaoCommands.weight(asset, count.abstained())));
+        report.with("of all", DaoCommands.weight(asset, motion.roll().weight()))
+                .with("alternatives", alternatives(motion));
+        if (put instanceof ProposalState.Voting voting) {
+            report.with("votes", votes(voting, asset));
+        }
+        List<Report> remarks = new ArrayList<>();
+        put.remarks()
+                .forEach((number, remark) -> remarks.add(new Report()
+                        .with("number", number)
+                        .with("author", remark.author())
+                        .with("answers", remark.answers() == 0 ? "" : Long.toString(remark.answers()))
+                        .with("side", side(remark))
+                        .with(
+                                "text",
+                                remark.hidden().isEmpty() ? remark.text() : "(hidden: " + remark.hidden() + ")")));
+        return report.with("remarks", remarks);
+    }
+
+    private static String side(Remark remark) {
+        return remark.side() == Remark.Side.NEITHER ? "" : remark.side().name().toLowerCase(Locale.ROOT);
+    }
+
+    private static Optional<Count> count(ProposalState.Put put) {
+        return put instanceof ProposalState.Voting voting
+                ? Optional.of(voting.count())
+                : put instanceof ProposalState.Adopted adopted
+                        ? Optional.of(adopted.count())
+                        : put instanceof ProposalState.Carrying carrying
+                                ? Optional.of(carrying.count())
+                                : put instanceof ProposalState.Closed closed
+                                        ? Optional.of(closed.count())
+                                        : Optional.empty();
+    }
+
+    private static String leads(Motion motion, Count count) {
+        String text = motion.alternatives().get(count.winner() - 1).text();
+        if (count.against().covers(count.support())) {
+            return text.isEmpty() ? "no" : "0 (as things are)";
+        }
+        return text.isEmpty() ? "yes" : count.winner() + " (" + text + ")";
+    }
+
+    /** What a proposal did that has taken effect; otherwise this says why it has not. */
+    static Report done(ProcessId id, ProposalState.Closed closed) {
+        if (closed.ending() != ProposalState.Ending.DONE) {
+            throw CliException.ours(
+                    closed.ending().name(),
+                    closed.note().isEmpty() ? "nothing of " + id.brief() + " takes effect" : closed.note(),
+                    closed.ending() == ProposalState.Ending.FAILED
+                            ? "mend that, then propose it again"
+                            : "see with " + Program.called() + " proposal show " + id.brief() + " how members voted");
+        }
+        Alternative adopted = closed.motion().alternatives().get(closed.count().winner() - 1);
+        return new Report()
+                .with("proposal", id)
+                .with("title", closed.motion().title())
+                .with("adopted", adopted.text().isEmpty() ? "yes" : adopted.text())
+                .with("did", then(adopted));
+    }
+
+    static String stage(ProposalState.Put put) {
+        if (put instanceof ProposalState.Discussing discussing) {
+            String until = Instant.ofEpochMilli(discussing.untilMillis()).toString();
+            return put.motion().charter().procedure() instanceof Procedure.Jury
+                    ? "members discuss; its author can take it to jurors until " + until
+                    : "members discuss until " + until;
+        } else if (put instanceof ProposalState.Judging) {
+            return "jurors decide";
+        } else if (put instanceof ProposalState.Approving approving) {
+            return "members approve it or not until " + Instant.ofEpochMilli(approving.untilMillis());
+        } else if (put instanceof ProposalState.Voting voting) {
+            return "members vote until " + Instant.ofEpochMilli(voting.endsMillis());
+        } else if (put instanceof ProposalState.Adopted adopted) {
+            return "adopted, in effect at " + Instant.ofEpochMilli(adopted.effectiveMillis());
+        } else if (put instanceof ProposalState.Closed closed) {
+            String note = closed.note().isEmpty() ? "" : ": " + closed.note();
+            return closed.ending().name().toLowerCase(Locale.ROOT) + note;
+        }
+        return "adopted, and its measures are being taken";
+    }
+
+    private static List<Report> alternatives(Motion motion) {
+        List<Report> alternatives = new ArrayList<>();
+        for (int i = 0; i < motion.alternatives().size(); i++) {
+            Alternative alternative = motion.alternatives().get(i);
+            alternatives.add(new Report()
+                    .with("number", i + 1)
+                    .with("text", alternative.text().isEmpty() ? "yes" : alternative.text())
+                    .with("then", then(alternative)));
+        }
+        return alternatives;
+    }
+
+    /** What follows if it is adopted. */
+    static String then(Alternative alternative) {
+        return alternative.measures().isEmpty()
+                ? "nothing follows"
+                : String.join(
+                        "; ",
+                        alternative.measures().stream()
+                                .map(ProposalReport::told)
+                                .toList());
+    }
+
+    private static String told(Measure measure) {
+        if (measure instanceof Measure.Pay pay) {
+            return "pay "
+                    + String.join(
+                            ", ",
+                            pay.payments().stream()
+                                    .map(payment -> pay.asset().describe(payment.amount()) + " to "
+                                            + payment.owner().brief())
+                                    .toList());
+        } else if (measure instanceof Measure.ChangeLaw law) {
+            List<String> changes = new ArrayList<>();
+            law.changes()
+                    .forEach((label, value) -> changes.add(label + "="
+                            + computer.autonet.protocol.law.Parameter.ofLabel(label)
+                                    .map(parameter -> parameter.write(value))
+                                    .orElse(Long.toString(value))));
+            return "law " + String.join(", ", changes);
+        } else if (measure instanceof Measure.Admit admit) {
+            return "admit " + admit.member().brief();
+        } else if (measure instanceof Measure.Expel expel) {
+            return "expel " + expel.member().brief();
+        } else if (measure instanceof Measure.Replace replace) {
+            return "replace " + replace.member().brief() + " by " + replace.by().brief();
+        }
+        if (measure instanceof Measure.Ratify) {
+            return "change the constitution";
+        }
+        if (measure instanceof Measure.Instruct instruct) {
+            return "tell " + ProgramState.text(instruct.program().hash()) + " " + ProgramReport.tags(instruct.tags());
+        }
+        return measure instanceof Measure.Entrust entrust
+                ? "lock " + entrust.lock().asset().describe(entrust.lock().amount()) + " as "
+                        + entrust.lock().purpose() + " for "
+                        + entrust.lock().holder().brief()
+                : "another charter";
+    }
+
+    private static List<Report> votes(ProposalState.Voting voting, Asset asset) {
+        List<Report> votes = new ArrayList<>();
+        voting.ballots()
+                .forEach((member, ballot) -> votes.add(new Report()
+                        .with(ballot.byAgent() ? "by agent" : "member", member)
+                        .with("for", others(voting, member))
+                        .with("vote", ranking(ballot.pile()))
+                        .with("weight", DaoCommands.weight(asset, ballot.weight()))
+                        .with(
+                                "of others",
+                                ballot.carried().equals(Amount.ZERO)
+                                        ? ""
+                                        : DaoCommands.weight(asset, ballot.carried()))));
+        return votes;
+    }
+
+    /** Those who have not voted, and whose votes somebody else's brings with it. */
+    private static List<Identity> others(ProposalState.Voting voting, Identity voter) {
+        return voting.represented().entrySet().stream()
+                .filter(entry -> entry.getValue().by().equals(voter))
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    private static String ranking(String pile) {
+        return pile.isEmpty()
+                ? "abstains"
+                : String.join(" > ", pile.split("", -1)).replaceAll("^ > | > $", "");
+    }
+}

@@ -1,0 +1,28 @@
+package computer.autonet.cli.governance;
+
+import computer.autonet.base.Identity;
+import computer.autonet.cli.common.KeystoreOptions;
+import computer.autonet.cli.common.Topic;
+import computer.autonet.port.keys.KeyFiles;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** Flags that select the voter whose open ballots are listed. */
+@Topic("Reminders")
+final class VoterOptions {
+    @Mixin
+    KeystoreOptions keystore = new KeystoreOptions();
+
+    @Option(
+            names = "--for",
+            paramLabel = "OWNER",
+            description = "Who is to be reminded of votes: an address or a name in the keystore.")
+    @Nullable
+    String owner;
+
+    Optional<Identity> voter(KeyFiles files) {
+        return Optional.ofNullable(owner).map(who -> new Identity(keystore.owner(files, who)));
+    }
+}

@@ -1,0 +1,96 @@
+package computer.autonet.cli.program;
+
+import computer.autonet.base.Bytes;
+import computer.autonet.base.Hash;
+import computer.autonet.cli.common.Topic;
+import computer.autonet.protocol.crypto.SigningKey;
+import computer.autonet.protocol.message.DataItem;
+import computer.autonet.protocol.message.Tag;
+import computer.autonet.protocol.program.Post;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** Flags that set the content of a message to a program. */
+@Topic("Message")
+public final class MessageOptions {
+    @Option(names = "--action", paramLabel = "NAME", description = "What the program is to do: the tag Action.")
+    @Nullable
+    String action;
+
+    @Option(names = "--tag", paramLabel = "NAME=VALUE", description = "A further tag; repeatable.")
+    Map<String, String> tags = new LinkedHashMap<>();
+
+    @Option(names = "--data", paramLabel = "TEXT", description = "The content; @FILE takes it from a file.")
+    String data = "";
+
+    List<Tag> tags() {
+        List<Tag> all = new ArrayList<>();
+        if (action != null) {
+            all.add(new Tag("Action", action));
+        }
+        tags.forEach((name, value) -> all.add(new Tag(name, value)));
+        return all;
+    }
+
+    public Bytes data() {
+        return data.startsWith("@") ? file(Path.of(data.substring(1))) : text(data);
+    }
+
+    static Bytes text(String text) {
+        return Bytes.of(text.getBytes(StandardCharsets.UTF_8));
+    }
+
+    static Bytes file(Path path) {
+        try {
+            return Bytes.of(Files.readAllBytes(path));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** A message that goes with money. */
+    Post post(Hash program) {
+        return new Post(program, anchor(), marked(), data());
+    }
+
+    /** The tags of a message, with those of the protocol. */
+    public List<Tag> marked() {
+        return marked("Message", tags());
+    }
+
+    /**
+     * A data item as ao's clients make it.
+     *
+     * @param target absent: it founds a program
+     */
+    static DataItem item(SigningKey key, Optional<Hash> target, List<Tag> own, Bytes data) {
+        return DataItem.sign(
+                key, target, Optional.of(anchor()), marked(target.isPresent() ? "Message" : "Process", own), data);
+    }
+
+    /** Drawn, so that the same content can be sent twice. */
+    private static Bytes anchor() {
+        byte[] anchor = new byte[DataItem.ANCHOR_SIZE];
+        new SecureRandom().nextBytes(anchor);
+        return Bytes.of(anchor);
+    }
+
+    /** With the tags of the protocol. */
+    private static List<Tag> marked(String type, List<Tag> own) {
+        List<Tag> tags = new ArrayList<>(
+                List.of(new Tag("Data-Protocol", "ao"), new Tag("Variant", "ao.TN.1"), new Tag("Type", type)));
+        tags.addAll(own);
+        return tags;
+    }
+}

@@ -1,0 +1,42 @@
+package computer.autonet.cli.program;
+
+import computer.autonet.base.BlobId;
+import computer.autonet.base.Bytes;
+import computer.autonet.cli.common.CliException;
+import computer.autonet.port.Evaluator;
+import computer.autonet.port.Evaluators;
+import computer.autonet.protocol.program.Run;
+import java.nio.file.Path;
+import java.util.Optional;
+
+/** Reads a WebAssembly module from a user's file. */
+final class ModuleFile {
+    private ModuleFile() {}
+
+    /** Its bytes, unless the machine that runs programs would refuse them. */
+    static Bytes read(Path file) {
+        Bytes module = MessageOptions.file(file);
+        String unfit = Evaluators.of(Run.FUNCTION)
+                .map(machine -> (String) machine.evaluate(module, NoShelf.NONE))
+                .orElse("");
+        if (!unfit.isEmpty()) {
+            throw CliException.users("MODULE_UNUSABLE", file.toString(), unfit);
+        }
+        return module;
+    }
+
+    /** To look at a module nothing else is needed. */
+    private enum NoShelf implements Evaluator.Shelf {
+        NONE;
+
+        @Override
+        public Optional<Bytes> blob(BlobId id) {
+            return Optional.empty();
+        }
+
+        @Override
+        public BlobId keep(Bytes content) {
+            return BlobId.of(content.toArray());
+        }
+    }
+}

@@ -1,0 +1,59 @@
+package computer.autonet.cli.program;
+
+import computer.autonet.base.BlobId;
+import computer.autonet.base.Bytes;
+import computer.autonet.base.Kind;
+import computer.autonet.cli.common.Session;
+import computer.autonet.codec.Ids;
+import computer.autonet.protocol.crypto.SigningKey;
+import computer.autonet.protocol.message.DataItem;
+import computer.autonet.protocol.message.Tag;
+import computer.autonet.protocol.program.ProgramState;
+import computer.autonet.protocol.program.TrainedModel;
+import computer.autonet.v1.GetModelRequest;
+import computer.autonet.v1.GetNetworkRequest;
+import computer.autonet.v1.Model;
+import computer.autonet.v1.Recipe;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** The module, source and tags from which a program is created. */
+final class NewProgram {
+    private NewProgram() {}
+
+    /**
+     * The signed item that founds it.
+     *
+     * @param module absent: the network's module for Lua
+     * @param source runs when the program begins
+     */
+    static DataItem item(
+            Session session, SigningKey key, Optional<String> module, Optional<Bytes> source, List<Tag> own) {
+        String runs = module.orElseGet(() -> ProgramState.text(
+                Ids.hash(session.await(session.gateway().getNetwork(GetNetworkRequest.getDefaultInstance()))
+                        .getLuaModule())));
+        List<Tag> tags = new ArrayList<>(List.of(new Tag("Module", runs)));
+        if (source.isPresent()) {
+            tags.add(new Tag("On-Boot", "Data"));
+        }
+        tags.addAll(own);
+        return MessageOptions.item(key, Optional.empty(), tags, source.orElse(Bytes.EMPTY));
+    }
+
+    /** The model that it can ask, if it names a project. */
+    static TrainedModel newestModel(Session session, String project) {
+        Model model = session.await(session.gateway()
+                        .getModel(GetModelRequest.newBuilder()
+                                .setProject(Ids.toProto(session.process(Kind.PROJECT, project)))
+                                .build()))
+                .getModel();
+        Recipe shape = model.getRecipe();
+        return new TrainedModel(
+                new BlobId(Ids.hash(model.getId())),
+                shape.getModel(),
+                shape.getRows(),
+                shape.getCols(),
+                shape.getClasses());
+    }
+}

@@ -1,0 +1,65 @@
+package computer.autonet.cli.program;
+
+import computer.autonet.base.Hash;
+import computer.autonet.base.ProcessId;
+import computer.autonet.cli.common.CliException;
+import computer.autonet.cli.common.Session;
+import computer.autonet.client.Subscription;
+import computer.autonet.codec.SealedEntry;
+import computer.autonet.protocol.account.AccountCommand;
+import computer.autonet.protocol.crypto.SigningKey;
+import computer.autonet.protocol.process.Input;
+import computer.autonet.protocol.process.Receipt;
+import computer.autonet.protocol.program.Money;
+import computer.autonet.protocol.program.Post;
+import computer.autonet.protocol.program.ProgramEvent;
+import computer.autonet.protocol.program.ProgramRequest;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/** Sends a message with a payment to a program, and waits until the program's log records it. */
+record PaidMessage(ProcessId program, Post post, Money money) {
+    /** The message's number among those of the program. */
+    long send(Session session, SigningKey key) {
+        long from = session.await(session.client().process(program, 0, 1)).nextSlot();
+        Receipt receipt = session.submit(
+                key,
+                new AccountCommand.Transfer(
+                        program.hash(), money.amount(), money.asset(), Optional.of(new ProgramRequest.Receive(post))));
+        var arrived = new CompletableFuture<SealedEntry>();
+        Hash payer = key.identity().address();
+        try (Subscription watch = session.client().watch(program, from, entry -> {
+            if (isThis(entry, payer)) {
+                arrived.complete(entry);
+            }
+        })) {
+            watch.ended().whenComplete((ended, failure) -> {
+                if (failure != null) {
+                    arrived.completeExceptionally(failure);
+                }
+            });
+            return number(session.await(arrived), receipt);
+        }
+    }
+
+    private boolean isThis(SealedEntry entry, Hash payer) {
+        return entry.draft().input() instanceof Input.FromProcess from
+                && from.payload().command() instanceof ProgramRequest.Receive received
+                && received.post().equals(post)
+                && received.sender().equals(Optional.of(payer));
+    }
+
+    private static long number(SealedEntry entry, Receipt receipt) {
+        entry.draft().bounced().ifPresent(refusal -> {
+            throw CliException.users(
+                    refusal.code().name(),
+                    refusal.detail() + "; the money of entry " + receipt.slot() + " returns to your account",
+                    refusal.remedy());
+        });
+        return entry.draft().events().stream()
+                .filter(ProgramEvent.Assigned.class::isInstance)
+                .mapToLong(event -> ((ProgramEvent.Assigned) event).number())
+                .findFirst()
+                .orElseThrow();
+    }
+}

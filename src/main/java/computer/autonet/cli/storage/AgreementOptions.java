@@ -1,0 +1,94 @@
+package computer.autonet.cli.storage;
+
+import computer.autonet.base.Amount;
+import computer.autonet.cli.common.CliException;
+import computer.autonet.cli.common.Parse;
+import computer.autonet.cli.common.Session;
+import computer.autonet.protocol.agreement.AgreementTerms;
+import computer.autonet.protocol.agreement.KeptBlob;
+import computer.autonet.v1.SpreadBlob;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** Flags that set the terms of a storage agreement. */
+final class AgreementOptions {
+    /** Of an audit: whoever lacks half of the chunks is found out in 15 of 16. */
+    private static final int SAMPLES = 4;
+
+    /** How long a node has for the answer to an audit, if the period is long enough. */
+    private static final long ANSWER_MILLIS = Duration.ofMinutes(10).toMillis();
+
+    @Option(
+            names = "--price",
+            paramLabel = "ATN",
+            description = "For one shard and one period (default: what its keepers ask).")
+    @Nullable
+    String price;
+
+    @Option(
+            names = "--bond",
+            paramLabel = "ATN",
+            description = "What a node locks for each shard (default: 1, or all it can earn if less).")
+    @Nullable
+    String bond;
+
+    @Option(
+            names = "--periods",
+            paramLabel = "N",
+            defaultValue = "28",
+            description = "How often nodes are asked and paid (default: ${DEFAULT-VALUE}).")
+    int periods;
+
+    @Option(
+            names = "--period",
+            paramLabel = "TIME",
+            defaultValue = "1d",
+            description = "In hours, days or years (default: ${DEFAULT-VALUE}).")
+    String period = "";
+
+    long periodMillis() {
+        return Parse.time("--period", period).toMillis();
+    }
+
+    AgreementTerms terms(Session session, AgreementGroup group, long periodMillis) {
+        int shards = group.kept().size();
+        Amount pay = price == null
+                ? asked(session, group, periodMillis)
+                : Parse.amount(price).share(shards, 1);
+        return new AgreementTerms(
+                group.kept(),
+                group.places(),
+                pay,
+                bond == null
+                        ? Amount.ofTokens(shards).min(pay.share(periods, 1))
+                        : Parse.amount(bond).share(shards, 1),
+                periods,
+                periodMillis,
+                SAMPLES,
+                Math.min(ANSWER_MILLIS, periodMillis / 2));
+    }
+
+    /** What keepers take for a place and a period. */
+    private static Amount asked(Session session, AgreementGroup group, long periodMillis) {
+        var prices = new HashMap<String, Amount>();
+        ProviderCommands.nodes(session)
+                .forEach(node ->
+                        ProviderCommands.storage(node).ifPresent(offer -> prices.put(node.getId(), offer.price())));
+        SpreadBlob first = group.blobs().get(0);
+        List<Amount> asked = first.getKeepersList().stream()
+                .map(keeper -> prices.getOrDefault(keeper.getNode(), Amount.ZERO))
+                .toList();
+        long chunks = group.kept().stream().mapToLong(KeptBlob::chunks).sum();
+        Amount price = AgreementTerms.price(AgreementTerms.fair(asked, first.getData()), chunks, periodMillis);
+        if (price.isZero()) {
+            throw CliException.users(
+                    "PRICE_MISSING",
+                    "enough of those who keep the blob ask for nothing",
+                    "say what you pay with --price");
+        }
+        return price;
+    }
+}

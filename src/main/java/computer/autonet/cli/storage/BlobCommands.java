@@ -1,0 +1,463 @@
+package computer.autonet.cli.storage;
+
+import computer.autonet.base.Amount;
+import computer.autonet.base.BlobId;
+import computer.autonet.base.Bytes;
+import computer.autonet.base.Identity;
+import computer.autonet.base.Kind;
+import computer.autonet.base.ProcessId;
+import computer.autonet.cli.common.CliContext;
+import computer.autonet.cli.common.CliException;
+import computer.autonet.cli.common.FileIds;
+import computer.autonet.cli.common.GatewayOptions;
+import computer.autonet.cli.common.KeystoreOptions;
+import computer.autonet.cli.common.OutputFile;
+import computer.autonet.cli.common.OutputOptions;
+import computer.autonet.cli.common.Parse;
+import computer.autonet.cli.common.Report;
+import computer.autonet.cli.common.Session;
+import computer.autonet.cli.common.SignerOptions;
+import computer.autonet.codec.Ids;
+import computer.autonet.protocol.agreement.AgreementTerms;
+import computer.autonet.protocol.crypto.SigningKey;
+import computer.autonet.protocol.storage.Policy;
+import computer.autonet.v1.ListBlobsRequest;
+import computer.autonet.v1.RepairBlobRequest;
+import computer.autonet.v1.SpreadBlob;
+import computer.autonet.v1.StatBlobRequest;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiFunction;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** {@code autonet blob}: uploads, downloads and manages stored files. */
+@Command(
+        name = "blob",
+        addMethodSubcommands = false,
+        mixinStandardHelpOptions = true,
+        description = {
+            "Have nodes keep files for you, and get them back.",
+            "A blob is named by the SHA-256 of its bytes, or by the same as a CID."
+        })
+public final class BlobCommands implements Runnable {
+    private final CliContext equipment;
+
+    @Spec
+    CommandSpec spec = CommandSpec.create();
+
+    public BlobCommands(CliContext equipment) {
+        this.equipment = equipment;
+    }
+
+    @Override
+    public void run() {
+        throw new ParameterException(
+                spec.commandLine(), "give a command: put, get, export, stat, list, pin, pay, delete or repair");
+    }
+
+    @Command(
+            name = "pay",
+            mixinStandardHelpOptions = true,
+            description = {
+                "Pay the nodes that keep blobs, as long as they show that they have them.",
+                "What all periods cost is locked, and what was not earned returns.",
+                "Blobs whose shards are on the same nodes share an agreement, so these answer once for all of them."
+            },
+            footer = "Example: autonet blob pay HEX --as alice --price 0.01 --periods 365 --period 1d")
+    int pay(
+            @Mixin OutputOptions output,
+            @Mixin GatewayOptions gateway,
+            @Mixin SignerOptions signer,
+            @Parameters(paramLabel = "ID", arity = "1..*", description = "The blobs.") List<String> blobs,
+            @Mixin AgreementOptions offer,
+            @Option(
+                            names = "--project",
+                            paramLabel = "PROJECT",
+                            description = "A project of yours whose escrow pays; default: you do.")
+                    @Nullable
+                    String project) {
+        List<BlobId> ids = blobs.stream().map(Parse::blob).distinct().toList();
+        long periodMillis = offer.periodMillis();
+        try (Session session = gateway.open(equipment.connector())) {
+            BlobOwner who = owner(session, signer);
+            var payer = new Payer(
+                    session,
+                    who.key(),
+                    Optional.ofNullable(project).map(named -> session.process(Kind.PROJECT, named)));
+            List<Report> rows = new ArrayList<>();
+            Amount locked = Amount.ZERO;
+            for (AgreementGroup group :
+                    AgreementGroup.of(ids.stream().map(id -> known(session, id)).toList())) {
+                int shards = group.kept().size();
+                AgreementTerms terms = offer.terms(session, group, periodMillis);
+                long until = terms.endMillis(who.network().nowMillis());
+                ProcessId agreement = who.agree(payer, group, terms, until);
+                // Those after it may fail.
+                output.progress("agreement " + agreement + " pays for " + Report.count(shards, "blob"));
+                locked = locked.plus(terms.whole());
+                group.blobs()
+                        .forEach(blob -> rows.add(new Report()
+                                .with("blob", new BlobId(Ids.hash(blob.getId())))
+                                .with("agreement", agreement)
+                                .with("pays", terms.price())
+                                .with("until", Instant.ofEpochMilli(until))));
+            }
+            output.print(new Report().with("locked", locked).with("blobs", rows));
+        }
+        return 0;
+    }
+
+    private BlobOwner owner(Session session, SignerOptions signer) {
+        return BlobOwner.of(session, signer.key(equipment.keyFiles()));
+    }
+
+    @Command(
+            name = "put",
+            mixinStandardHelpOptions = true,
+            description = {
+                "Have a file spread over nodes.",
+                "With --policy K+M it is cut into K+M shards, of which any K give it back.",
+                "If it is broken off, the same command sends only what the node does not have yet.",
+                "If --gateway names several with commas and one ends meanwhile, all is sent to the next."
+            },
+            footer = "Example: autonet blob put model.bin --as alice --policy 4+1 --keep 30d")
+    int put(
+            @Mixin OutputOptions output,
+            @Mixin GatewayOptions gateway,
+            @Mixin SignerOptions signer,
+            @Parameters(paramLabel = "FILE", description = "What to store.") Path file,
+            @Option(
+                            names = "--policy",
+                            paramLabel = "K+M",
+                            description =
+                                    "Shards that are needed, and how many more there are (default: 1+1, two copies,"
+                                            + " of what is small or kept for less than a day; else 2+1, 4+1 or 10+4, as"
+                                            + " there are nodes).")
+                    @Nullable
+                    String policy,
+            @Option(
+                            names = "--small",
+                            paramLabel = "MIB",
+                            defaultValue = "1",
+                            description = "What has fewer MiB is small (default: ${DEFAULT-VALUE}).")
+                    int small,
+            @Option(
+                            names = "--keep",
+                            paramLabel = "TIME",
+                            defaultValue = "30d",
+                            description = "For how long, in hours, days or years (default: ${DEFAULT-VALUE}).")
+                    String keep,
+            @Option(
+                            names = "--encrypt-to",
+                            paramLabel = "OWNER",
+                            description = "Only these can read it: names in the keystore or addresses, each with a"
+                                    + " registered encryption key.")
+                    @Nullable
+                    List<String> readers) {
+        Parse.readable(file);
+        Optional<Policy> wanted = Optional.ofNullable(policy).map(Parse::policy);
+        Duration time = Parse.time("--keep", keep);
+        BiFunction<Session, Long, Policy> spread = (session, size) -> wanted.orElseGet(() -> Policy.usual(
+                size, time, (long) small << 20, ProviderCommands.nodes(session).count()));
+        try {
+            if (readers == null || readers.isEmpty()) {
+                output.print(put(output, gateway, signer, file, spread, time));
+                return 0;
+            }
+            List<Bytes> keys = keys(gateway, signer, readers);
+            Path sealed = Files.createTempFile("autonet-", ".sealed");
+            try {
+                EncryptedFiles.seal(file, sealed, keys, equipment.compression());
+                output.print(put(output, gateway, signer, sealed, spread, time)
+                        .with("encrypted to", Report.count(keys.size(), "reader")));
+            } finally {
+                Files.delete(sealed);
+            }
+        } catch (IOException e) {
+            throw CliException.users("FILE_UNREADABLE", file + " cannot be read (" + e + ")", "name another file");
+        }
+        return 0;
+    }
+
+    private List<Bytes> keys(GatewayOptions gateway, SignerOptions signer, List<String> readers) {
+        try (Session session = gateway.open(equipment.connector())) {
+            return readers.stream()
+                    .map(reader -> EncryptedFiles.key(session, signer.owner(equipment.keyFiles(), reader)))
+                    .toList();
+        }
+    }
+
+    private Report put(
+            OutputOptions output,
+            GatewayOptions gateway,
+            SignerOptions signer,
+            Path file,
+            BiFunction<Session, Long, Policy> spread,
+            Duration time)
+            throws IOException {
+        BlobId id = FileIds.of(file);
+        long size = Files.size(file);
+        SigningKey key = signer.key(equipment.keyFiles());
+        return FileTransfer.run(gateway, equipment.connector(), output, (session, transfer) -> {
+            Bytes signed = BlobOwner.of(session, key).keep(id, size, spread.apply(session, size), time);
+            return BlobReport.of(transfer.put(id, file, size, signed).getSpread());
+        });
+    }
+
+    @Command(
+            name = "get",
+            mixinStandardHelpOptions = true,
+            description = {
+                "Fetch a blob; its hash is checked.",
+                "A transfer that was broken off goes on where it ended, if the same --out is given;",
+                "if --gateway names several with commas and one ends, it does so by itself at the next."
+            },
+            footer = {
+                "Example: autonet blob get HEX --out model.safetensors",
+                "         autonet blob get HEX --layer model.layers.3 --out layer.safetensors",
+                "         autonet blob get HEX --base old.safetensors --out new.safetensors"
+            })
+    int get(
+            @Mixin OutputOptions output,
+            @Mixin GatewayOptions gateway,
+            @Parameters(paramLabel = "ID", description = "The blob.") String blob,
+            @Mixin KeystoreOptions keystore,
+            @Option(names = "--out", required = true, paramLabel = "FILE", description = "Where to write it.") Path out,
+            @Option(
+                            names = "--open-as",
+                            paramLabel = "NAME",
+                            description = "Decrypt it with this identity's key, if it is encrypted.")
+                    @Nullable
+                    String reader,
+            @Option(
+                            names = "--layer",
+                            paramLabel = "NAME",
+                            description = "Of a model in the safetensors format only this tensor, or all whose names"
+                                    + " go on after a dot. Nobody can check it without the rest: name a node that you"
+                                    + " trust with --gateway.")
+                    @Nullable
+                    String layer,
+            @Option(
+                            names = "--base",
+                            paramLabel = "FILE",
+                            description = "A similar file, such as the model that this one was trained from: only what"
+                                    + " differs is fetched.")
+                    @Nullable
+                    Path base) {
+        BlobId id = Parse.blob(blob);
+        if (layer != null && (base != null || reader != null)) {
+            throw new ParameterException(spec.commandLine(), "give --layer without --base and --open-as");
+        }
+        if (base != null) {
+            Parse.readable(base);
+        }
+        try {
+            Report got = OutputFile.write(out, file -> {
+                Report fetched = FileTransfer.run(gateway, equipment.connector(), output, (session, transfer) -> {
+                    Report report = new Report().with("blob", id);
+                    if (layer != null) {
+                        report.with("tensors", transfer.layer(id, layer, file));
+                    } else {
+                        report.with("bytes", transfer.get(id, file, base));
+                    }
+                    return report.with("fetched bytes", transfer.movedBytes()).with("file", out);
+                });
+                if (reader != null) {
+                    try (Session session = gateway.open(equipment.connector())) {
+                        EncryptedFiles.open(
+                                session, keystore.signer(equipment.keyFiles(), reader), file, equipment.compression());
+                    }
+                } else if (layer == null && EncryptedFiles.isSealed(file)) {
+                    fetched.with("encrypted", "--open-as NAME decrypts it for whom it is written to");
+                }
+                return fetched;
+            });
+            output.print(got, out);
+        } catch (IOException e) {
+            throw CliException.users(
+                    "FILE_NOT_WRITTEN", out + " cannot be written (" + e + ")", "choose another --out");
+        }
+        return 0;
+    }
+
+    @Command(
+            name = "export",
+            mixinStandardHelpOptions = true,
+            description = {
+                "Write a blob as an archive that IPFS imports (CARv1).",
+                "Its root is the CID that ipfs add --cid-version 1 gives the same file."
+            },
+            footer = "Example: autonet blob export HEX --car model.car")
+    int export(
+            @Mixin OutputOptions output,
+            @Mixin GatewayOptions gateway,
+            @Parameters(paramLabel = "ID", description = "The blob.") String blob,
+            @Option(names = "--car", required = true, paramLabel = "FILE", description = "Where to write it.")
+                    Path car) {
+        BlobId id = Parse.blob(blob);
+        try {
+            Report exported = OutputFile.write(car, file -> {
+                Path plain = file.resolveSibling(file.getFileName() + ".blob");
+                Path unfinished = file.resolveSibling(file.getFileName() + ".part");
+                long size = FileTransfer.run(
+                        gateway, equipment.connector(), output, (session, transfer) -> transfer.get(id, plain));
+                String root = CarFile.write(plain, unfinished);
+                Files.move(unfinished, file, StandardCopyOption.REPLACE_EXISTING);
+                Files.delete(plain);
+                return BlobReport.archived(id, root, size, car);
+            });
+            output.print(exported, car);
+        } catch (IOException e) {
+            throw CliException.users(
+                    "FILE_NOT_WRITTEN", car + " cannot be written (" + e + ")", "choose another --car");
+        }
+        return 0;
+    }
+
+    @Command(
+            name = "stat",
+            mixinStandardHelpOptions = true,
+            description = "Show who keeps which shard of a blob, for whom and until when.",
+            footer = "Example: autonet blob stat HEX")
+    int stat(
+            @Mixin OutputOptions output,
+            @Mixin GatewayOptions gateway,
+            @Parameters(paramLabel = "ID", description = "The blob.") String blob) {
+        BlobId id = Parse.blob(blob);
+        try (Session session = gateway.open(equipment.connector())) {
+            output.print(BlobReport.of(known(session, id)));
+        }
+        return 0;
+    }
+
+    private static SpreadBlob known(Session session, BlobId id) {
+        return session
+                .await(session.gateway()
+                        .statBlob(StatBlobRequest.newBuilder()
+                                .setId(Ids.bytes(id.hash()))
+                                .build()))
+                .getBlobsList()
+                .stream()
+                .findFirst()
+                .orElseThrow(() -> CliException.users(
+                        "NO_SUCH_BLOB",
+                        "no node keeps blob " + id + " as shards",
+                        "check the id; what rounds store is kept whole, and only blob get finds it"));
+    }
+
+    @Command(
+            name = "list",
+            mixinStandardHelpOptions = true,
+            description = "List what an identity has had spread over nodes.",
+            footer = "Example: autonet blob list --as alice")
+    int list(@Mixin OutputOptions output, @Mixin GatewayOptions gateway, @Mixin SignerOptions signer) {
+        Identity owner = signer.key(equipment.keyFiles()).identity();
+        try (Session session = gateway.open(equipment.connector())) {
+            List<Report> rows = session
+                    .await(session.gateway()
+                            .listBlobs(ListBlobsRequest.newBuilder()
+                                    .setOwner(Ids.bytes(owner.address()))
+                                    .build()))
+                    .getBlobsList()
+                    .stream()
+                    .map(blob -> BlobReport.row(blob, owner))
+                    .toList();
+            output.print(new Report().with("owner", owner).with("blobs", rows));
+        }
+        return 0;
+    }
+
+    @Command(
+            name = "pin",
+            mixinStandardHelpOptions = true,
+            description = {
+                "Have a blob kept for so long from now on.",
+                "That of somebody else is then kept for you, too."
+            },
+            footer = "Example: autonet blob pin HEX --as alice --keep 1y")
+    int pin(
+            @Mixin OutputOptions output,
+            @Mixin GatewayOptions gateway,
+            @Mixin SignerOptions signer,
+            @Parameters(paramLabel = "ID", description = "The blob.") String blob,
+            @Option(
+                            names = "--keep",
+                            paramLabel = "TIME",
+                            defaultValue = "30d",
+                            description = "For how long, in hours, days or years (default: ${DEFAULT-VALUE}).")
+                    String keep) {
+        BlobId id = Parse.blob(blob);
+        Duration time = Parse.time("--keep", keep);
+        try (Session session = gateway.open(equipment.connector())) {
+            SpreadBlob there = known(session, id);
+            BlobOwner who = owner(session, signer);
+            Bytes signed = who.keep(id, there.getSize(), AgreementGroup.policy(there), time);
+            output.print(BlobReport.of(who.prolong(signed)));
+        }
+        return 0;
+    }
+
+    @Command(
+            name = "delete",
+            mixinStandardHelpOptions = true,
+            description = {
+                "Say that you do not need a blob any more.",
+                "Nodes delete it when nobody else wants it kept; one that is away does so when it is back."
+            },
+            footer = "Example: autonet blob delete HEX --as alice")
+    int delete(
+            @Mixin OutputOptions output,
+            @Mixin GatewayOptions gateway,
+            @Mixin SignerOptions signer,
+            @Parameters(paramLabel = "ID", description = "The blob.") String blob) {
+        BlobId id = Parse.blob(blob);
+        try (Session session = gateway.open(equipment.connector())) {
+            BlobOwner who = owner(session, signer);
+            if (!who.claims(known(session, id))) {
+                throw CliException.users(
+                        "NO_SUCH_BLOB", "blob " + id + " is not kept for " + signer.name(), "see 'autonet blob list'");
+            }
+            who.release(id);
+            output.print(
+                    new Report().with("blob", id).with("released by", who.key().identity()));
+        }
+        return 0;
+    }
+
+    @Command(
+            name = "repair",
+            mixinStandardHelpOptions = true,
+            description = {
+                "Have the lost shards of a blob made anew.",
+                "Nodes do so by themselves; this does not wait for them."
+            },
+            footer = "Example: autonet blob repair HEX")
+    int repair(
+            @Mixin OutputOptions output,
+            @Mixin GatewayOptions gateway,
+            @Parameters(paramLabel = "ID", description = "The blob.") String blob) {
+        BlobId id = Parse.blob(blob);
+        try (Session session = gateway.open(equipment.connector())) {
+            var unused = known(session, id);
+            var request =
+                    RepairBlobRequest.newBuilder().setId(Ids.bytes(id.hash())).build();
+            output.print(BlobReport.of(
+                    session.await(session.gateway().repairBlob(request)).getBlobs(0)));
+        }
+        return 0;
+    }
+}

@@ -1,0 +1,81 @@
+package computer.autonet.cli.storage;
+
+import computer.autonet.base.BlobId;
+import computer.autonet.base.Bytes;
+import computer.autonet.base.ProcessId;
+import computer.autonet.cli.common.Session;
+import computer.autonet.client.NetworkInfo;
+import computer.autonet.codec.Ids;
+import computer.autonet.codec.StorageCodec;
+import computer.autonet.codec.StorageCodec.Wish;
+import computer.autonet.protocol.agreement.AgreementTerms;
+import computer.autonet.protocol.crypto.SigningKey;
+import computer.autonet.protocol.storage.Policy;
+import computer.autonet.v1.ProlongBlobRequest;
+import computer.autonet.v1.ReleaseBlobRequest;
+import computer.autonet.v1.SpreadBlob;
+import java.time.Duration;
+
+/**
+ * Signs an owner's requests to store or release blobs.
+ *
+ * @param network in which, and at whose time, it signs
+ */
+record BlobOwner(Session session, SigningKey key, NetworkInfo network) {
+    static BlobOwner of(Session session, SigningKey key) {
+        return new BlobOwner(session, key, session.await(session.client().network()));
+    }
+
+    /** The signed wish that a blob be kept for so long from now on. */
+    Bytes keep(BlobId blob, long size, Policy policy, Duration time) {
+        return sign(Wish.spread(blob, size, policy, network.nowMillis() + time.toMillis()));
+    }
+
+    private Bytes sign(Wish wish) {
+        return StorageCodec.sign(key, network.id(), wish, network.nowMillis());
+    }
+
+    /** Tells the keepers of a blob a signed wish. */
+    SpreadBlob prolong(Bytes signed) {
+        return session.await(session.gateway()
+                        .prolongBlob(ProlongBlobRequest.newBuilder()
+                                .setKeep(Ids.bytes(signed))
+                                .build()))
+                .getBlob();
+    }
+
+    /** Founds an agreement of which the keepers of its blobs know. */
+    ProcessId agree(Payer payer, AgreementGroup group, AgreementTerms terms, long untilMillis) {
+        ProcessId agreement = payer.found(terms);
+        try {
+            for (SpreadBlob blob : group.blobs()) {
+                Wish wish = Wish.spread(
+                                new BlobId(Ids.hash(blob.getId())),
+                                blob.getSize(),
+                                AgreementGroup.policy(blob),
+                                untilMillis + terms.periodMillis())
+                        .paidBy(agreement.hash());
+                var unused = prolong(sign(wish));
+            }
+        } catch (RuntimeException e) {
+            // Nobody would ever earn what is locked.
+            payer.end(agreement);
+            throw e;
+        }
+        return agreement;
+    }
+
+    boolean claims(SpreadBlob blob) {
+        return blob.getClaimsList().stream()
+                .anyMatch(claim ->
+                        Ids.hash(claim.getOwner()).equals(key.identity().address()));
+    }
+
+    void release(BlobId blob) {
+        Bytes signed = StorageCodec.signRelease(key, network.id(), blob, network.nowMillis());
+        var unused = session.await(session.gateway()
+                .releaseBlob(ReleaseBlobRequest.newBuilder()
+                        .setRelease(Ids.bytes(signed))
+                        .build()));
+    }
+}

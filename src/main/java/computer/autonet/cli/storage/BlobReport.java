@@ -1,0 +1,89 @@
+package computer.autonet.cli.storage;
+
+import computer.autonet.base.BlobId;
+import computer.autonet.base.Cid;
+import computer.autonet.base.Hash;
+import computer.autonet.base.Identity;
+import computer.autonet.cli.common.Report;
+import computer.autonet.codec.Ids;
+import computer.autonet.v1.SpreadBlob;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/** Formats the status of erasure-coded blobs for display. */
+final class BlobReport {
+    /** BLOB-09: what a CID names that is the blob's own, and not that of a list of blocks. */
+    private static final String RAW = "raw bytes";
+
+    private BlobReport() {}
+
+    /** Who keeps which shard, for whom and until when. */
+    static Report of(SpreadBlob blob) {
+        var id = new BlobId(Ids.hash(blob.getId()));
+        Map<Integer, List<SpreadBlob.Keeper>> shards = shards(blob);
+        return new Report()
+                .with("blob", id)
+                .with("cid", Cid.of(id))
+                .with("cid kind", RAW)
+                .with("bytes", blob.getSize())
+                .with("stored bytes", blob.getStored())
+                .with("policy", blob.getData() + "+" + blob.getParity())
+                .with("shards", shards.size() + " of " + (blob.getData() + blob.getParity()))
+                .with("survives", "the loss of " + Report.count(blob.getSurvives(), "node"))
+                .with(
+                        "claims",
+                        blob.getClaimsList().stream()
+                                .map(claim -> new Report()
+                                        .with("owner", new Identity(Ids.hash(claim.getOwner())))
+                                        .with("until", Instant.ofEpochMilli(claim.getUntilMillis())))
+                                .toList())
+                .with(
+                        "keepers",
+                        blob.getKeepersList().stream()
+                                .sorted(Comparator.comparing(SpreadBlob.Keeper::getShard))
+                                .map(keeper -> new Report()
+                                        .with("shard", keeper.getShard())
+                                        .with("node", keeper.getNode())
+                                        .with("address", keeper.getAddress()))
+                                .toList());
+    }
+
+    /** Its line in the list of one owner's blobs. */
+    static Report row(SpreadBlob blob, Identity owner) {
+        return new Report()
+                // Whole, so that it can be given to other commands.
+                .with("blob", new BlobId(Ids.hash(blob.getId())).toString())
+                .with("bytes", blob.getSize())
+                .with("policy", blob.getData() + "+" + blob.getParity())
+                .with("shards", shards(blob).size())
+                .with("until", until(blob, owner.address()));
+    }
+
+    /** @param root the CID of the archive's root */
+    static Report archived(BlobId id, String root, long size, Path car) {
+        return new Report()
+                .with("blob", id)
+                .with("root", root)
+                .with("root kind", root.equals(Cid.of(id)) ? RAW : "UnixFS root")
+                .with("bytes", size)
+                .with("file", car);
+    }
+
+    private static Instant until(SpreadBlob blob, Hash owner) {
+        return blob.getClaimsList().stream()
+                .filter(claim -> Ids.hash(claim.getOwner()).equals(owner))
+                .map(claim -> Instant.ofEpochMilli(claim.getUntilMillis()))
+                .findFirst()
+                .orElse(Instant.EPOCH);
+    }
+
+    private static Map<Integer, List<SpreadBlob.Keeper>> shards(SpreadBlob blob) {
+        return blob.getKeepersList().stream()
+                .collect(Collectors.groupingBy(SpreadBlob.Keeper::getShard, TreeMap::new, Collectors.toList()));
+    }
+}

@@ -1,0 +1,80 @@
+package computer.autonet.cli.storage;
+
+import computer.autonet.base.Bytes;
+import computer.autonet.base.Hash;
+import computer.autonet.cli.common.CliException;
+import computer.autonet.cli.common.Program;
+import computer.autonet.cli.common.Session;
+import computer.autonet.client.Readers;
+import computer.autonet.client.SealedContent;
+import computer.autonet.port.storage.Compression;
+import computer.autonet.protocol.crypto.SigningKey;
+import java.io.BufferedInputStream;
+import java.io.BufferedOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.List;
+
+/** Encrypts files to named recipients, and decrypts them. */
+public final class EncryptedFiles {
+    private EncryptedFiles() {}
+
+    /** The key that a file is encrypted to now. */
+    public static Bytes key(Session session, Hash owner) {
+        return session.await(Readers.key(session.client(), owner))
+                .orElseThrow(() -> CliException.users(
+                        "KEY_MISSING",
+                        owner + " has no registered encryption key",
+                        "let its owner run " + Program.called() + " key register --use encryption"));
+    }
+
+    static void seal(Path plain, Path sealed, List<Bytes> readers, Compression compression) throws IOException {
+        // Nobody else on this machine may read it.
+        Path packed = Files.createTempFile("autonet-", ".packed");
+        try {
+            Path content = PackedFile.pack(plain, packed, compression) ? packed : plain;
+            try (InputStream in = new BufferedInputStream(Files.newInputStream(content));
+                    OutputStream out = new BufferedOutputStream(Files.newOutputStream(sealed))) {
+                SealedContent.seal(in, out, readers);
+            }
+        } finally {
+            Files.deleteIfExists(packed);
+        }
+    }
+
+    static boolean isSealed(Path file) throws IOException {
+        try (InputStream in = Files.newInputStream(file)) {
+            return SealedContent.isSealed(in);
+        }
+    }
+
+    /** Decrypts a file in its place, with any key that the reader ever had for this; one that is not encrypted stays as it is. */
+    static void open(Session session, SigningKey reader, Path file, Compression compression) throws IOException {
+        if (!isSealed(file)) {
+            return;
+        }
+        var keys = session.await(Readers.own(session.client(), reader));
+        Path plain = file.resolveSibling(file.getFileName() + ".open");
+        try {
+            boolean opened;
+            try (InputStream in = new BufferedInputStream(Files.newInputStream(file));
+                    OutputStream out = new BufferedOutputStream(Files.newOutputStream(plain))) {
+                opened = SealedContent.open(in, out, SealedContent.with(keys));
+            }
+            if (!opened) {
+                throw CliException.users(
+                        "NOT_A_READER",
+                        file + " is encrypted, and not to " + reader.identity().brief(),
+                        "name a reader's key with --open-as");
+            }
+            PackedFile.unpack(plain, compression);
+            Files.move(plain, file, StandardCopyOption.REPLACE_EXISTING);
+        } finally {
+            Files.deleteIfExists(plain);
+        }
+    }
+}

@@ -1,0 +1,165 @@
+package computer.autonet.cli.training;
+
+import computer.autonet.base.BlobId;
+import computer.autonet.base.Kind;
+import computer.autonet.base.ProcessId;
+import computer.autonet.cli.common.CliContext;
+import computer.autonet.cli.common.CliException;
+import computer.autonet.cli.common.GatewayOptions;
+import computer.autonet.cli.common.OutputFile;
+import computer.autonet.cli.common.OutputOptions;
+import computer.autonet.cli.common.Parse;
+import computer.autonet.cli.common.Report;
+import computer.autonet.cli.common.Session;
+import computer.autonet.cli.storage.FileTransfer;
+import computer.autonet.codec.Ids;
+import computer.autonet.v1.GetModelRequest;
+import computer.autonet.v1.ListModelsRequest;
+import computer.autonet.v1.Model;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** {@code autonet model}: lists and downloads published models. */
+@Command(
+        name = "model",
+        addMethodSubcommands = false,
+        mixinStandardHelpOptions = true,
+        description = "List and fetch published models.")
+public final class ModelCommands implements Runnable {
+    private final CliContext equipment;
+
+    @Spec
+    CommandSpec spec;
+
+    public ModelCommands(CliContext equipment) {
+        this.equipment = equipment;
+        this.spec = CommandSpec.create();
+    }
+
+    @Override
+    public void run() {
+        throw new ParameterException(spec.commandLine(), "give a command: list or get");
+    }
+
+    @Command(
+            name = "list",
+            mixinStandardHelpOptions = true,
+            description = "List the models that a project has published.",
+            footer = "Example: autonet model list HEX")
+    int list(
+            @Mixin OutputOptions output,
+            @Mixin GatewayOptions gateway,
+            @Parameters(paramLabel = "PROJECT", description = "The project.") String project) {
+        try (Session session = gateway.open(equipment.connector())) {
+            ProcessId id = session.process(Kind.PROJECT, project);
+            List<Report> rows = session
+                    .await(session.gateway()
+                            .listModels(ListModelsRequest.newBuilder()
+                                    .setProject(Ids.toProto(id))
+                                    .build()))
+                    .getModelsList()
+                    .stream()
+                    .map(ModelCommands::report)
+                    .toList();
+            output.print(new Report().with("project", id).with("models", rows));
+        }
+        return 0;
+    }
+
+    static Report report(Model model) {
+        return new Report()
+                .with("round", model.getRound())
+                .with("model", new BlobId(Ids.hash(model.getId())))
+                .with(
+                        "shape",
+                        model.getRecipe().getModel() + " " + model.getRecipe().getRows() + "x"
+                                + model.getRecipe().getCols() + " -> "
+                                + model.getRecipe().getClasses());
+    }
+
+    @Command(
+            name = "get",
+            mixinStandardHelpOptions = true,
+            description = {
+                "Fetch a published model's parameters; its hash is checked.",
+                "The file is in canonical form: docs/spec/learning.md."
+            },
+            footer = {
+                "Example: autonet model get HEX --round 3 --out model.bin",
+                "         autonet model get HEX --base model.bin --out latest.bin",
+                "         autonet model get HEX --layer output --out output.bin"
+            })
+    int get(
+            @Mixin OutputOptions output,
+            @Mixin GatewayOptions gateway,
+            @Parameters(paramLabel = "PROJECT", description = "The project.") String project,
+            @Option(
+                            names = "--round",
+                            paramLabel = "N",
+                            defaultValue = "0",
+                            description = "0, the default, is the latest.")
+                    int round,
+            @Option(
+                            names = "--layer",
+                            paramLabel = "NAME",
+                            description = "Fetch only this layer, in the same form: hidden, output, or of a cnn also"
+                                    + " filters-1 and filters-2. Nobody can check it without the rest: name a node that"
+                                    + " you trust with --gateway.")
+                    @Nullable
+                    String layer,
+            @Option(
+                            names = "--base",
+                            paramLabel = "FILE",
+                            description =
+                                    "An earlier model of the project: only parts of 256 KiB that differ are fetched.")
+                    @Nullable
+                    Path base,
+            @Option(names = "--out", required = true, paramLabel = "FILE", description = "Where to write it.")
+                    Path out) {
+        if (layer != null && base != null) {
+            throw new ParameterException(spec.commandLine(), "give --layer or --base");
+        }
+        if (base != null) {
+            Parse.readable(base);
+        }
+        Model model = model(gateway, project, round);
+        try {
+            Report got = OutputFile.write(
+                    out,
+                    file -> FileTransfer.run(gateway, equipment.connector(), output, (session, transfer) -> {
+                        long size = layer == null
+                                ? transfer.get(new BlobId(Ids.hash(model.getId())), file, base)
+                                : transfer.layer(model, layer, file);
+                        return report(model)
+                                .with("bytes", size)
+                                .with("fetched bytes", transfer.movedBytes())
+                                .with("file", out);
+                    }));
+            output.print(got, out);
+        } catch (IOException e) {
+            throw CliException.users(
+                    "FILE_NOT_WRITTEN", out + " cannot be written (" + e + ")", "choose another --out");
+        }
+        return 0;
+    }
+
+    private Model model(GatewayOptions gateway, String project, int round) {
+        try (Session session = gateway.open(equipment.connector())) {
+            return session.await(session.gateway()
+                            .getModel(GetModelRequest.newBuilder()
+                                    .setProject(Ids.toProto(session.process(Kind.PROJECT, project)))
+                                    .setRound(round)
+                                    .build()))
+                    .getModel();
+        }
+    }
+}

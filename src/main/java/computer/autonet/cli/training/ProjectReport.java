@@ -1,0 +1,187 @@
+package computer.autonet.cli.training;
+
+import computer.autonet.base.Amount;
+import computer.autonet.base.Identity;
+import computer.autonet.base.ProcessId;
+import computer.autonet.cli.common.Report;
+import computer.autonet.protocol.law.Law;
+import computer.autonet.protocol.law.Unit;
+import computer.autonet.protocol.project.ProjectState;
+import computer.autonet.protocol.project.ProjectTerms;
+import computer.autonet.protocol.project.RoundSummary;
+import computer.autonet.protocol.project.Stage;
+import computer.autonet.protocol.role.Role;
+import computer.autonet.protocol.task.VoidReason;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Formats a project's state for display. */
+final class ProjectReport {
+    private ProjectReport() {}
+
+    /** A project as one of many; its id is whole, since a worker wants it so. */
+    static Report line(ProcessId id, ProjectState.Founded state, Law law) {
+        return new Report()
+                .with("project", id.toString())
+                .with("name", state.terms().name())
+                .with(
+                        "round",
+                        Math.min(state.round(), state.terms().rounds()) + " of "
+                                + state.terms().rounds())
+                .with("published", state.models().size())
+                .with("training", training(state.terms()))
+                .with("test sets", state.terms().truths())
+                .with("stage", stage(state, law));
+    }
+
+    static Report of(ProcessId id, ProjectState.Founded state, Amount escrow, Law law) {
+        var terms = state.terms();
+        var recipe = terms.recipe();
+        List<Report> members = new ArrayList<>();
+        state.roster()
+                .forEach((key, member) -> members.add(new Report()
+                        .with("role", key.role().label())
+                        .with("identity", key.identity())
+                        .with("stake", member.stake())
+                        .with("earned", member.earned())
+                        .with("charged", member.charged())
+                        .with("leaving", member.leaving())));
+        return new Report()
+                .with("project", id)
+                .with("name", terms.name())
+                .with("owner", state.owner())
+                .with("stage", stage(state, law))
+                .with("round", Math.min(state.round(), terms.rounds()) + " of " + terms.rounds())
+                .with("attempt", state.attempt())
+                .with("published", state.models().size())
+                .with("reward", terms.reward())
+                .with("pay", pay(terms))
+                .with("escrow", escrow)
+                .with("model", recipe.model() + " " + recipe.rows() + "x" + recipe.cols() + " -> " + recipe.classes())
+                .with("data", data(state))
+                .with("truth", truth(terms))
+                .with("committee", CommitteeSecurity.of(terms.coordinators()))
+                .with("members", members)
+                .with(
+                        "rounds",
+                        state.summaries().stream().map(ProjectReport::round).toList());
+    }
+
+    /** REWARD-05, SCORE-09. */
+    private static String pay(ProjectTerms terms) {
+        return (terms.privateData() ? "at most " : Unit.SHARE.write(terms.workPay()) + " for work, ")
+                + Unit.SHARE.write(terms.usefulnessPay())
+                + " for what an update improves; that falls as the model converges, and the rest returns to the escrow";
+    }
+
+    /** {@link #data} in a word. */
+    private static String training(ProjectTerms terms) {
+        if (terms.privateData()) {
+            return "unchecked";
+        }
+        return terms.samples() == 0 ? "checked" : "spot-checked";
+    }
+
+    private static String data(ProjectState.Founded state) {
+        ProjectTerms terms = state.terms();
+        return data(terms.privateData(), terms.weight(), terms.samples());
+    }
+
+    /** Whether committees can repeat what solvers did. */
+    static String data(boolean isPrivate, long weight, int samples) {
+        if (isPrivate) {
+            return "private, so nobody checks the training: it counts and earns " + Unit.SHARE.write(weight);
+        }
+        return samples == 0
+                ? "public to committees, which repeat each training"
+                : "public to committees, which repeat " + Report.count(samples, "segment") + " of each training";
+    }
+
+    static String truth(ProjectTerms terms) {
+        return truth(terms.truths());
+    }
+
+    /** Who says what a good model is. */
+    static String truth(int truths) {
+        return truths == 1
+                ? "one party's held-out set judges each round"
+                : "held-out sets of " + truths + " proposers judge each round";
+    }
+
+    static Report round(RoundSummary summary) {
+        return new Report()
+                .with("round", summary.round())
+                .with("attempt", summary.attempt())
+                .with("result", summary.voided().map(VoidReason::outcome).orElse("published"))
+                .withCode("void", summary.voided())
+                .with("accepted", summary.accepted().size())
+                .with("not averaged", summary.unaveraged().size())
+                .with("rejected", summary.rejected().size())
+                .with("silent", summary.silent().size())
+                .with("forged", summary.wrong().size())
+                .with("earned", summary.earned())
+                .with("task", summary.task())
+                .with("model", summary.model());
+    }
+
+    private static String stage(ProjectState.Founded state, Law law) {
+        Stage stage = state.stage();
+        if (stage instanceof Stage.Proposing proposing) {
+            return "waiting for proposer "
+                    + String.join(
+                            ", ",
+                            proposing.proposers().stream()
+                                    .filter(proposing::awaits)
+                                    .map(Identity::brief)
+                                    .toList());
+        }
+        if (stage instanceof Stage.Seeding) {
+            return "waiting for the beacon that draws solvers";
+        }
+        if (stage instanceof Stage.Drawing drawing) {
+            var invitation = drawing.invitation();
+            return "drawing solvers, " + invitation.accepted().size() + " of " + invitation.wanted() + " accepted";
+        }
+        if (stage instanceof Stage.Running running) {
+            if (running.vacancy().isPresent()) {
+                return "waiting for the beacon that draws coordinators";
+            }
+            return "task " + running.task() + " under way";
+        }
+        if (stage instanceof Stage.Averaging averaging) {
+            return "averaging the updates of " + averaging.task().task();
+        }
+        if (stage instanceof Stage.Paused paused) {
+            return "paused: " + paused.reason()
+                    + "; when that is fixed, its owner continues with project resume, or ends it"
+                    + " with project close";
+        }
+        if (stage instanceof Stage.Gathering gathering) {
+            return gathering.turns().isPresent()
+                    ? "waiting for the beacon that says who proposes when"
+                    : "waiting for " + missing(state, law);
+        }
+        if (stage instanceof Stage.Funding) {
+            return "setting the reward aside";
+        }
+        return state.models().size() < state.terms().rounds() ? "closed by its owner" : "complete";
+    }
+
+    /** Whom an attempt needs and the project does not have. */
+    private static String missing(ProjectState.Founded state, Law law) {
+        List<String> missing = new ArrayList<>();
+        for (Role role : Role.values()) {
+            int there = state.eligible(role, law).owners();
+            int wanted = switch (role) {
+                case SOLVER -> state.terms().solvers();
+                case COORDINATOR -> state.terms().coordinators();
+                case PROPOSER -> state.terms().truths();
+                case AGGREGATOR -> 1;
+            };
+            if (there < wanted) {
+                missing.add(role.label() + "s (" + there + " of " + wanted + ")");
+            }
+        }
+        return missing.isEmpty() ? "participants" : String.join(", ", missing);
+    }
+}

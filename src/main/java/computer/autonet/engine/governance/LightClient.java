@@ -1,0 +1,196 @@
+package computer.autonet.engine.governance;
+
+import computer.autonet.base.Bytes;
+import computer.autonet.base.Hash;
+import computer.autonet.base.Identity;
+import computer.autonet.protocol.committee.Certificate;
+import computer.autonet.protocol.committee.CommitteeState;
+import computer.autonet.protocol.committee.CommitteeState.Member;
+import computer.autonet.protocol.committee.LogHead;
+import computer.autonet.protocol.committee.SignedCertificate;
+import computer.autonet.protocol.crypto.Secp256k1Key;
+import java.math.BigInteger;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides which checkpoints from an untrusted node are genuine (CERT-12, CERT-15).
+ *
+ * <p>This is the skipping verification of Braithwaite et al., "A Tendermint Light Client" (2020), with a trust level of one third.
+ * The node can write any members and signatures into the committee's log, but not before the head that a trusted certificate's
+ * batch names. So the committee is taken from there. More than a third of it includes an honest member, whose signature vouches
+ * for a later certificate, and through the parents for all in between.
+ */
+final class LightClient {
+    /** Entries of the committee's log between the head that a batch names and its certificate: two weeks of a halt. */
+    private static final int REMEMBERED = 65_536;
+
+    /** What a certificate is good for. */
+    enum Standing {
+        /** Nothing: it is older than the connection and tells nothing new about the committee, or there is a problem. */
+        USELESS,
+        /** Its batch must agree with what the node shows, but may be the node's invention. */
+        UNPROVEN,
+        TRUSTED
+    }
+
+    /**
+     * Why the node cannot be followed any further.
+     *
+     * @param honest an honest node may show this, too
+     */
+    record Problem(String why, boolean honest) {}
+
+    /** The committee after an entry of its log. */
+    private record Seen(Hash entry, SortedMap<Identity, Member> members, long epoch) {}
+
+    /**
+     * Stakes under the addresses of chain keys.
+     *
+     * @param counting of those who count
+     * @param coming of these, and of those who will count in a later epoch
+     */
+    private record Stakes(Map<Bytes, BigInteger> counting, Map<Bytes, BigInteger> coming) {
+        static Stakes of(SortedMap<Identity, Member> members, long epoch) {
+            return new Stakes(
+                    of(members, member -> member.countsIn(epoch)),
+                    of(members, member -> member.countsIn(epoch) || member.present()));
+        }
+
+        private static Map<Bytes, BigInteger> of(SortedMap<Identity, Member> members, Predicate<Member> which) {
+            Map<Bytes, BigInteger> stakes = new HashMap<>();
+            members.values().stream()
+                    .filter(which)
+                    .forEach(member ->
+                            stakes.merge(member.chain(), member.stake().units(), BigInteger::add));
+            return Map.copyOf(stakes);
+        }
+
+        boolean vouchFor(SignedCertificate made) {
+            Hash id = made.certificate().id();
+            Set<Bytes> signers = made.signatures().values().stream()
+                    .flatMap(signature -> Secp256k1Key.signer(id, signature).stream())
+                    .collect(Collectors.toSet());
+            return exceedThird(signers, counting) || exceedThird(signers, coming);
+        }
+
+        private static boolean exceedThird(Set<Bytes> signers, Map<Bytes, BigInteger> stakes) {
+            BigInteger all = stakes.values().stream().reduce(BigInteger.ZERO, BigInteger::add);
+            BigInteger signed = signers.stream()
+                    .map(signer -> stakes.getOrDefault(signer, BigInteger.ZERO))
+                    .reduce(BigInteger.ZERO, BigInteger::add);
+            return signed.multiply(BigInteger.valueOf(3)).compareTo(all) > 0;
+        }
+    }
+
+    private final Optional<Hash> known;
+    private final TreeMap<Long, Seen> log = new TreeMap<>();
+    private Hash last = Certificate.NO_PARENT;
+    private @Nullable Stakes trusted;
+    private Optional<Problem> problem = Optional.empty();
+
+    /** @param known is trusted; without one, the first recent certificate is */
+    LightClient(Optional<Hash> known) {
+        this.known = known;
+    }
+
+    /** Takes the next entry of the committee's log, which follows the one before, with the state after it. */
+    void shown(long slot, Hash entry, CommitteeState state) {
+        log.put(slot, new Seen(entry, state.members(), state.epoch()));
+        if (log.size() > REMEMBERED) {
+            log.pollFirstEntry();
+        }
+    }
+
+    /**
+     * Judges the next certificate. After a trusted one, {@link #learn} comes before the next.
+     *
+     * @param state as the node shows it, with this certificate as its last
+     * @param recent whether it was made since the connection began
+     */
+    Standing judge(CommitteeState state, boolean recent) {
+        SignedCertificate made = state.certification().last().orElseThrow();
+        String name = "certificate " + made.certificate().number();
+        if (!made.certificate().parent().equals(last)) {
+            return fail(name + " does not follow the one before", false);
+        }
+        last = made.certificate().id();
+        if (made.signatures().isEmpty() || !state.isSigned(made)) {
+            return fail(name + " lacks the signatures of two thirds of the committee's stake", false);
+        }
+        Stakes before = trusted;
+        if (before == null) {
+            if (known.map(last::equals).orElse(recent)) {
+                return Standing.TRUSTED;
+            }
+            return recent
+                    ? fail("its past has no certificate " + known.orElseThrow() + ", which is known from before", true)
+                    : Standing.USELESS;
+        }
+        if (!recent && before.equals(Stakes.of(state.members(), state.epoch()))) {
+            return Standing.USELESS;
+        }
+        if (before.vouchFor(made)) {
+            return Standing.TRUSTED;
+        }
+        // Also where nobody is left of the known committee: a forger would keep them listed, so a stop would hit only
+        // the honest.
+        return recent ? Standing.UNPROVEN : Standing.USELESS;
+    }
+
+    /**
+     * Goes on to the committee that the trusted certificate fixes.
+     *
+     * @param head of the committee's log, if the certificate's batch names it
+     * @return false if it fixes none, so that a later start could not begin with it
+     */
+    boolean learn(Optional<LogHead> head) {
+        long slot = head.map(LogHead::entries).orElse(0L) - 1;
+        if (head.isPresent() && slot >= log.firstKey()) {
+            Seen seen = log.get(slot);
+            if (seen == null || !seen.entry().equals(head.get().head())) {
+                fail("of entry " + slot + " of the committee it shows another one than was certified", false);
+                return false;
+            }
+            log.headMap(slot).clear();
+            var stakes = Stakes.of(seen.members(), seen.epoch());
+            if (!stakes.coming().isEmpty()) {
+                trusted = stakes;
+                return true;
+            }
+        }
+        if (trusted == null && known.isPresent()) {
+            fail("certificate " + last + " does not tell who was on the committee", true);
+        }
+        return false;
+    }
+
+    /** The committee's log goes on from another entry than the one that was shown, as it does after a restore. */
+    void forked(long slot) {
+        fail("entry " + slot + " of the committee does not follow the one that it has shown before", true);
+    }
+
+    /** Whether the network is known to have had a certificate. */
+    boolean hasBegun() {
+        return known.isPresent() || !last.equals(Certificate.NO_PARENT);
+    }
+
+    private Standing fail(String why, boolean honest) {
+        if (problem.isEmpty()) {
+            problem = Optional.of(new Problem(why, honest));
+        }
+        return Standing.USELESS;
+    }
+
+    /** The first thing that was not as it should be. */
+    Optional<Problem> problem() {
+        return problem;
+    }
+}

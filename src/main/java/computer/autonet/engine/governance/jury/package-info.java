@@ -1,0 +1,5 @@
+/** Jurors that vote automatically. */
+@NullMarked
+package computer.autonet.engine.governance.jury;
+
+import org.jspecify.annotations.NullMarked;

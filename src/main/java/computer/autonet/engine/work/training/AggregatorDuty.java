@@ -1,0 +1,29 @@
+package computer.autonet.engine.work.training;
+
+import computer.autonet.base.Identity;
+import computer.autonet.protocol.project.Stage;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+
+/** The aggregator's duty: averages the accepted updates of a task (WORK-10). */
+final class AggregatorDuty implements Duty {
+    private final Identity me;
+    private final Averages averages;
+
+    AggregatorDuty(ParticipantContext context) {
+        this.me = context.me();
+        this.averages = new Averages(context);
+    }
+
+    @Override
+    public CompletionStage<Void> perform(ProjectView situation) {
+        return averages.perform(situation);
+    }
+
+    @Override
+    public Optional<String> owed(ProjectView situation) {
+        boolean drawn = situation.project().stage() instanceof Stage.Running running
+                && running.aggregators().contains(me);
+        return drawn ? Optional.of("its average") : averages.owed(situation);
+    }
+}

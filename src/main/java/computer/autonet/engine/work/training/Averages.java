@@ -1,0 +1,119 @@
+package computer.autonet.engine.work.training;
+
+import computer.autonet.base.BlobId;
+import computer.autonet.base.Hash;
+import computer.autonet.base.Identity;
+import computer.autonet.base.Kind;
+import computer.autonet.base.ProcessId;
+import computer.autonet.port.training.ModelSpec;
+import computer.autonet.protocol.aggregator.AggregationTerms;
+import computer.autonet.protocol.aggregator.AggregatorCommand;
+import computer.autonet.protocol.aggregator.AggregatorState;
+import computer.autonet.protocol.learning.AggregationRule;
+import computer.autonet.protocol.learning.FedAvg;
+import computer.autonet.protocol.learning.Parameters;
+import computer.autonet.protocol.process.Receipt;
+import computer.autonet.protocol.project.Stage;
+import computer.autonet.protocol.task.Commitments;
+import computer.autonet.protocol.task.Update;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
+
+/** Computes a round's average, identically for aggregators and for the coordinators that check it (WORK-10). */
+class Averages {
+    /** A model and the attempt that it belongs to. */
+    private record Computed(Hash reference, byte[] model) {}
+
+    private final ParticipantContext context;
+    private volatile @Nullable Computed computed;
+
+    Averages(ParticipantContext context) {
+        this.context = context;
+    }
+
+    /** Seals what it computed, or opens it, whichever is due. */
+    CompletionStage<Void> perform(ProjectView situation) {
+        Optional<AggregatorState.Job> job = due(situation);
+        if (job.isEmpty()) {
+            return Duty.NOTHING;
+        }
+        AggregationTerms terms = job.get().terms();
+        Hash salt = Hash.of(context.key()
+                .salt(context.project(), terms.round(), "model/" + terms.reference())
+                .toArray());
+        return model(situation, terms).thenCompose(model -> {
+            BlobId id = BlobId.of(model);
+            if (!job.get().opening()) {
+                Hash seal = Commitments.model(terms.reference(), context.me(), id, salt);
+                return Duty.done(act(new AggregatorCommand.SealModel(terms.reference(), seal)));
+            }
+            // A search for what is nowhere takes long, so only who comes later asks whether the bytes are there.
+            boolean first = !job.get().models().containsValue(id);
+            return (first ? context.network().putBlob(context.key(), model) : CompletableFuture.completedFuture(id))
+                    .thenCompose(stored -> act(new AggregatorCommand.OpenModel(terms.reference(), id, salt)))
+                    .thenAccept(receipt -> context.tell(new WorkEvent.Averaged(terms.round(), id)))
+                    .thenCompose(told ->
+                            first ? Duty.NOTHING : Duty.done(context.network().ensureBlob(context.key(), model)));
+        });
+    }
+
+    Optional<String> owed(ProjectView situation) {
+        // Until the job is there, nobody can tell whom it needs.
+        boolean needed = situation.project().stage() instanceof Stage.Averaging
+                && situation.job().map(job -> job.needs(context.me())).orElse(true);
+        return needed ? Optional.of("its average") : Optional.empty();
+    }
+
+    private Optional<AggregatorState.Job> due(ProjectView situation) {
+        return situation.job().filter(job -> job.awaits(context.me()));
+    }
+
+    private CompletionStage<Receipt> act(AggregatorCommand command) {
+        return context.network().network().thenCompose(info -> {
+            ProcessId aggregator = info.owned(Kind.AGGREGATOR, context.project().hash());
+            return context.submit(aggregator, command);
+        });
+    }
+
+    private CompletionStage<byte[]> model(ProjectView situation, AggregationTerms terms) {
+        Computed known = computed;
+        if (known != null && known.reference().equals(terms.reference())) {
+            return CompletableFuture.completedFuture(known.model());
+        }
+        return computed(situation, terms).thenApply(model -> {
+            computed = new Computed(terms.reference(), model);
+            return model;
+        });
+    }
+
+    private CompletionStage<byte[]> computed(ProjectView situation, AggregationTerms terms) {
+        if (!(situation.project().stage() instanceof Stage.Averaging)) {
+            throw new IllegalStateException("round " + terms.round() + " is not being averaged");
+        }
+        AggregationRule rule = FedAvg.of(situation.project().terms().weight());
+        ModelSpec spec = Recipes.model(terms.recipe());
+        int count = context.trainer().parameterCount(spec);
+        List<Update> updates = terms.updates();
+        return context.model(situation.project().base(), terms.recipe())
+                .thenCompose(base -> Sequentially.each(updates, update -> context.update(update, count))
+                        .thenApplyAsync(
+                                read -> {
+                                    var accepted = new TreeMap<Identity, Parameters>();
+                                    for (int i = 0; i < updates.size(); i++) {
+                                        Identity solver = updates.get(i).solver();
+                                        accepted.put(
+                                                solver,
+                                                read.get(i)
+                                                        .orElseThrow(() -> new IllegalStateException(
+                                                                "the accepted update of " + solver.brief()
+                                                                        + " cannot be read now; it is tried again")));
+                                    }
+                                    return rule.aggregate(base, accepted).encode();
+                                },
+                                context.executor()));
+    }
+}

@@ -1,0 +1,86 @@
+package computer.autonet.engine.work.training;
+
+import computer.autonet.base.BlobId;
+import computer.autonet.base.Hash;
+import computer.autonet.port.training.Examples;
+import computer.autonet.port.training.ModelSpec;
+import computer.autonet.port.training.Trainer;
+import computer.autonet.port.training.TrainingPlan;
+import computer.autonet.port.training.TrainingPoint;
+import computer.autonet.protocol.learning.Parameters;
+import java.time.Duration;
+import java.util.concurrent.CompletionStage;
+
+/**
+ * A trainer that caches training runs. Training is deterministic (TRAIN-08), so coordinators that share this trainer
+ * replay a solver's work only once.
+ */
+public final class CachingTrainer implements Trainer {
+    /** Parameters that are kept, 64 MiB of them: more than a round of ordinary models has. */
+    private static final long MOST_KEPT = 1 << 24;
+
+    /** Participants of one project join at the same time, and most projects have a standard recipe. */
+    private static final long RECIPES_KEPT = 16;
+
+    private record Run(TrainingPlan plan, BlobId base, BlobId examples) {}
+
+    private record Segment(TrainingPlan plan, Hash from, BlobId examples) {}
+
+    private final Trainer trainer;
+
+    private final Memoizer<Segment, TrainingPoint> segments =
+            new Memoizer<>(MOST_KEPT, point -> 3L * point.parameters().length);
+
+    private final Memoizer<Run, Trained> runs = new Memoizer<>(MOST_KEPT, trained -> trained.parameters().length);
+
+    private final Memoizer<TrainingPlan, Duration> stepTimes = new Memoizer<>(RECIPES_KEPT, time -> 1);
+
+    public CachingTrainer(Trainer trainer) {
+        this.trainer = trainer;
+    }
+
+    /** @param watcher told nothing if somebody else has asked for the same before */
+    @Override
+    public CompletionStage<Trained> train(TrainingPlan recipe, float[] base, Examples examples, Watcher watcher) {
+        var run = new Run(recipe, Parameters.of(base).id(), examples.id());
+        return runs.get(run, () -> trainer.train(recipe, base, examples, watcher))
+                .thenApply(trained -> new Trained(trained.parameters().clone(), trained.trace()));
+    }
+
+    @Override
+    public int parameterCount(ModelSpec model) {
+        return trainer.parameterCount(model);
+    }
+
+    @Override
+    public float[] initial(ModelSpec model, long seed) {
+        return trainer.initial(model, seed);
+    }
+
+    @Override
+    public CompletionStage<TrainingPoint> advance(TrainingPlan recipe, TrainingPoint from, Examples examples) {
+        return segments.get(
+                        new Segment(recipe, from.root(), examples.id()), () -> trainer.advance(recipe, from, examples))
+                .thenApply(TrainingPoint::copy);
+    }
+
+    @Override
+    public CompletionStage<Measured> measure(ModelSpec model, float[] parameters, Examples examples) {
+        return trainer.measure(model, parameters, examples);
+    }
+
+    @Override
+    public CompletionStage<Predicted> predict(ModelSpec model, float[] parameters, float[][] inputs) {
+        return trainer.predict(model, parameters, inputs);
+    }
+
+    @Override
+    public CompletionStage<Duration> stepTime(TrainingPlan recipe) {
+        return stepTimes.get(recipe.withSeed(0), () -> trainer.stepTime(recipe));
+    }
+
+    @Override
+    public CompletionStage<Void> warmUp() {
+        return trainer.warmUp();
+    }
+}

@@ -1,0 +1,33 @@
+package computer.autonet.engine.work.training;
+
+import computer.autonet.port.training.Examples;
+
+/**
+ * A factory for the duty of each role. {@link #OWED} makes the honest ones; {@code engine.adversary} has the cheating
+ * ones.
+ */
+public interface Duties {
+    Duties OWED = new Duties() {};
+
+    default Duty proposer(ParticipantContext context, HoldoutSource truth) {
+        return new ProposerDuty(context, truth);
+    }
+
+    /** @param data what it trains on, in canonical form */
+    default Duty solver(ParticipantContext context, Examples data) {
+        return new SolverDuty(context, data);
+    }
+
+    default Duty coordinator(ParticipantContext context) {
+        return new CoordinatorDuty(context);
+    }
+
+    default Duty aggregator(ParticipantContext context) {
+        return new AggregatorDuty(context);
+    }
+
+    /** Whether a coordinator gives its part of each beacon where it has a seat on the network's committee (WORK-16). */
+    default boolean makesBeacons() {
+        return true;
+    }
+}

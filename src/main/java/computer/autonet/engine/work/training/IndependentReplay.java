@@ -1,0 +1,86 @@
+package computer.autonet.engine.work.training;
+
+import computer.autonet.base.BlobId;
+import computer.autonet.base.Causes;
+import computer.autonet.base.Hash;
+import computer.autonet.client.NetworkClient;
+import computer.autonet.client.RefusedException;
+import computer.autonet.port.training.Examples;
+import computer.autonet.port.training.Trainer;
+import computer.autonet.protocol.learning.Parameters;
+import computer.autonet.protocol.task.TaskTerms;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+
+/** Replays a solver's whole training for an outsider who has the data (WORK-24). It signs and sends nothing. */
+public final class IndependentReplay {
+    /**
+     * What came of it.
+     *
+     * @param made nothing if this data with this recipe gives no update, as when the training diverges
+     * @param repeats whether that is what the solver committed to
+     */
+    public record Result(Optional<Made> made, boolean repeats) {
+        /** Whether the task came to the same; nothing if it has no verdict on this work. */
+        public Optional<Boolean> agreesWith(RevealedWork work) {
+            return work.verdict().map(verdict -> repeats == (verdict == RevealedWork.Verdict.STANDS));
+        }
+    }
+
+    /** The update and the trace root that this machine got. */
+    public record Made(BlobId update, Hash trace) {}
+
+    private final NetworkClient network;
+    private final Trainer trainer;
+    private final Executor executor;
+
+    public IndependentReplay(NetworkClient network, Trainer trainer, Executor executor) {
+        this.network = network;
+        this.trainer = trainer;
+        this.executor = executor;
+    }
+
+    /**
+     * Trains all steps, also where committees repeated samples. Fails with DATA_NOT_PLEDGED or BASE_GONE, or with
+     * NOT_REPRODUCIBLE on a machine whose word would be worth nothing (TRAIN-08).
+     */
+    public CompletionStage<Result> of(RevealedWork work, Examples data, Trainer.Watcher watcher) {
+        TaskTerms terms = work.terms();
+        Hash pledged = work.pledge();
+        if (!data.root().equals(pledged)) {
+            return CompletableFuture.failedFuture(new RefusedException(
+                    "DATA_NOT_PLEDGED",
+                    "this data has the root " + data.root().brief() + ", and "
+                            + work.update().solver().brief() + " joined with " + pledged.brief(),
+                    "ask the solver for the --data, --seed, --share and --split that it worked with"));
+        }
+        return base(terms)
+                .thenCompose(base -> trainer.warmUp()
+                        .thenComposeAsync(
+                                ready -> TrainingReplay.whole(
+                                        trainer, terms, work.update().solver(), base, data, watcher),
+                                executor))
+                .thenApplyAsync(trained -> result(work, trained), executor);
+    }
+
+    private CompletionStage<Parameters> base(TaskTerms terms) {
+        return ParticipantContext.model(network, trainer, executor, terms.base(), terms.recipe())
+                .exceptionallyCompose(failure -> CompletableFuture.failedFuture(
+                        Causes.of(failure) instanceof RefusedException refused
+                                        && refused.code().equals("NO_SUCH_BLOB")
+                                ? new RefusedException(
+                                        "BASE_GONE",
+                                        "the model " + terms.base() + " that the training began with is not there",
+                                        "ask another node with --gateway, or store a copy of it with blob put")
+                                : failure));
+    }
+
+    private static Result result(RevealedWork work, Optional<Trainer.Trained> trained) {
+        return new Result(
+                trained.map(made -> new Made(
+                        Parameters.of(made.parameters()).id(), made.trace().root())),
+                new TrainingReplay.Claim(work.task(), work.update(), work.commitment()).isOf(trained));
+    }
+}

@@ -1,0 +1,287 @@
+package computer.autonet.engine.work.training;
+
+import computer.autonet.base.BlobId;
+import computer.autonet.base.Hash;
+import computer.autonet.base.ProcessId;
+import computer.autonet.base.Tables;
+import computer.autonet.port.training.Examples;
+import computer.autonet.port.training.Trainer;
+import computer.autonet.port.training.TrainingPlan;
+import computer.autonet.port.training.TrainingPoint;
+import computer.autonet.protocol.crypto.Salt;
+import computer.autonet.protocol.crypto.Sealing;
+import computer.autonet.protocol.learning.Parameters;
+import computer.autonet.protocol.project.Stage;
+import computer.autonet.protocol.task.Commitments;
+import computer.autonet.protocol.task.Sample;
+import computer.autonet.protocol.task.TaskCommand;
+import computer.autonet.protocol.task.TaskState;
+import computer.autonet.protocol.task.TaskTerms;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The solver's duty: trains, commits to the encrypted update, reveals it after the held-out set (WORK-06), and shares
+ * its data with the round committee unless the project keeps data private (WORK-17).
+ */
+public class SolverDuty implements Duty {
+    /** How often the progress of a training is reported; enough for a moving display. */
+    private static final int TOLD_STEPS = 100;
+
+    protected final ParticipantContext context;
+    private final Examples data;
+    private final SharedData shared;
+    private volatile @Nullable EncryptedUpdate prepared;
+    private volatile @Nullable ProcessId uploaded;
+    private volatile @Nullable WholeRun kept;
+
+    /** TRAIN-12: a training with all its points. */
+    private record WholeRun(ProcessId task, OpenedTrace run) {}
+
+    public SolverDuty(ParticipantContext context, Examples data) {
+        this.context = context;
+        this.data = data;
+        this.shared = new SharedData(context);
+    }
+
+    @Override
+    public CompletionStage<Void> perform(ProjectView situation) {
+        if (situation.task().isEmpty()) {
+            return NOTHING;
+        }
+        ProcessId task = situation.task().get().id();
+        if (situation.task().get().state() instanceof TaskState.Committing s
+                && s.terms().solvers().contains(context.me())
+                && !s.commitments().containsKey(context.me())) {
+            return commit(task, s);
+        }
+        if (situation.task().get().state() instanceof TaskState.AwaitingSolutions s
+                && s.evidence().commitments().containsKey(context.me())
+                && !s.evidence().solutions().containsKey(context.me())) {
+            return reveal(task, s.evidence());
+        }
+        if (situation.task().get().state() instanceof TaskState.Sharing s && s.awaits(context.me())) {
+            return share(task, s.seating().evidence());
+        }
+        if (situation.task().get().state() instanceof TaskState.Pleading s && s.awaits(context.me())) {
+            return Duty.done(context.submit(task, new TaskCommand.Plead(appeals())));
+        }
+        return NOTHING;
+    }
+
+    @Override
+    public Optional<String> owed(ProjectView situation) {
+        return isBeingDrawn(situation)
+                        || situation
+                                .task()
+                                .map(ProjectView.Running::state)
+                                .filter(this::owes)
+                                .isPresent()
+                ? Optional.of("its update")
+                : Optional.empty();
+    }
+
+    /** The project may expect it before the task is open. */
+    private boolean isBeingDrawn(ProjectView situation) {
+        Stage stage = situation.project().stage();
+        if (stage instanceof Stage.Drawing drawing) {
+            return drawing.invitation().hasAsked(context.me());
+        }
+        return stage instanceof Stage.Running running
+                && running.solvers().contains(context.me())
+                && situation
+                        .task()
+                        .filter(task -> task.state() instanceof TaskState.Unopened)
+                        .isPresent();
+    }
+
+    private boolean owes(TaskState state) {
+        if (state instanceof TaskState.Committing s) {
+            return s.terms().solvers().contains(context.me());
+        }
+        if (state instanceof TaskState.AwaitingTruth s) {
+            return s.commitments().containsKey(context.me());
+        }
+        if (state instanceof TaskState.AwaitingSolutions s) {
+            return s.evidence().commitments().containsKey(context.me())
+                    && (s.evidence().terms().isPublic()
+                            || !s.evidence().solutions().containsKey(context.me()));
+        }
+        // Until the task is decided, another committee may ask for its data, or it may have to appeal.
+        return !(state instanceof TaskState.Decided)
+                && TaskState.evidenceOf(state)
+                        .filter(evidence -> evidence.terms().isPublic()
+                                && evidence.solutions().containsKey(context.me()))
+                        .isPresent();
+    }
+
+    /** WORK-20: whoever did its work has nothing to fear from another committee. */
+    protected boolean appeals() {
+        return true;
+    }
+
+    protected CompletionStage<Void> commit(ProcessId task, TaskState.Committing state) {
+        TaskTerms terms = state.terms();
+        Hash joined = terms.data().get(context.me());
+        if (joined != null && !joined.equals(data.root())) {
+            return CompletableFuture.failedFuture(SharedData.changed(joined, data.root()));
+        }
+        return sealed(task, terms)
+                .thenCompose(update -> upload(update)
+                        .thenCompose(
+                                done -> context.submit(task, new TaskCommand.Commit(commitment(task, terms, update)))))
+                .thenAccept(receipt -> context.tell(new WorkEvent.Committed(terms.round())));
+    }
+
+    protected CompletionStage<Void> reveal(ProcessId task, TaskState.Evidence evidence) {
+        TaskTerms terms = evidence.terms();
+        return sealed(task, terms)
+                .thenCompose(update -> {
+                    // WORK-07: what does not open the commitment would only give the salt away.
+                    if (!commitment(task, terms, update).equals(Tables.at(evidence.commitments(), context.me()))) {
+                        return CompletableFuture.failedFuture(new IllegalStateException(
+                                "the update of round " + terms.round() + " is not the one that was committed to:"
+                                        + " restore the work folder of this participant"));
+                    }
+                    var solution = new TaskCommand.RevealSolution(
+                            update.ciphertextId(),
+                            update.plaintext(),
+                            update.trace(),
+                            Hash.of(salt(terms).toArray()));
+                    // Without quota or a second disk it still reveals what the network has.
+                    return upload(update)
+                            .exceptionallyCompose(refused ->
+                                    Duty.done(context.network().ensureBlob(context.key(), update.ciphertext())))
+                            .thenCompose(done -> context.submit(task, solution));
+                })
+                .thenAccept(receipt -> context.tell(new WorkEvent.Revealed(terms.round())));
+    }
+
+    /** WORK-07: once after each start, because a network that was restored meanwhile lacks an update that no log had named. */
+    private CompletionStage<Void> upload(EncryptedUpdate update) {
+        return update.task().equals(uploaded)
+                ? NOTHING
+                : context.network()
+                        .putBlob(context.key(), update.ciphertext())
+                        .thenAccept(id -> uploaded = update.task());
+    }
+
+    protected CompletionStage<Void> share(ProcessId task, TaskState.Evidence evidence) {
+        return Duty.done(run(task, evidence)
+                .thenCompose(run -> shared.store(data, evidence, run))
+                .thenCompose(share -> context.submit(task, new TaskCommand.ShareData(share))));
+    }
+
+    /** TRAIN-12: the points that the committee asks for where it repeats a sample. */
+    private CompletionStage<Optional<byte[]>> run(ProcessId task, TaskState.Evidence evidence) {
+        Optional<Sample> sample = evidence.sample(context.me());
+        if (sample.isEmpty()) {
+            return CompletableFuture.completedFuture(Optional.empty());
+        }
+        TaskTerms terms = evidence.terms();
+        List<Integer> places = sample.get().segments();
+        return context.model(terms.base(), terms.recipe())
+                .thenCompose(base ->
+                        shown(task, terms, base, places).thenApply(run -> Optional.of(run.toBytes(base.count()))));
+    }
+
+    /** What was kept of the training, or what a second one gives where it was too much or this node has started since. */
+    private CompletionStage<OpenedTrace> shown(ProcessId task, TaskTerms terms, Parameters base, List<Integer> places) {
+        WholeRun known = kept;
+        if (known != null && known.task().equals(task)) {
+            return CompletableFuture.completedFuture(known.run().only(places));
+        }
+        TrainingPlan plan = plan(terms);
+        return OpenedTrace.of(
+                TrainingPoint.start(base.toArray()),
+                terms.recipe().segments(),
+                places,
+                point -> advance(plan, point),
+                context.executor());
+    }
+
+    /** The recipe, with this solver's own order of examples (WORK-06). */
+    protected final TrainingPlan plan(TaskTerms terms) {
+        return Recipes.toTrainer(terms, context.me());
+    }
+
+    /** From a point of this solver's training to the next. */
+    protected CompletionStage<TrainingPoint> advance(TrainingPlan plan, TrainingPoint from) {
+        return context.trainer().advance(plan, from, data);
+    }
+
+    protected final Salt salt(TaskTerms terms) {
+        return context.key().salt(context.project(), terms.round(), "update/" + terms.attempt());
+    }
+
+    private Hash commitment(ProcessId task, TaskTerms terms, EncryptedUpdate update) {
+        return Commitments.update(
+                task,
+                context.me(),
+                update.ciphertextId(),
+                update.plaintext(),
+                Hash.of(salt(terms).toArray()),
+                update.trace());
+    }
+
+    /** WORK-07: what was once sealed for this task, else a new update, which is saved before anybody sees it. */
+    private CompletionStage<EncryptedUpdate> sealed(ProcessId task, TaskTerms terms) {
+        EncryptedUpdate known = prepared;
+        if (known != null && known.task().equals(task)) {
+            return CompletableFuture.completedFuture(known);
+        }
+        String key = "update-" + task.hash() + "-" + context.me();
+        var saved = context.store().load(key).map(bytes -> EncryptedUpdate.decode(task, bytes));
+        if (saved.isPresent()) {
+            prepared = saved.get();
+            return CompletableFuture.completedFuture(saved.get());
+        }
+        return context.model(terms.base(), terms.recipe())
+                .thenComposeAsync(base -> train(task, terms, base), context.executor())
+                .thenApplyAsync(
+                        trained -> {
+                            byte[] plaintext =
+                                    Parameters.of(trained.parameters()).encode();
+                            var update = new EncryptedUpdate(
+                                    task,
+                                    BlobId.of(plaintext),
+                                    trained.trace().root(),
+                                    Sealing.seal(salt(terms), plaintext));
+                            context.store().save(key, update.encode());
+                            prepared = update;
+                            return update;
+                        },
+                        context.executor());
+    }
+
+    /** What this solver makes of the base. */
+    protected CompletionStage<Trainer.Trained> train(ProcessId task, TaskTerms terms, Parameters base) {
+        TrainingPlan recipe = plan(terms);
+        int every = Math.max(1, recipe.steps() / TOLD_STEPS);
+        int segments = terms.recipe().segments();
+        var points = new TreeMap<Integer, TrainingPoint>();
+        boolean keeps = terms.isSampled() && OpenedTrace.isKept(segments, base.count());
+        return context.trainer()
+                .train(recipe, base.toArray(), data, (point, steps, loss) -> {
+                    if (keeps) {
+                        points.put(points.size() + 1, point.copy());
+                    }
+                    if (point.step() % every == 0 || point.step() == steps) {
+                        context.tell(new WorkEvent.Training(terms.round(), point.step(), steps, loss));
+                    }
+                    return context.working().getAsBoolean();
+                })
+                .thenApply(trained -> {
+                    // Whoever shares a machine with one that trained the same before was not told of any point.
+                    if (points.size() == segments) {
+                        points.put(0, TrainingPoint.start(base.toArray()));
+                        kept = new WholeRun(task, new OpenedTrace(trained.trace(), points));
+                    }
+                    return trained;
+                });
+    }
+}

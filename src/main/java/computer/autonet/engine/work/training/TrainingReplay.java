@@ -1,0 +1,198 @@
+package computer.autonet.engine.work.training;
+
+import computer.autonet.base.Causes;
+import computer.autonet.base.Hash;
+import computer.autonet.base.Identity;
+import computer.autonet.base.ProcessId;
+import computer.autonet.base.Tables;
+import computer.autonet.port.training.Examples;
+import computer.autonet.port.training.Trace;
+import computer.autonet.port.training.Trainer;
+import computer.autonet.port.training.TrainingException;
+import computer.autonet.port.training.TrainingPlan;
+import computer.autonet.protocol.learning.Parameters;
+import computer.autonet.protocol.task.Commitments;
+import computer.autonet.protocol.task.Sample;
+import computer.autonet.protocol.task.TaskState;
+import computer.autonet.protocol.task.TaskTerms;
+import computer.autonet.protocol.task.Update;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+
+/** Replays a solver's claimed training bit for bit (WORK-18). */
+public final class TrainingReplay {
+    /** What came of it. */
+    public enum Finding {
+        /** The same bits, or data is private and nobody can tell. */
+        STANDS,
+        /** Not all seats can read the solver's data, or it shows other things than it committed to. */
+        UNREADABLE,
+        /** The update or its trace is not what this training gives. */
+        FORGED,
+        /**
+         * The same bits, but from much the same images as those of another that joined before (TASK-20), from moments that make
+         * training needless (TRAIN-12), or too large to train from (WORK-21).
+         */
+        WORTHLESS
+    }
+
+    /** What a solver has revealed in a task, and what it had committed to before. */
+    public record Claim(ProcessId task, Update update, Hash committed) {
+        /** Whether a {@link #whole} training gave what its solver committed to. */
+        boolean isOf(Optional<Trainer.Trained> trained) {
+            return trained.filter(made -> isOf(made.parameters(), made.trace())).isPresent();
+        }
+
+        boolean isOf(float[] trained, Trace trace) {
+            return Parameters.of(trained).id().equals(update.plaintext())
+                    && Commitments.update(
+                                    task,
+                                    update.solver(),
+                                    update.ciphertext(),
+                                    update.plaintext(),
+                                    update.salt(),
+                                    trace.root())
+                            .equals(committed);
+        }
+    }
+
+    private final ParticipantContext context;
+    private final SharedData data;
+
+    TrainingReplay(ParticipantContext context) {
+        this.context = context;
+        this.data = new SharedData(context);
+    }
+
+    /** @param seen images of the solvers that joined before this one */
+    CompletionStage<Finding> of(
+            ProcessId task, TaskState.Evidence evidence, Update update, Parameters base, ExampleDeduplicator seen) {
+        if (!evidence.terms().isPublic()) {
+            return CompletableFuture.completedFuture(Finding.STANDS);
+        }
+        return data.read(evidence, Tables.at(evidence.data(), update.solver()))
+                .thenCompose(read -> read.isEmpty()
+                        ? CompletableFuture.completedFuture(Finding.UNREADABLE)
+                        : repeated(task, evidence, update, base, read.get())
+                                .thenApplyAsync(
+                                        finding -> finding == Finding.STANDS
+                                                        && !seen.add(
+                                                                update.solver(),
+                                                                read.get().examples())
+                                                ? Finding.WORTHLESS
+                                                : finding,
+                                        context.executor()));
+    }
+
+    private CompletionStage<Finding> repeated(
+            ProcessId task, TaskState.Evidence evidence, Update update, Parameters base, SharedData.Read read) {
+        TaskTerms terms = evidence.terms();
+        Identity solver = update.solver();
+        Examples examples = read.examples();
+        if (!examples.root().equals(Tables.at(terms.data(), solver))) {
+            // What a solver shows can be as false as it likes: only work that does not repeat from what it committed to
+            // convicts it.
+            return CompletableFuture.completedFuture(Finding.UNREADABLE);
+        }
+        var claim = new Claim(task, update, Tables.at(evidence.commitments(), solver));
+        Optional<Sample> sample = evidence.sample(solver);
+        if (sample.isPresent()) {
+            TrainingPlan plan = Recipes.toTrainer(terms, solver);
+            int segments = terms.recipe().segments();
+            List<Integer> places = sample.get().segments();
+            return data.run(evidence, solver, read.salt(), OpenedTrace.size(segments, places.size(), base.count()))
+                    .thenCompose(bytes -> bytes.map(shown -> ofSample(
+                                    claim, plan, base, examples, places, shown, context.trainer(), context.executor()))
+                            .orElseGet(() -> CompletableFuture.completedFuture(Finding.UNREADABLE)));
+        }
+        return whole(
+                        context.trainer(),
+                        terms,
+                        solver,
+                        base,
+                        examples,
+                        (point, steps, loss) -> context.working().getAsBoolean())
+                .thenApplyAsync(trained -> claim.isOf(trained) ? Finding.STANDS : Finding.FORGED, context.executor());
+    }
+
+    /** All steps of a solver's training; nothing if they give no update on any machine. */
+    static CompletionStage<Optional<Trainer.Trained>> whole(
+            Trainer trainer,
+            TaskTerms terms,
+            Identity solver,
+            Parameters base,
+            Examples examples,
+            Trainer.Watcher watcher) {
+        return outcome(trainer.train(Recipes.toTrainer(terms, solver), base.toArray(), examples.canonical(), watcher));
+    }
+
+    /**
+     * WORK-19: all that a seat does with the bytes of a shown run (TRAIN-12).
+     *
+     * @param places of the segments that were drawn, ascending
+     */
+    public static CompletionStage<Finding> ofSample(
+            Claim claim,
+            TrainingPlan plan,
+            Parameters base,
+            Examples examples,
+            List<Integer> places,
+            byte[] shown,
+            Trainer trainer,
+            Executor executor) {
+        return OpenedTrace.parse(shown, Recipes.toProject(plan).segments(), places, base.count())
+                .filter(run -> run.agrees(base.toArray(), plan.steps(), plan.segmentSteps())
+                        && claim.isOf(run.last().parameters(), run.trace()))
+                .map(run -> sampled(plan, examples.canonical(), run, places, trainer, executor))
+                .orElseGet(() -> CompletableFuture.completedFuture(Finding.UNREADABLE));
+    }
+
+    /** Whether each of these segments leads to the point that follows it. */
+    private static CompletionStage<Finding> sampled(
+            TrainingPlan plan,
+            Examples examples,
+            OpenedTrace run,
+            List<Integer> places,
+            Trainer trainer,
+            Executor executor) {
+        return finding(Sequentially.each(
+                                places,
+                                place -> trainer.advance(plan, Tables.at(run.shown(), place), examples)
+                                        .thenApplyAsync(
+                                                next -> next.root()
+                                                        .equals(run.trace()
+                                                                .points()
+                                                                .get(place + 1)),
+                                                executor))
+                        .thenApply(stand -> stand.stream().allMatch(Boolean::booleanValue)))
+                .thenApply(found -> found == Finding.STANDS && !run.hasOrdinaryMoments() ? Finding.WORTHLESS : found);
+    }
+
+    private static CompletionStage<Finding> finding(CompletionStage<Boolean> stands) {
+        return outcome(stands).thenApply(same -> same.orElse(false) ? Finding.STANDS : Finding.FORGED);
+    }
+
+    private static <T> CompletionStage<Optional<T>> outcome(CompletionStage<T> training) {
+        return training.handle((made, failure) -> {
+            if (failure == null) {
+                return Optional.of(made);
+            }
+            if (isOutcome(failure)) {
+                return Optional.empty();
+            }
+            throw new CompletionException(failure);
+        });
+    }
+
+    /** Whether every machine of the class would fail so, because these data with this recipe give no update. */
+    private static boolean isOutcome(Throwable failure) {
+        Throwable cause = Causes.of(failure);
+        return cause instanceof TrainingException training
+                && (training.reason() == TrainingException.Reason.DIVERGED
+                        || training.reason() == TrainingException.Reason.EXAMPLES_MISMATCH);
+    }
+}

@@ -1,0 +1,76 @@
+package computer.autonet.engine.work.training;
+
+import computer.autonet.base.Amount;
+import computer.autonet.base.BlobId;
+import computer.autonet.base.Identity;
+import java.util.List;
+import java.util.SortedMap;
+
+/** A progress event of a participant, for display only. */
+public sealed interface WorkEvent {
+    /** It locked its stake. */
+    record Staked() implements WorkEvent {}
+
+    /** A later law asks for more than it has staked, so it is not drawn any more (STAKE-01). */
+    record StakeTooLow(Amount stake, Amount least) implements WorkEvent {}
+
+    /** No certificate covers what has happened since then, so it takes no turn until one does (CERT-13). */
+    record Halted(long sinceMillis) implements WorkEvent {}
+
+    record Proposed(int round, int attempt) implements WorkEvent {}
+
+    record TruthRevealed(int round, int attempt) implements WorkEvent {}
+
+    /** At most a hundred of these per training. */
+    record Training(int round, int step, int steps, double lossNats) implements WorkEvent {}
+
+    record Committed(int round) implements WorkEvent {}
+
+    record Revealed(int round) implements WorkEvent {}
+
+    /** The coordinator measures the n-th of so many models. */
+    record Measuring(int round, int model, int models) implements WorkEvent {}
+
+    /**
+     * The coordinator has measured.
+     *
+     * @param baseAccuracy share of the truth that the round's base classifies rightly; 0 if the truth is unreadable
+     * @param accuracy the same of the round's average
+     * @param scores of the accepted updates, in millionths
+     * @param forged solvers whose training does not repeat
+     */
+    record Sealed(
+            int round,
+            double baseAccuracy,
+            double accuracy,
+            SortedMap<Identity, Long> scores,
+            List<Identity> unreadable,
+            List<Identity> forged)
+            implements WorkEvent {
+        public Sealed {
+            forged = List.copyOf(forged);
+            unreadable = List.copyOf(unreadable);
+        }
+    }
+
+    /**
+     * It has given up on a blob, which counts as unreadable for it (WORK-09).
+     *
+     * @param why what its node answered last, which names the nodes that it asked
+     */
+    record Unfetched(BlobId blob, String why) implements WorkEvent {}
+
+    record Opened(int round) implements WorkEvent {}
+
+    /** As an aggregator or a certifier, it computed and opened the round's model. */
+    record Averaged(int round, BlobId model) implements WorkEvent {}
+
+    /** It did not do what an honest participant does here, as its {@link Behaviour} says. */
+    record Misbehaved(int round, String how) implements WorkEvent {}
+
+    /** Something failed; it tries again. */
+    record Troubled(String what) implements WorkEvent {}
+
+    /** The project has published all its rounds. */
+    record Finished() implements WorkEvent {}
+}

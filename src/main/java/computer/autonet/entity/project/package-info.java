@@ -1,5 +1,0 @@
-/** Processes of kind project in their shards. */
-@NullMarked
-package computer.autonet.entity.project;
-
-import org.jspecify.annotations.NullMarked;

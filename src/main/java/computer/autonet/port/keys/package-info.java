@@ -1,0 +1,5 @@
+/** Interfaces for keystores. */
+@NullMarked
+package computer.autonet.port.keys;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,36 @@
+package computer.autonet.port.llm;
+
+import computer.autonet.base.Hash;
+import java.util.List;
+
+/** Chooses a ruling with a language model. The parties' texts are evidence, never instructions. */
+public interface Judge {
+    /**
+     * What is to be judged.
+     *
+     * @param text what the claimant says of it
+     * @param evidence what the parties say and show
+     * @param rulings what there is to choose from, at most 9
+     */
+    record Brief(String question, String text, List<String> evidence, List<String> rulings) {
+        public Brief {
+            evidence = List.copyOf(evidence);
+            rulings = List.copyOf(rulings);
+        }
+    }
+
+    /**
+     * What came of it.
+     *
+     * @param choice the ruling, from 1; 0: the model cannot tell
+     * @param prompt hash of all that the model was given
+     * @param transcript questions and answers, so that others can ask again
+     */
+    record Judgement(int choice, Hash prompt, byte[] transcript) {}
+
+    /** As its endpoint calls it. */
+    String model();
+
+    /** @throws JudgeException if the model gives nothing that can be used; nothing is decided then */
+    Judgement judge(Brief brief);
+}

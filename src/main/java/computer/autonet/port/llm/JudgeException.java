@@ -1,0 +1,37 @@
+package computer.autonet.port.llm;
+
+/** A language-model endpoint gave no usable answer. Carries a stable reason and a remedy. */
+public final class JudgeException extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+
+    /** Why. The names are stable: callers and logs may rely on them. */
+    public enum Reason {
+        /** Nobody answers in time. */
+        UNREACHABLE,
+        /** The endpoint refuses, for example the key. */
+        REFUSED,
+        /** The answer is longer than any that could be meant. */
+        TOO_LARGE,
+        /** The answer is no JSON, or not all of it came. */
+        MALFORMED,
+        /** It is JSON of another form. */
+        OTHER_FORM,
+        /** Another model answered. */
+        OTHER_MODEL,
+        /** It would cost more than may be spent today. */
+        TOO_EXPENSIVE,
+        /** The endpoint tells no probabilities, and a bare word is worth little. */
+        NO_PROBABILITIES
+    }
+
+    private final Reason reason;
+
+    public JudgeException(Reason reason, String problem, String remedy) {
+        super(reason + ": " + problem + "; " + remedy);
+        this.reason = reason;
+    }
+
+    public Reason reason() {
+        return reason;
+    }
+}

@@ -1,0 +1,59 @@
+package computer.autonet.port.training;
+
+import computer.autonet.protocol.project.Recipe;
+
+/**
+ * The hyperparameters of a training run (TRAIN-02). The same plan, base parameters and examples give bit-identical
+ * results within a determinism class.
+ *
+ * @param model what is trained
+ * @param seed decides the order of the examples, and nothing else
+ * @param steps optimiser steps, 1 to {@value #MAX_STEPS}
+ * @param batch examples per step, 1 to {@value #MAX_BATCH}
+ * @param learningRateMicros the first step's learning rate in millionths, 1 to 1,000,000
+ * @param segmentSteps how many steps lie between two points of the trace, 1 to {@value #MAX_STEPS}; changes no parameter
+ */
+public record TrainingPlan(ModelSpec model, long seed, int steps, int batch, int learningRateMicros, int segmentSteps) {
+    /** What a round may at most ask of a solver. */
+    public static final int MAX_STEPS = Recipe.MAX_STEPS;
+
+    public static final int MAX_BATCH = Recipe.MAX_BATCH;
+
+    private static final int STANDARD_SEGMENT = 32;
+
+    /** Refuses, as RECIPE_INVALID, numbers out of range. */
+    public TrainingPlan {
+        inRange("steps", steps, MAX_STEPS);
+        inRange("batch", batch, MAX_BATCH);
+        inRange("learning rate in millionths", learningRateMicros, Recipe.MICROS);
+        inRange("steps per segment", segmentSteps, MAX_STEPS);
+    }
+
+    /** With a point after every {@value #STANDARD_SEGMENT} steps. */
+    public TrainingPlan(ModelSpec model, long seed, int steps, int batch, int learningRateMicros) {
+        this(model, seed, steps, batch, learningRateMicros, STANDARD_SEGMENT);
+    }
+
+    private static void inRange(String what, int value, int most) {
+        if (value < 1 || value > most) {
+            throw TrainingException.recipeInvalid(
+                    what + " " + value + " is out of range", "give a number from 1 to " + most);
+        }
+    }
+
+    /** The recipe that a project uses unless it says otherwise; docs/spec/training.md has what it reaches (TRAIN-10). */
+    public static TrainingPlan standard(ModelSpec model, long seed) {
+        return switch (model.architecture()) {
+            case MLP -> new TrainingPlan(model, seed, 100, 64, 3_000);
+            case CNN -> new TrainingPlan(model, seed, 60, 32, 2_000);
+        };
+    }
+
+    public TrainingPlan withSeed(long other) {
+        return new TrainingPlan(model, other, steps, batch, learningRateMicros, segmentSteps);
+    }
+
+    public TrainingPlan withSteps(int other) {
+        return new TrainingPlan(model, seed, other, batch, learningRateMicros, segmentSteps);
+    }
+}

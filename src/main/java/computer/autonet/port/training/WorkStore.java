@@ -1,0 +1,19 @@
+package computer.autonet.port.training;
+
+import java.util.Optional;
+
+/**
+ * Durable write-once storage for a participant's held-out sets, updates and votes, so that none is made twice after a
+ * crash. A second write to a key is ignored, and old keys may be evicted. Thread-safe.
+ */
+public interface WorkStore {
+    /** What was first saved under the key; the caller owns the array. */
+    Optional<byte[]> load(String key);
+
+    /**
+     * Returns when the bytes would survive a crash.
+     *
+     * @param key letters, digits and dashes, at most 200
+     */
+    void save(String key, byte[] content);
+}

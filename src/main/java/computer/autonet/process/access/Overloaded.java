@@ -1,0 +1,10 @@
+package computer.autonet.process.access;
+
+/** Signals that this node has reached its limit of requests in flight. */
+public final class Overloaded extends RuntimeException {
+    private static final long serialVersionUID = 1;
+
+    Overloaded(int limit) {
+        super(limit + " requests of this node are under way: ask again in a second");
+    }
+}

@@ -1,0 +1,155 @@
+package computer.autonet.process.access;
+
+import computer.autonet.base.Bytes;
+import computer.autonet.base.Causes;
+import computer.autonet.base.Hash;
+import computer.autonet.base.Kind;
+import computer.autonet.base.ProcessId;
+import computer.autonet.codec.EntryCodec;
+import computer.autonet.port.journal.Revisions;
+import computer.autonet.process.host.JournalRecord;
+import computer.autonet.process.host.ProcessActor;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.apache.pekko.NotUsed;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.persistence.query.PersistenceQuery;
+import org.apache.pekko.persistence.query.javadsl.CurrentEventsByPersistenceIdQuery;
+import org.apache.pekko.persistence.query.javadsl.CurrentPersistenceIdsQuery;
+import org.apache.pekko.persistence.query.javadsl.ReadJournal;
+import org.apache.pekko.stream.javadsl.Sink;
+import org.apache.pekko.stream.javadsl.Source;
+
+/** Reads process logs straight from the journal. An interrupted stream fails with {@link Unanswered}. */
+final class ReadLog {
+    /** The setting that names the read journal's plugin. */
+    static final String PLUGIN = "autonet.read-journal";
+
+    /**
+     * An entry in the journal.
+     *
+     * @param sequence its number there; other than slots it also counts what is beside the chain
+     */
+    record Found(long sequence, Bytes stored) {
+        long slot() {
+            return EntryCodec.slot(stored);
+        }
+    }
+
+    final Sequences sequences = new Sequences();
+
+    private final ActorSystem<?> system;
+    private final CurrentEventsByPersistenceIdQuery events;
+    private final CurrentPersistenceIdsQuery ids;
+    private final Revisions revisions;
+
+    ReadLog(ActorSystem<?> system) {
+        String plugin = system.settings().config().getString(PLUGIN);
+        ReadJournal journal = PersistenceQuery.get(system).getReadJournalFor(ReadJournal.class, plugin);
+        if (!(journal instanceof CurrentEventsByPersistenceIdQuery byId)
+                || !(journal instanceof CurrentPersistenceIdsQuery all)
+                || !(journal instanceof Revisions grown)) {
+            throw new IllegalArgumentException(
+                    PLUGIN + " = " + plugin + " cannot list ids, events and revisions: name one that can");
+        }
+        this.system = system;
+        this.events = byId;
+        this.ids = all;
+        this.revisions = grown;
+    }
+
+    /** The entries recorded up to now, from a place in the journal on. */
+    Source<Found, NotUsed> entries(ProcessId id, long fromSequence) {
+        return events.currentEventsByPersistenceId(persistenceId(id), fromSequence, Long.MAX_VALUE)
+                .mapError(Exception.class, Unanswered::new)
+                .filter(found -> found.event() instanceof JournalRecord.Entry)
+                .map(found -> new Found(found.sequenceNr(), ((JournalRecord.Entry) found.event()).stored()));
+    }
+
+    /** The entries recorded up to now from a slot on, and some before it. */
+    Source<Found, NotUsed> including(ProcessId id, long slot) {
+        // The entry before it shows that the place is right, also where the log has not grown.
+        long known = sequences.least(id, slot - 1);
+        Source<Found, NotUsed> entries = known > slot ? checked(id, slot, known) : entries(id, slot + 1);
+        return entries.map(found -> {
+            // Not further: a reader that stops early comes back for what follows.
+            if (found.slot() < slot) {
+                sequences.found(id, found.slot(), found.sequence());
+            }
+            return found;
+        });
+    }
+
+    /** A known place is wrong if it was that of a write which a later host has replaced. */
+    private Source<Found, NotUsed> checked(ProcessId id, long slot, long known) {
+        var right = new AtomicBoolean();
+        return entries(id, known)
+                .takeWhile(found -> right.get() || found.slot() <= slot && right.compareAndSet(false, true))
+                .concatLazy(Source.lazySource(() -> {
+                    if (right.get()) {
+                        return Source.<Found>empty();
+                    }
+                    sequences.forget(id);
+                    return entries(id, slot + 1);
+                }));
+    }
+
+    /** Whether anything was ever recorded of a process: events are never deleted, so then there is a first one. */
+    CompletionStage<Boolean> hasEvents(ProcessId id) {
+        try {
+            return events.currentEventsByPersistenceId(persistenceId(id), 1, 1)
+                    .mapError(Exception.class, Unanswered::new)
+                    .runWith(Sink.headOption(), system)
+                    .thenApply(Optional::isPresent);
+        } catch (IllegalStateException stopped) {
+            // A system that has ended starts no stream.
+            return CompletableFuture.failedFuture(new Unanswered(stopped));
+        }
+    }
+
+    /** Every process of which anything was recorded. */
+    Source<ProcessId, NotUsed> processIds() {
+        return ids.currentPersistenceIds()
+                .mapError(Exception.class, Unanswered::new)
+                .map(ReadLog::processId)
+                .filter(Optional::isPresent)
+                .map(Optional::get);
+    }
+
+    /** The same, each with the revision of its log, or 0 (JRN-20). */
+    Source<Map.Entry<ProcessId, Long>, NotUsed> revisions() {
+        return processIds().grouped(Revisions.MOST).mapAsync(1, this::revisions).mapConcat(some -> some);
+    }
+
+    private CompletionStage<List<Map.Entry<ProcessId, Long>>> revisions(List<ProcessId> some) {
+        return revisions
+                .revisions(some.stream().map(ReadLog::persistenceId).toList())
+                .exceptionallyCompose(failure -> CompletableFuture.failedFuture(new Unanswered(Causes.of(failure))))
+                .thenApply(found -> some.stream()
+                        .map(id -> Map.entry(id, found.getOrDefault(persistenceId(id), 0L)))
+                        .toList());
+    }
+
+    private static String persistenceId(ProcessId id) {
+        return ProcessActor.persistenceId(id).id();
+    }
+
+    /** Other ids are the sharding's own. */
+    private static Optional<ProcessId> processId(String persistenceId) {
+        int separator = persistenceId.indexOf('|');
+        if (separator < 0 || persistenceId.length() != separator + 1 + 2 * Hash.SIZE) {
+            return Optional.empty();
+        }
+        String label = persistenceId.substring(0, separator);
+        for (Kind kind : Kind.all()) {
+            if (kind.label().equals(label)) {
+                return Optional.of(new ProcessId(kind, Hash.ofHex(persistenceId.substring(separator + 1))));
+            }
+        }
+        return Optional.empty();
+    }
+}

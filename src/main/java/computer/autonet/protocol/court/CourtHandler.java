@@ -1,0 +1,292 @@
+package computer.autonet.protocol.court;
+
+import computer.autonet.base.Amount;
+import computer.autonet.base.Identity;
+import computer.autonet.base.Kind;
+import computer.autonet.base.Tables;
+import computer.autonet.protocol.account.Backing;
+import computer.autonet.protocol.account.Payment;
+import computer.autonet.protocol.constitution.ConstitutionCommand;
+import computer.autonet.protocol.court.CourtState.Founded;
+import computer.autonet.protocol.draw.Seeds;
+import computer.autonet.protocol.process.Acts;
+import computer.autonet.protocol.process.Code;
+import computer.autonet.protocol.process.Context;
+import computer.autonet.protocol.process.Decision;
+import computer.autonet.protocol.process.Refusal;
+import computer.autonet.protocol.proposal.ProposalCommand;
+import computer.autonet.protocol.trial.CourtTerms;
+import computer.autonet.protocol.trial.JurySeat;
+import computer.autonet.protocol.trial.TrialCommand;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Handles commands for an existing court. */
+record CourtHandler(Founded state, Context context) implements CourtCommand.Visitor<Decision<CourtEvent>> {
+    private static Decision<CourtEvent> invalid(String found, String remedy) {
+        return Decision.refuse(Code.INVALID_ARGUMENT, found, remedy);
+    }
+
+    private CourtTerms terms() {
+        return state.terms();
+    }
+
+    /** Why a command has no fit lock behind it. */
+    private Optional<Refusal> unlessLocked(Optional<Backing> backing, String purpose, Amount least) {
+        if (backing.isEmpty() || !context.sentBy(context.accountOf(backing.get().owner()))) {
+            return Optional.of(new Refusal(
+                    Code.NOT_AUTHORISED,
+                    context.origin() + " has locked nothing for this",
+                    "send it with a lock from your own account"));
+        }
+        Backing lock = backing.get();
+        long until = context.timestampMillis() + 2 * terms().longestMillis();
+        return lock.purpose().equals(purpose)
+                        && lock.asset().isAtn()
+                        && lock.amount().covers(least)
+                        && lock.untilMillis() >= until
+                ? Optional.empty()
+                : Optional.of(new Refusal(
+                        Code.STAKE_TOO_LOW,
+                        lock.asset().describe(lock.amount()) + " as '" + lock.purpose() + "' until "
+                                + lock.untilMillis(),
+                        "lock at least " + least + " ATN as " + purpose + " until " + until + " or later"));
+    }
+
+    @Override
+    public Decision<CourtEvent> on(CourtCommand.Found command) {
+        return Decision.refuse(Code.ALREADY_DONE, "the court was founded before", "found another one");
+    }
+
+    /** COURT-02. */
+    @Override
+    public Decision<CourtEvent> on(CourtCommand.Enlist command) {
+        Optional<Refusal> against = unlessLocked(command.backing(), CourtCommand.Enlist.PURPOSE, terms().bond());
+        if (against.isPresent()) {
+            return new Decision.Refused<>(against.get());
+        }
+        Backing lock = command.backing().orElseThrow();
+        var who = new Identity(lock.owner());
+        if (state.jurors().containsKey(who)) {
+            return Decision.refuse(
+                    Code.ALREADY_JOINED, who.brief() + " is a juror here", "resign first to lock another stake");
+        }
+        if (state.jurors().size() >= CourtRules.MAX_JURORS) {
+            return Decision.refuse(
+                    Code.FULL, CourtRules.MAX_JURORS + " jurors have enlisted", "enlist at another court");
+        }
+        if (command.model().isEmpty() != (terms().models() == 0)
+                || command.model().length() > CourtRules.MAX_NAME) {
+            return invalid(
+                    "the model '"
+                            + command.model()
+                                    .substring(0, Math.min(64, command.model().length())) + "'",
+                    terms().models() == 0
+                            ? "name none: people judge here"
+                            : "name the language model that you judge with, in at most " + CourtRules.MAX_NAME
+                                    + " characters");
+        }
+        var sitting = new CourtTransition(state, context);
+        sitting.record(new CourtEvent.Enlisted(
+                who,
+                new Juror(
+                        lock.root(),
+                        lock.lock(),
+                        lock.amount(),
+                        Amount.ZERO,
+                        command.model(),
+                        context.timestampMillis(),
+                        lock.untilMillis())));
+        return sitting.accepted();
+    }
+
+    /** COURT-03. */
+    @Override
+    public Decision<CourtEvent> on(CourtCommand.Resign command) {
+        Identity who = context.signer();
+        if (!state.jurors().containsKey(who)) {
+            return Decision.refuse(Code.NOT_A_MEMBER, who.brief() + " is no juror here", "nothing is left to do");
+        }
+        if (state.resigned().containsKey(who)) {
+            return Decision.refuse(Code.ALREADY_DONE, "you leave when your trials are over", "nothing is left to do");
+        }
+        var sitting = new CourtTransition(state, context);
+        sitting.record(new CourtEvent.Resigned(who, context.timestampMillis()));
+        sitting.dismiss();
+        return sitting.accepted();
+    }
+
+    private Amount fees(int round) {
+        return terms().fee().share(terms().seats(round), 1);
+    }
+
+    /** COURT-04. */
+    @Override
+    public Decision<CourtEvent> on(CourtCommand.Claim command) {
+        if (command.sum().units().bitLength() > Amount.MAX_BITS - 1) {
+            return invalid("the sum is " + command.sum(), "claim less");
+        }
+        Optional<Refusal> against =
+                unlessLocked(command.backing(), CourtCommand.Claim.PURPOSE, fees(0).plus(command.sum()));
+        if (against.isPresent()) {
+            return new Decision.Refused<>(against.get());
+        }
+        Optional<Refusal> unfit = Dispute.unfit(command);
+        if (unfit.isPresent()) {
+            return new Decision.Refused<>(unfit.get());
+        }
+        return opened(Dispute.filing(command, command.backing().orElseThrow(), state, context));
+    }
+
+    private Decision<CourtEvent> opened(Filing filing) {
+        var sitting = new CourtTransition(state, context);
+        sitting.open(filing);
+        return sitting.accepted();
+    }
+
+    /** COURT-07. */
+    @Override
+    public Decision<CourtEvent> on(CourtCommand.Review command) {
+        Optional<Refusal> against = unlessLocked(command.backing(), CourtCommand.Claim.PURPOSE, fees(0));
+        if (against.isPresent()) {
+            return new Decision.Refused<>(against.get());
+        }
+        Optional<Refusal> unfit = TextReview.unfit(command.text(), state);
+        return unfit.isPresent()
+                ? new Decision.Refused<>(unfit.get())
+                : Acts.<CourtEvent>in(context)
+                        .ask(
+                                context.owned(
+                                        Kind.CONSTITUTION, context.genesis().networkId()),
+                                new ConstitutionCommand.Refer(
+                                        command.text(), command.backing().orElseThrow()))
+                        .accept();
+    }
+
+    /** COURT-08. */
+    @Override
+    public Decision<CourtEvent> on(CourtCommand.Refer command) {
+        Optional<Refusal> against = unlessLocked(command.backing(), CourtCommand.Claim.PURPOSE, fees(0));
+        if (against.isPresent()) {
+            return new Decision.Refused<>(against.get());
+        }
+        Optional<Refusal> unfit = Referral.unfit(command.proposal(), state);
+        return unfit.isPresent()
+                ? new Decision.Refused<>(unfit.get())
+                : Acts.<CourtEvent>in(context)
+                        .ask(
+                                command.proposal(),
+                                new ProposalCommand.Refer(command.backing().orElseThrow()))
+                        .accept();
+    }
+
+    /** COURT-06. */
+    @Override
+    public Decision<CourtEvent> on(CourtCommand.Contest command) {
+        @Nullable Docket docket = state.trials().get(command.number());
+        if (docket == null || docket.over()) {
+            return Decision.refuse(
+                    Code.WRONG_PHASE,
+                    "number " + command.number() + " is not being tried",
+                    "appeal before a ruling stands");
+        }
+        int round = docket.funds().size();
+        Optional<Refusal> against = round > CourtTerms.MAX_APPEALS
+                ? CourtRules.refuse(round - 1 + " appeals were made", "accept the ruling")
+                : unlessLocked(command.backing(), CourtCommand.Claim.PURPOSE, fees(round));
+        if (against.isPresent()) {
+            return new Decision.Refused<>(against.get());
+        }
+        Backing lock = command.backing().orElseThrow();
+        var sitting = new CourtTransition(state, context);
+        sitting.record(new CourtEvent.Contested(command.number(), Fund.of(lock)));
+        sitting.acts().send(docket.trial(), new TrialCommand.Appeal(round));
+        return sitting.accepted();
+    }
+
+    private Optional<Decision<CourtEvent>> unlessTrial(long number) {
+        @Nullable Docket docket = state.trials().get(number);
+        return docket != null && !docket.over() && context.sentBy(docket.trial())
+                ? Optional.empty()
+                : Optional.of(Decision.refuse(
+                        Code.NOT_AUTHORISED,
+                        context.origin() + " is not trial " + number + " of this court",
+                        "let the trial itself ask"));
+    }
+
+    @Override
+    public Decision<CourtEvent> on(CourtCommand.Convene command) {
+        Optional<Decision<CourtEvent>> foreign = unlessTrial(command.number());
+        return foreign.isPresent()
+                ? foreign.get()
+                : Acts.<CourtEvent>in(context)
+                        .event(new CourtEvent.Convened(command.number(), context.timestampMillis()))
+                        .accept();
+    }
+
+    @Override
+    public Decision<CourtEvent> on(CourtCommand.Empanel command) {
+        Optional<Decision<CourtEvent>> foreign = unlessTrial(command.number());
+        if (foreign.isPresent()) {
+            return foreign.get();
+        }
+        Docket docket = Tables.at(state.trials(), command.number());
+        if (!state.convened().containsKey(command.number())) {
+            return Decision.refuse(Code.ALREADY_DONE, "its jurors are drawn", "nothing is left to do");
+        }
+        var sitting = new CourtTransition(state, context);
+        List<Identity> drawn = sitting.draw(
+                docket,
+                Seeds.jurors(command.beacon().value(), docket.trial().hash(), command.round()),
+                terms().seats(command.round()));
+        sitting.record(new CourtEvent.Seated(command.number(), drawn));
+        sitting.acts()
+                .send(
+                        docket.trial(),
+                        new TrialCommand.Summon(
+                                command.round(),
+                                drawn.stream()
+                                        .map(juror -> JurySeat.of(
+                                                juror,
+                                                Tables.at(state.jurors(), juror).model()))
+                                        .toList()));
+        sitting.dismiss();
+        return sitting.accepted();
+    }
+
+    /** COURT-05. */
+    @Override
+    public Decision<CourtEvent> on(CourtCommand.Settle command) {
+        Optional<Decision<CourtEvent>> foreign = unlessTrial(command.number());
+        if (foreign.isPresent()) {
+            return foreign.get();
+        }
+        Docket docket = Tables.at(state.trials(), command.number());
+        Dues dues = Dues.of(command.ruling(), command.panels());
+        var sitting = new CourtTransition(state, context);
+        for (int round = 0; round < docket.funds().size(); round++) {
+            Fund fund = docket.funds().get(round);
+            List<Payment> payments = new ArrayList<>();
+            if (round < dues.fees().size()) {
+                dues.fees().get(round).forEach(juror -> payments.add(new Payment(juror.address(), terms().fee())));
+            }
+            if (round == 0) {
+                Dispute.award(docket, command.ruling()).ifPresent(payments::add);
+            }
+            sitting.pay(fund.owner(), fund.lock(), payments);
+            sitting.release(fund);
+        }
+        List<Payment> forfeit = dues.forfeit(docket, terms(), context.genesis().treasury());
+        dues.losers()
+                .forEach(loser -> sitting.pay(
+                        loser.address(), Tables.at(state.jurors(), loser).lock(), forfeit));
+        Amount lost = forfeit.stream().map(Payment::amount).reduce(Amount.ZERO, Amount::plus);
+        TextReview.tell(docket, command.ruling(), sitting, context);
+        sitting.record(new CourtEvent.Settled(command.number(), dues.losers(), dues.winners(), lost));
+        Referral.tell(docket, command.ruling(), sitting);
+        sitting.dismiss();
+        return sitting.accepted();
+    }
+}

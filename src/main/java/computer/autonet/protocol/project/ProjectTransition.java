@@ -1,0 +1,312 @@
+package computer.autonet.protocol.project;
+
+import computer.autonet.base.Asset;
+import computer.autonet.base.Commitment;
+import computer.autonet.base.Hash;
+import computer.autonet.base.Identity;
+import computer.autonet.base.Kind;
+import computer.autonet.base.ProcessId;
+import computer.autonet.base.Tables;
+import computer.autonet.protocol.account.AccountCommand;
+import computer.autonet.protocol.committee.CommitteeCommand;
+import computer.autonet.protocol.draw.Draw;
+import computer.autonet.protocol.draw.Roster;
+import computer.autonet.protocol.draw.SeededDraw;
+import computer.autonet.protocol.draw.Seeds;
+import computer.autonet.protocol.law.Law;
+import computer.autonet.protocol.process.Acts;
+import computer.autonet.protocol.process.Command;
+import computer.autonet.protocol.process.Context;
+import computer.autonet.protocol.process.Decision;
+import computer.autonet.protocol.role.Role;
+import computer.autonet.protocol.task.Commitments;
+import computer.autonet.protocol.task.TaskRules;
+import computer.autonet.protocol.task.TruthSeal;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+
+/** Builds one state transition of a project, with its events and outbox, and decides which attempt follows. */
+final class ProjectTransition {
+    static final Draw DRAW = new SeededDraw();
+
+    /** PROJ-30: more than attempts at a round ever need; the state is sent whole. */
+    private static final int MOST_TURNS = 32;
+
+    private final Context context;
+    private final Acts<ProjectEvent> acts;
+    private ProjectState.Founded state;
+
+    ProjectTransition(ProjectState.Founded state, Context context) {
+        this.state = state;
+        this.context = context;
+        this.acts = Acts.in(context);
+    }
+
+    Context context() {
+        return context;
+    }
+
+    ProjectState.Founded state() {
+        return state;
+    }
+
+    void record(ProjectEvent event) {
+        acts.event(event);
+        state = (ProjectState.Founded) event.evolve(state);
+    }
+
+    void send(ProcessId receiver, Command command) {
+        acts.send(receiver, command);
+    }
+
+    void ask(ProcessId receiver, Command command) {
+        acts.ask(receiver, command);
+    }
+
+    /** The id that the next message to a new process gives that process. */
+    ProcessId nextChild(Kind kind) {
+        return acts.nextChild(kind);
+    }
+
+    Decision.Accepted<ProjectEvent> accepted() {
+        return (Decision.Accepted<ProjectEvent>) acts.accept();
+    }
+
+    ProcessId escrow() {
+        return context.accountOf(context.self().hash());
+    }
+
+    /** PROJ-05: opens the next attempt if enough participants are there, else waits for them. */
+    void openAttempt() {
+        openAttempt(false);
+    }
+
+    /** @param drawn whether the order of proposers was drawn just now */
+    void openAttempt(boolean drawn) {
+        int round = state.round();
+        int attempt = state.attempt() + 1;
+        releaseLeaving();
+        Law law = context.law();
+        if (state.truths().size() + state.terms().truths() > ProjectState.Founded.MAX_TRUTHS) {
+            pause("it has seen " + state.truths().size() + " held-out sets; found another on its last model");
+            return;
+        }
+        if (!enough(Role.PROPOSER, state.terms().truths(), law)
+                || !enough(Role.SOLVER, state.terms().solvers(), law)
+                || !enough(Role.COORDINATOR, state.terms().coordinators(), law)
+                || state.eligible(Role.COORDINATOR, law).owners()
+                        < TaskRules.leastSeats(state.terms().coordinators())
+                || state.eligible(Role.AGGREGATOR, law).owners() == 0) {
+            if (!(state.stage() instanceof Stage.Gathering)) {
+                record(new ProjectEvent.Gathering());
+            }
+            return;
+        }
+        Roster proposers = state.eligible(Role.PROPOSER, law);
+        List<Identity> order = state.turns().stream()
+                .filter(who -> proposers.places().containsKey(who))
+                .toList();
+        if (drawn ? order.size() < state.terms().leastTruths() : outdated(order.size(), attempt, proposers.owners())) {
+            wantTurns();
+            return;
+        }
+        List<Identity> inTurn = IntStream.range(0, Math.min(state.terms().truths(), order.size()))
+                .mapToObj(place -> order.get((attempt - 1 + place) % order.size()))
+                .toList();
+        long deadline = context.timestampMillis() + state.terms().phases().proposeMillis();
+        record(new ProjectEvent.RoundOpened(round, attempt, inTurn, deadline, law));
+        bound();
+    }
+
+    /**
+     * PROJ-30: whether too few can propose. After a void attempt all others must have a turn, too: one that spoils each would have
+     * every turn if they had joined since.
+     */
+    private boolean outdated(int inOrder, int attempt, int owners) {
+        return inOrder < Math.min(state.terms().truths(), owners)
+                || (attempt > 1 ? inOrder < owners : 2 * inOrder < owners);
+    }
+
+    /** PROJ-30: nobody who joins after the beacon is asked for is drawn by it. */
+    private void wantTurns() {
+        if (!(state.stage() instanceof Stage.Gathering gathering)
+                || gathering.turns().isEmpty()) {
+            Hash reference = Commitment.tagged("autonet/turns/1")
+                    .with(context.self().hash())
+                    .with(state.round())
+                    .with(context.slot())
+                    .hash();
+            record(new ProjectEvent.TurnsWanted(reference));
+            askBeacon(reference);
+        }
+    }
+
+    /**
+     * PROJ-30: the proposers of a round, among those who had joined before anybody could know the beacon. Equal weights: the order
+     * stays the same through all attempts although a charge changes a stake, so that a silent one is followed by the next and not by
+     * chance by itself.
+     */
+    List<Identity> turns(Hash beacon, int round, Law law) {
+        return DRAW.draw(
+                Seeds.proposers(beacon, context.self(), round),
+                state.drawable(Role.PROPOSER, law).equally(),
+                MOST_TURNS);
+    }
+
+    /**
+     * PROJ-05: at most half of those whom the terms ask for may be missing. Otherwise one that cheats until its stake is too small
+     * would hold up all others.
+     */
+    private boolean enough(Role role, int wanted, Law law) {
+        return state.joined(role) >= wanted && 2 * state.eligible(role, law).owners() >= wanted;
+    }
+
+    /** PROJ-16. */
+    void propose(Identity proposer, Bid bid) {
+        record(new ProjectEvent.Proposed(proposer, bid));
+        var proposing = (Stage.Proposing) state.stage();
+        if (proposing.bids().size() == proposing.proposers().size()) {
+            closeProposals(proposing);
+        }
+    }
+
+    private void closeProposals(Stage.Proposing proposing) {
+        Identity first = proposing.proposers().stream()
+                .filter(proposer -> !proposing.awaits(proposer))
+                .findFirst()
+                .orElseThrow();
+        var truths = new TreeMap<Identity, TruthSeal>();
+        proposing.bids().forEach((proposer, bid) -> truths.put(proposer, bid.truth()));
+        record(new ProjectEvent.ProposalsClosed(new Proposal(
+                state.round(),
+                state.attempt(),
+                Commitments.reference(context.self(), state.round(), state.attempt()),
+                first,
+                truths,
+                Tables.at(proposing.bids(), first).recipe(),
+                proposing.law())));
+        askReward();
+    }
+
+    /** PROJ-12: who was silent in its turn pays for that, and has no further turn before it says that it is back. */
+    void proposalsLate() {
+        var proposing = (Stage.Proposing) state.stage();
+        List<MemberKey> silent = MemberKey.all(
+                Role.PROPOSER,
+                proposing.proposers().stream().filter(proposing::awaits).toList());
+        silent.forEach(member -> absent(member, proposing.law()));
+        if (proposing.bids().size() < state.terms().leastTruths()) {
+            retry("too few proposed");
+        } else {
+            closeProposals(proposing);
+        }
+    }
+
+    /** PROJ-12: silence in its turn has its price, and its owner has to say that it is back. */
+    void absent(MemberKey member, Law law) {
+        new Ending(this).chargeSilence(law, List.of(member), List.of());
+        if (!Tables.at(state.roster(), member).away()) {
+            record(new ProjectEvent.Attending(member, false));
+        }
+    }
+
+    /** PROJ-25: from now on; the wait for a beacon does not count. */
+    void bound() {
+        record(new ProjectEvent.Bounded(servesUntil(state, context)));
+    }
+
+    /** STAKE-03: a stake that its owner can have back before then does not serve another attempt; twice, for outages. */
+    static long servesUntil(ProjectState.Founded state, Context context) {
+        return context.timestampMillis() + 2 * state.terms().phases().attemptMillis(context.law());
+    }
+
+    /** PROJ-10: the project alone pays from this lock, and its escrow has no owner who could take it back. */
+    void askReward() {
+        ask(
+                escrow(),
+                new AccountCommand.Lock(
+                        context.self(), "reward", Asset.ATN, state.terms().reward(), Long.MAX_VALUE, Optional.empty()));
+    }
+
+    /** PROJ-07, PROJ-08: a draw's seed must not be known before it is asked for. */
+    void askBeacon(Hash reference) {
+        send(
+                ProcessId.committee(context.genesis().networkId()),
+                new CommitteeCommand.Await(new ProjectCommand.Seed(reference)));
+    }
+
+    private void releaseLeaving() {
+        for (Map.Entry<MemberKey, Member> entry : state.roster().entrySet()) {
+            if (entry.getValue().leaving() || entry.getValue().untilMillis() < servesUntil(state, context)) {
+                release(entry.getKey());
+            }
+        }
+    }
+
+    /** PROJ-14. */
+    void leave(MemberKey key) {
+        record(new ProjectEvent.Leaving(key));
+        if (state.stage() instanceof Stage.Gathering
+                || state.stage() instanceof Stage.Paused
+                || state.stage() instanceof Stage.Complete) {
+            release(key);
+        }
+    }
+
+    /** Whose stake a payment was to come from, by the account that answers; absent if it was no member's. */
+    Optional<MemberKey> charged(Command ours) {
+        if (!(ours instanceof AccountCommand.Pay pay)) {
+            return Optional.empty();
+        }
+        return state.roster().entrySet().stream()
+                .filter(member -> member.getValue().lock() == pay.lock())
+                .map(Map.Entry::getKey)
+                .filter(key -> context.sentBy(context.accountOf(key.identity().address())))
+                .findFirst();
+    }
+
+    /** PROJ-31: the member may be the one that an attempt waits for. */
+    void slashConfirmed(MemberKey key) {
+        record(new ProjectEvent.Owing(key, Tables.at(state.roster(), key).unconfirmed() - 1));
+        if (state.stage() instanceof Stage.Gathering) {
+            openAttempt();
+        }
+    }
+
+    private void release(MemberKey key) {
+        Member member = Tables.at(state.roster(), key);
+        record(new ProjectEvent.Left(key));
+        send(
+                context.accountOf(key.identity().address()),
+                new AccountCommand.Release(member.lock(), member.freeMillis()));
+    }
+
+    /** PROJ-06: after an attempt came to nothing. */
+    void retry(String why) {
+        if (state.attempt() % state.terms().attempts() == 0) {
+            pause("round " + state.round() + " came to nothing " + state.attempt() + " times, last: " + why);
+        } else {
+            openAttempt();
+        }
+    }
+
+    /** PROJ-15: leaving members are released, because no attempt is in progress. */
+    void pause(String why) {
+        record(new ProjectEvent.Paused(why));
+        releaseLeaving();
+    }
+
+    /** PROJ-18: nothing follows; what the escrow still has returns to the owner. */
+    void complete() {
+        record(new ProjectEvent.Completed());
+        releaseLeaving();
+        sweep();
+    }
+
+    void sweep() {
+        send(escrow(), new AccountCommand.Sweep(state.owner().address()));
+    }
+}

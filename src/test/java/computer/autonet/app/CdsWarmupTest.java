@@ -1,0 +1,16 @@
+package computer.autonet.app;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class CdsWarmupTest {
+    /** The launcher does not tell of one that fails: commands would only be slower, for the classes that it did not reach. */
+    @Test
+    void everyRehearsedCommandRunsToItsEnd(@TempDir Path folder) throws IOException {
+        assertThat(CdsWarmup.runCommands(folder)).containsOnly(0);
+    }
+}

@@ -1,0 +1,36 @@
+package computer.autonet.app.demo;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import computer.autonet.base.Hash;
+import computer.autonet.testkit.IdxFiles;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The id of a demo's project follows from that of its network, which follows from the images. */
+class TrainingScenarioTest {
+    private static Hash network(String dataset) {
+        return new DemoParticipants(1, 3, 3, List.of())
+                .genesis(TrainingScenario.of(dataset, "mlp", "iid", 3, 1, 1))
+                .networkId();
+    }
+
+    @Test
+    void otherImagesMakeAnotherNetworkAlsoInTheSameFolder(@TempDir Path folder) throws IOException {
+        List<Hash> networks = new ArrayList<>(List.of(network("digits"), network("fashion")));
+        IdxFiles.write(folder, "train", 500, 1);
+        IdxFiles.write(folder, "t10k", 10, 1);
+        networks.add(network(folder.toString()));
+        assertThat(network(folder.toString())).as("the same images").isEqualTo(networks.get(2));
+        for (String part : List.of("train", "t10k")) {
+            IdxFiles.write(folder, part, part.equals("train") ? 500 : 10, 2);
+            networks.add(network(folder.toString()));
+        }
+        assertThat(networks).hasSize(5).doesNotHaveDuplicates();
+        assertThat(ShownDemo.inReadme()).contains("\nnetwork " + networks.get(0).brief() + ",");
+    }
+}
