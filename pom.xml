@@ -60,7 +60,6 @@
     <errorprone.version>2.42.0</errorprone.version>
     <nullaway.version>0.14.3</nullaway.version>
     <palantir.version>2.103.0</palantir.version>
-    <!-- The first tier gives -XepDisableAllWarnings: only the run of all tests fails on a warning. -->
     <compiler.warnings>-XepDisableWarningsInGeneratedCode</compiler.warnings>
     <!-- Off: Javadoc may be nothing but what a method throws, && binds before ||, arrays hold numbers, and nested records are named with their outer type. -->
     <compiler.findings>-Xplugin:ErrorProne ${compiler.warnings} -Xep:MissingSummary:OFF -Xep:OperatorPrecedence:OFF -Xep:ArrayRecordComponent:OFF -Xep:JavaLangClash:OFF -XepExcludedPaths:.*/target/generated-test-sources/.* -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true</compiler.findings>
@@ -68,8 +67,8 @@
     <surefire.argLine>-XX:TieredStopAtLevel=${tests.jit} -XX:ReservedCodeCacheSize=240m -XX:+UseSerialGC -XX:MetaspaceSize=256m -Xmx2g -Djava.util.concurrent.ForkJoinPool.common.parallelism=4 -Dkeystore.pkcs12.keyPbeIterationCount=10 -Dkeystore.pkcs12.certPbeIterationCount=10 -Dkeystore.pkcs12.macIterationCount=10</surefire.argLine>
     <!-- A test that hangs ends the build after these seconds, with the reports of those before it. -->
     <surefire.timeout>2700</surefire.timeout>
-    <!-- What the first tier leaves out (CONTRIBUTING.md, "Two tiers"); nothing where -Dtest names a class. -->
-    <tests.without>slow,soak</tests.without>
+    <!-- The named suites (CONTRIBUTING.md), which a plain run leaves out unless -Dtest names a class. -->
+    <tests.without>integration,compat,faults,kubernetes,contracts-long,models,soak</tests.without>
     <tests.with></tests.with>
     <tests.jvms>2</tests.jvms>
     <!-- 1: the tests' JVMs compile quickly and not thoroughly. -DargLine on the command line does not reach them. -->

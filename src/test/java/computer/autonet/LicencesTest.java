@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What is delivered with Autonet can be taken under a licence that goes with Apache-2.0. */
-@Tag("slow")
+@Tag("integration")
 class LicencesTest {
     private static final Path BILL = Path.of("target", "bill-of-materials.json");
 

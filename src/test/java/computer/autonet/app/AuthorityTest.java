@@ -98,7 +98,7 @@ class AuthorityTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("faults")
     void membersMeetAtEachStepFromOneAuthorityToTheNextAndStrangersStayOut() throws Exception {
         Path authority = folder.resolve("authority");
         Path next = folder.resolve("next");

@@ -17,8 +17,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A network whose database is lost goes on in a new one, also when the restore itself was killed (JRN-16). */
-@Tag("slow")
-@Tag("cluster")
+@Tag("faults")
+@Tag("alone")
 class CassandraRestoreTest {
     @TempDir
     private Path folder;

@@ -43,8 +43,8 @@ import org.junit.jupiter.api.io.TempDir;
  * NODE-05: a cluster works for what its sponsor founds. One that loses a node in the middle of a round loses nothing else, and
  * has it back when it is started again.
  */
-@Tag("slow")
-@Tag("cluster")
+@Tag("integration")
+@Tag("alone")
 class ClusterTest {
     private static final int ROUNDS = 5;
     private static final Duration ANSWER_AGAIN = Duration.ofSeconds(Patience.seconds(20));

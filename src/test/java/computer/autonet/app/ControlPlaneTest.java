@@ -31,7 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
  * k8s/chart and {@code autonet operator} at a real API server with its controllers, by which pods are made that no machine runs: the
  * test says how they are.
  */
-@Tag("slow")
+@Tag("kubernetes")
 class ControlPlaneTest {
     private static final String SPACE = "autonet-tests";
     private static final String OPERATOR = "autonet-operator";

@@ -6,8 +6,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A network that is cut never gives a process two writers, and when it is whole again nothing acknowledged is missing. */
-@Tag("slow")
-@Tag("cluster")
+@Tag("faults")
+@Tag("alone")
 class CutTest {
     @TempDir
     private Path folder;

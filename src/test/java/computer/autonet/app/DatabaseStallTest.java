@@ -34,8 +34,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** LEASE-09: a database that stands still for longer than any lease, under load, and then goes on, costs no node. */
-@Tag("slow")
-@Tag("cluster")
+@Tag("faults")
+@Tag("alone")
 class DatabaseStallTest {
     private static final long STALL_SECONDS = 15;
     static final Duration ANSWER_AGAIN = Duration.ofSeconds(30);

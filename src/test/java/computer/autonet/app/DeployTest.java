@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What operators get: the archive for servers, and the image without PyTorch. Both begin with a build in this checkout. */
-@Tag("slow")
+@Tag("kubernetes")
 @Tag("alone")
 class DeployTest {
     private static final long MOST_BYTES = 250_000_000;

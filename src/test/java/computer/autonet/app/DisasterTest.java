@@ -22,8 +22,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** "When everything is lost" of docs/operate.md, with three nodes and a database. */
-@Tag("slow")
-@Tag("cluster")
+@Tag("faults")
+@Tag("alone")
 class DisasterTest {
     /** They go on when the first node is up, and the others have yet to start, and to train again what they have lost. */
     private static final PhaseTimes PHASES = PhaseTimes.each(300_000);

@@ -33,8 +33,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A node with a database that asks who calls, over TLS (NODE-08). */
-@Tag("slow")
-@Tag("cluster")
+@Tag("faults")
+@Tag("alone")
 class GuardedDatabaseTest {
     /** Whom Cassandra makes at its first start. */
     private static final String FIRST = "cassandra";

@@ -24,8 +24,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** WORK-15 with real nodes: SIGTERM in the middle of a round costs nobody's stake. */
-@Tag("slow")
-@Tag("cluster")
+@Tag("faults")
+@Tag("alone")
 class HonestStopTest {
     private static final PhaseTimes PHASES = PhaseTimes.each(120_000);
 

@@ -50,7 +50,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 /** k8s/chart on a real Kubernetes: what a network outlives there (docs/operate.md). Each test goes on with the network of the one before. */
-@Tag("slow")
+@Tag("kubernetes")
 @Tag("alone")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class KubernetesTest {

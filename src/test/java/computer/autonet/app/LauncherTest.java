@@ -55,7 +55,7 @@ class LauncherTest {
         // Tells its class path; a node runs until its input ends.
         script(
                 "jdk/bin/java",
-                "case \"$*\" in *Rehearsal*) . \"${0%/*}/rehearsal\" ;; esac",
+                "case \"$*\" in *CdsWarmup*) . \"${0%/*}/rehearsal\" ;; esac",
                 "for word; do",
                 "  case ${before:-} in -cp) echo \"${word%/*}\" ;; esac",
                 "  before=$word",
@@ -251,7 +251,7 @@ class LauncherTest {
                 Finder.class.getProtectionDomain().getCodeSource().getLocation().toURI());
         script(
                 "jdk/bin/java",
-                "case \"$*\" in *Rehearsal*) exit ;; esac",
+                "case \"$*\" in *CdsWarmup*) exit ;; esac",
                 "for word; do",
                 "  case ${before:-} in -cp) build=${word%/*} ;; esac",
                 "  before=$word",
@@ -278,7 +278,7 @@ class LauncherTest {
                 .collect(Collectors.joining(File.pathSeparator));
         script(
                 "jdk/bin/java",
-                "case \"$*\" in *Rehearsal*) exit ;; esac",
+                "case \"$*\" in *CdsWarmup*) exit ;; esac",
                 "for word; do",
                 "  shift",
                 "  case ${before:-} in",

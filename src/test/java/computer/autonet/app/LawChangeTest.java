@@ -57,8 +57,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** LAW-03 to LAW-05: three nodes change their law while they train, and an outsider finds each decision made by the right one. */
-@Tag("slow")
-@Tag("cluster")
+@Tag("faults")
+@Tag("alone")
 class LawChangeTest {
     private static final long SECONDS = 120;
 

@@ -35,7 +35,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A real node whose network was down for three days, and whose committee has no member that could certify anything. */
-@Tag("slow")
+@Tag("faults")
 @Timeout(900)
 class LongOutageTest {
     private static final SigningKey ALICE = KernelNetwork.key("alice");

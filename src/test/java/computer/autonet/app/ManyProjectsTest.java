@@ -32,8 +32,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Many projects at once on one node: all finish, and afterwards their processes leave memory. */
-@Tag("slow")
-@Tag("cluster")
+@Tag("faults")
+@Tag("alone")
 class ManyProjectsTest {
     private static final int PROJECTS = 100;
     private static final int MINUTES = 5;

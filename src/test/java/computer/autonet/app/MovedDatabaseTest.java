@@ -21,8 +21,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A network goes on with another Cassandra, to which its keyspace was copied as docs/operate.md says. */
-@Tag("slow")
-@Tag("cluster")
+@Tag("faults")
+@Tag("alone")
 class MovedDatabaseTest {
     private static final String KEYSPACE = "moved";
 

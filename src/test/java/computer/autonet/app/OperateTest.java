@@ -81,7 +81,7 @@ class OperateTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("faults")
     void ourCommandsWorkInTheirOrder() throws Exception {
         gateway = Local.freePort();
         Files.writeString(folder.resolve("d.conf"), """

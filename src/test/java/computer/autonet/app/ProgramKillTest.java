@@ -41,8 +41,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Nodes are killed while one program passes messages on to another: each arrives once. */
-@org.junit.jupiter.api.Tag("slow")
-@org.junit.jupiter.api.Tag("cluster")
+@org.junit.jupiter.api.Tag("faults")
+@org.junit.jupiter.api.Tag("alone")
 class ProgramKillTest {
     /** Each node once; {@link ProgramsSoak} goes on. */
     private static final int KILLS = 3;

@@ -47,8 +47,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A machine outside of the cluster keeps what its nodes store. */
-@Tag("slow")
-@Tag("cluster")
+@Tag("faults")
+@Tag("alone")
 class ProviderTest {
     private static final Ed25519Key OWNER =
             Ed25519Key.ofSeed(Hash.digest("owner").toArray());

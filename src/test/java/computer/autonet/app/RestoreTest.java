@@ -111,7 +111,7 @@ class RestoreTest {
     }
 
     @Test
-    @org.junit.jupiter.api.Tag("slow")
+    @org.junit.jupiter.api.Tag("integration")
     void audit11Jrn16Lease11WhatWasAcknowledgedBeforeABackupIsThereOnceAndTheNetworkGoesOn() throws Exception {
         Payments before;
         try (Node first = node("first")) {
@@ -255,7 +255,7 @@ class RestoreTest {
     }
 
     @Test
-    @org.junit.jupiter.api.Tag("slow")
+    @org.junit.jupiter.api.Tag("integration")
     void audit12AProgramWhoseNetworkIsGoneLivesOnInAnEmptyNode() throws Exception {
         String source = "n = 0 Handlers.add('a', 'Add', function(m) n = n + 1 m.reply({Data = tostring(n)}) end)";
         Tag lua = new Tag(

@@ -28,8 +28,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** An empty machine grows a network from one small file. */
-@Tag("slow")
-@Tag("cluster")
+@Tag("faults")
+@Tag("alone")
 class SporeGrowTest {
     private static final long LIMIT_SECONDS = 90;
     private static final SigningKey ALICE =

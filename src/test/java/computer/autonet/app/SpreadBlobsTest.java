@@ -25,8 +25,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A file that three nodes keep as shards outlives any of them. */
-@Tag("slow")
-@Tag("cluster")
+@Tag("faults")
+@Tag("alone")
 class SpreadBlobsTest {
     private static final long SECONDS = 60;
 

@@ -38,7 +38,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A blob that a log names, and that nodes keep as shards only, is used, exported and verified like any other. */
-@org.junit.jupiter.api.Tag("slow")
+@org.junit.jupiter.api.Tag("integration")
 class SpreadModuleTest {
     private static final long SECONDS = 60;
     private static final Ed25519Key ALICE =

@@ -27,8 +27,8 @@ import org.junit.jupiter.api.io.TempDir;
  * to be killed is the oldest, which places the shards, and at rest; the next is one that only hosts them, just before a shard
  * moves from it to the node that has come back; and so on.
  */
-@Tag("slow")
-@Tag("cluster")
+@Tag("faults")
+@Tag("alone")
 class TakeoverTest {
     private static final Duration ANSWER_AGAIN = Duration.ofSeconds(Patience.seconds(20));
     private static final long TRAFFIC_SECONDS = 60;

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Disks that are full or read-only, and folders in which nobody may write: one line that says what to do, never a trace. */
-@Tag("slow")
+@Tag("faults")
 class UnwritablePlacesTest {
     private static final long LIMIT_SECONDS = 90;
 

@@ -74,7 +74,7 @@ class ExportEdgesTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("integration")
     @Tag("computing")
     void audit02ALongLogIsReadPartByPart() throws IOException {
         for (int paid = 0; paid <= LogSource.PART; paid++) {

@@ -79,7 +79,7 @@ class ForeignItemsTest {
     }
 
     @Test
-    @org.junit.jupiter.api.Tag("slow")
+    @org.junit.jupiter.api.Tag("integration")
     @org.junit.jupiter.api.Tag("computing")
     void proc20AProgramRemembersItsFirstMessageAfterAMillionOthers() {
         Bytes founding = DataItem.sign(

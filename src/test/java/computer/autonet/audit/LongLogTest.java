@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A log that does not fit in memory is exported and verified nevertheless, also where another log lies about it. */
-@Tag("slow")
+@Tag("faults")
 class LongLogTest {
     private static final int HEAP_MIB = 64;
 

@@ -310,7 +310,7 @@ class ProgramsTest {
 
     /** It takes an hour's gas to show. */
     @Test
-    @org.junit.jupiter.api.Tag("slow")
+    @org.junit.jupiter.api.Tag("integration")
     @org.junit.jupiter.api.Tag("computing")
     void prog07Prog08AProgramWithoutGasWaitsForTheHourOrForWhoPays() {
         ProcessId program = spawn("x = 1");
@@ -402,7 +402,7 @@ class ProgramsTest {
 
     /** Images are gone when newer ones have replaced them. Whoever judges, exports or restores needs none of these. */
     @Test
-    @org.junit.jupiter.api.Tag("slow")
+    @org.junit.jupiter.api.Tag("integration")
     @org.junit.jupiter.api.Tag("computing")
     void prog18Audit12WhoeverLacksAnOldImageComputesAgain() {
         byte[] counter = module("/computer/autonet/app/bench/counter.wasm");

@@ -70,7 +70,7 @@ class TamperedEntriesTest extends Exported {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("integration")
     @Tag("computing")
     void audit03DroppedAddedAndSwappedEntriesAreFoundAndNamed() throws IOException {
         List<Bytes> whole = stored(scene.project);

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** docs/client.py does what docs/client-python.md says, against a whole node. */
-@Tag("slow")
+@Tag("integration")
 class PythonClientTest {
     private static final long LIMIT_SECONDS = 60;
     private static final String CLIENT = "docs/client.py";

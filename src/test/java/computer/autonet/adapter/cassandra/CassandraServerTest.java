@@ -15,8 +15,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@Tag("slow")
-@Tag("cluster")
+@Tag("faults")
+@Tag("alone")
 class CassandraServerTest {
     @TempDir
     Path directory;

@@ -64,7 +64,7 @@ class AnvilTest {
         }
     }
 
-    @Tag("slow")
+    @Tag("contracts-long")
     @Test
     void chain07_whenItHangsItIsStartedAgain() throws Exception {
         try (Anvil anvil = LocalChain.start(folder)) {
@@ -89,7 +89,7 @@ class AnvilTest {
         }
     }
 
-    @Tag("slow")
+    @Tag("contracts-long")
     @Test
     void chain07_whenItsHeightStandsStillItIsStartedAgain() {
         try (Anvil anvil = Anvil.start(impatient(1024))) {

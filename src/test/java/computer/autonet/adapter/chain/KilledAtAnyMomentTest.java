@@ -38,7 +38,7 @@ import org.web3j.protocol.core.methods.response.EthGetTransactionReceipt;
  * Anvil, the program that keeps it, and a client that sends without end, each killed with {@code kill -9} at random moments,
  * twenty in all: the chain resumes from its last snapshot, and every transaction ends on it exactly once.
  */
-@Tag("slow")
+@Tag("contracts-long")
 @Timeout(900)
 class KilledAtAnyMomentTest {
     private static final String TO = "0x00000000000000000000000000000000000000b2";

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
  * DAO between them, and a withdrawal by proof after them. The balance of every participant and of every contract is checked.
  */
 @Timeout(1200)
-@Tag("slow")
+@Tag("integration")
 class RoundsOnAnvilTest {
     @TempDir
     Path folder;

@@ -22,8 +22,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The behaviour of every journal, on a real Cassandra. */
-@Tag("slow")
-@Tag("cluster")
+@Tag("integration")
+@Tag("alone")
 class CassandraJournalTest extends JournalBehaviour {
     private static final String MESSAGES =
             "journal_behaviour.messages WHERE persistence_id = 'held back' AND partition_nr = 0";

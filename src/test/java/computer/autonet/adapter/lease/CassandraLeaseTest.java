@@ -34,8 +34,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The behaviour of leases on a real Cassandra, and what its rows and transactions do. */
-@Tag("slow")
-@Tag("cluster")
+@Tag("faults")
+@Tag("alone")
 class CassandraLeaseTest extends LeaseBehaviour {
     private static final String KEYSPACE = "lease_behaviour";
     private static final String TABLE = KEYSPACE + ".leases";

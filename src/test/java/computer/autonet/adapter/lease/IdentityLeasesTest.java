@@ -20,8 +20,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** LEASE-10, on a real Cassandra. */
-@Tag("slow")
-@Tag("cluster")
+@Tag("faults")
+@Tag("alone")
 class IdentityLeasesTest {
     private static final String KEYSPACE = "identity_leases";
     private static final Duration TTL = Duration.ofSeconds(6);

@@ -56,7 +56,7 @@ class LoopQualityTest {
     }
 
     /** With private data, who has not trained earns next to nothing and does no harm; {@link PrivateSoak} has all seeds and rounds. */
-    @Tag("slow")
+    @Tag("models")
     @Tag("computing")
     @ParameterizedTest
     @EnumSource(names = {"RANDOM", "SIGNFLIP", "IDLE", "SHRINK", "MOMENTUM", "PAIR", "TRIO"})
@@ -73,7 +73,7 @@ class LoopQualityTest {
      * One of three truths is not enough to be paid by, and neither to keep others from it, even where only usefulness is paid.
      * {@link PrivateSoak} has another way to use one.
      */
-    @Tag("slow")
+    @Tag("models")
     @Tag("computing")
     @ParameterizedTest
     @EnumSource(names = {"INSIDER", "MISLABEL"})
@@ -90,7 +90,7 @@ class LoopQualityTest {
         assertThat(LoopSimulation.median(harm)).isLessThanOrEqualTo(0.01);
     }
 
-    @Tag("slow")
+    @Tag("models")
     @Tag("computing")
     @Test
     void digitsReachCentralTrainingAndFewHonestUpdatesAreRejected() {
@@ -105,7 +105,7 @@ class LoopQualityTest {
                 .isLessThan(SEEDS * ROUNDS * LoopSimulation.SOLVERS / 50);
     }
 
-    @Tag("slow")
+    @Tag("models")
     @Tag("computing")
     @Test
     void digitsSplitUnequallyReach93PercentAndEveryHonestSolverIsPaid() {

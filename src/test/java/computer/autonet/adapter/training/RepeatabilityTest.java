@@ -29,7 +29,7 @@ class RepeatabilityTest {
 
     /** Both also find the engine's folder empty and unpack it at the same moment. */
     @Test
-    @Tag("slow")
+    @Tag("models")
     void twoJvmsThatStartAtOnceOnAnEmptyCacheGiveTheSameBitsAsThisOne() throws Exception {
         Path cache = folder.resolve("engine");
         List<Process> processes = new ArrayList<>();

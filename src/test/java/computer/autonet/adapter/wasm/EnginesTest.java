@@ -14,7 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Engines by other people, in other languages, give what the machine here gives, for the same gas. */
-@Tag("slow")
+@Tag("faults")
 class EnginesTest {
     private static final int MESSAGES = 500;
 

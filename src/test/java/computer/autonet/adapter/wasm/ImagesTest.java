@@ -85,7 +85,7 @@ class ImagesTest implements Evaluator.Shelf {
     }
 
     @Test
-    @org.junit.jupiter.api.Tag("slow")
+    @org.junit.jupiter.api.Tag("integration")
     @org.junit.jupiter.api.Tag("computing")
     void prog12AnImageHasWhatHasChangedAndWhoeverReadsAllOfItsBlobsGoesOnFromThere() {
         var host = new Programs();

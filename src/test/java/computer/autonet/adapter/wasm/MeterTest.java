@@ -79,7 +79,7 @@ class MeterTest {
 
     /** PROG-03: compiled or interpreted, the same values, the same traps and the same gas. */
     @Test
-    @Tag("slow")
+    @Tag("integration")
     @Tag("computing")
     void prog03MachinesAgreeOnArithmetic() throws UnusableModule {
         for (int seed = 0; seed < 150; seed++) {

@@ -89,7 +89,7 @@ class BenchCommandTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("models")
     void clientsInAProcessOfTheirOwnGiveTheirFiguresToTheCommand() throws IOException {
         JsonNode submitted = figures("submit-grpc", 6);
         assertThat(names(submitted))
@@ -101,7 +101,7 @@ class BenchCommandTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("models")
     void aCheckOfSomeSegmentsStandsBesideTheTrainingAndItsShareOfThem() throws IOException {
         JsonNode replay = figures("replay", 1);
         assertThat(replay.get("standardSampledPercent").doubleValue()).isEqualTo(25);
@@ -121,7 +121,7 @@ class BenchCommandTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("models")
     void thePartsOfADemoWithLongRoundsAddUpToIt() throws IOException {
         JsonNode overhead = figures("overhead", "--phase", "1s");
         double training = overhead.get("roundTrainingMillis").doubleValue();

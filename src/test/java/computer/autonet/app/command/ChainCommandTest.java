@@ -34,7 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** {@code chain} and {@code chain deploy} as a user meets them: results, errors, and how they end. */
 @Timeout(300)
-@Tag("slow")
+@Tag("contracts-long")
 class ChainCommandTest {
     private static final long LIMIT_SECONDS = 120;
     private static final BigInteger ETHER = BigInteger.TEN.pow(18);

@@ -36,8 +36,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The node's life from the command line: it joins its own network only, and ends with the right status. */
-@Tag("slow")
-@Tag("cluster")
+@Tag("faults")
+@Tag("alone")
 class NodeCommandTest {
     private static final long LIMIT_SECONDS = 90;
 

@@ -38,8 +38,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A worker whose network is cut in such a way that nobody tells it: no packet comes any more, and no reset either. */
-@Tag("slow")
-@Tag("cluster")
+@Tag("faults")
+@Tag("alone")
 @Timeout(180)
 class RemoteNodeTest {
     private static final long SECONDS = 60;

@@ -33,8 +33,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A worker outside the cluster takes part over the gateway like anybody within. */
-@Tag("slow")
-@Tag("cluster")
+@Tag("faults")
+@Tag("alone")
 class WorkerTest {
     private static final long START_SECONDS = 90;
     private static final PhaseTimes PHASES = PhaseTimes.each(60_000);

@@ -11,7 +11,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Each demo ends soon, and without a trace, when it is interrupted or when nobody reads it any more. */
-@Tag("slow")
+@Tag("faults")
 class DemoEndTest {
     private static final long SECONDS = 60;
 

@@ -53,7 +53,7 @@ class DemoJsonTest {
 
     /** What was promised to other programs, and beside it what they may meet. */
     @Test
-    @Tag("slow")
+    @Tag("integration")
     void aRoundOnAFolderOfUnevenlySharedImagesEndsWithOneObjectThatHasThesePartsAndNoOthers() throws Exception {
         images("train", 600);
         images("t10k", 100);

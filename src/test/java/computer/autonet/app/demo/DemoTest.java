@@ -85,7 +85,7 @@ class DemoTest {
     }
 
     /** So two runs of a seed pay the same for the same models, on whatever machine and in whatever folder. */
-    @Tag("slow")
+    @Tag("models")
     @Test
     void theWholeDemoPrintsWhatReadmeShowsToTheLastDigit() throws Exception {
         String shown = Ran.demo(options(new DemoOptions().rounds)).all(folder).replace(folder.toString(), "FOLDER");
@@ -115,7 +115,7 @@ class DemoTest {
                 .containsExactlyInAnyOrderElementsOf(AdversaryMatrixTest.adversaries());
     }
 
-    @Tag("slow")
+    @Tag("models")
     @ParameterizedTest
     @MethodSource("kinds")
     void besideAnAdversaryAllRoundsFinishAndWhoCheatsNetsNothing(String kinds) throws Exception {

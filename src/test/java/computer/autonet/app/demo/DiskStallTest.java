@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A disk that takes nothing for a while, as one in the network does: the node goes on by itself, and nobody pays for it. */
-@Tag("slow")
+@Tag("faults")
 public class DiskStallTest {
     private static final long LIMIT_SECONDS = 180;
 

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@Tag("slow")
+@Tag("integration")
 class ProgramsDemoTest {
     @Test
     void prog10Prog22TradersGoOnAfterTheirNodeWasKilledAndAModelIsAsked(@TempDir Path folder) throws Exception {

@@ -58,7 +58,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A node that keeps a blob for pay, with a committee whose beacons it cannot foresee. */
-@Tag("slow")
+@Tag("faults")
 class PaidKeepingTest {
     private static final SigningKey KEEPER = Settlers.key("keeper");
     private static final Hash NETWORK = Settlers.GENESIS.networkId();

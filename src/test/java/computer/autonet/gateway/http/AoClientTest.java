@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The client that ao's users have, as its authors publish it, talks to a node. */
-@Tag("slow")
+@Tag("integration")
 class AoClientTest {
     private static final Path LIBRARIES = Path.of("contracts");
 

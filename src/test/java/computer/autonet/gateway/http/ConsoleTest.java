@@ -63,7 +63,7 @@ import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
 /** What people see of a network in their browser. */
-@Tag("slow")
+@Tag("integration")
 class ConsoleTest {
     private static final Path LIBRARIES = Path.of("contracts");
     private static final Path SCREENSHOTS = Path.of("target", "console").toAbsolutePath();

@@ -171,8 +171,8 @@ class PeerBlobsTest {
     }
 
     /** As a node that was killed a moment ago, of which the others do not know it yet. */
-    @Tag("slow")
-    @Tag("cluster")
+    @Tag("faults")
+    @Tag("alone")
     @Test
     void gate16APeerThatDoesNotAnswerHoldsUpNeitherAPutNorAGet() throws Exception {
         try (var one = new Node(directory.resolve("one"));
@@ -201,8 +201,8 @@ class PeerBlobsTest {
     }
 
     /** As one whose processor is taken: nobody else may be left to take the blob. */
-    @Tag("slow")
-    @Tag("cluster")
+    @Tag("faults")
+    @Tag("alone")
     @Test
     void gate16WhoDoesNotOpenABlobInTimeIsAskedForItAgain() throws Exception {
         try (var one = new Node(directory.resolve("one"));
@@ -315,8 +315,8 @@ class PeerBlobsTest {
     }
 
     /** What it still looks for a second disk for, when the others have gone on without it, is on one. */
-    @Tag("slow")
-    @Tag("cluster")
+    @Tag("faults")
+    @Tag("alone")
     @Test
     void gate16ANodeThatIsGivenUpAcknowledgesNothing() throws Exception {
         try (var one = new Node(directory.resolve("one"), Duration.ofSeconds(8));

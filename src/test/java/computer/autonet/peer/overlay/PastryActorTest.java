@@ -34,7 +34,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A hundred real nodes in one JVM. */
-@Tag("slow")
+@Tag("faults")
 class PastryActorTest {
     private static final Hash NETWORK = Hash.digest("overlay test");
     private static final int NODES = 100;

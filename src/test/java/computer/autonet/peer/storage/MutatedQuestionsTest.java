@@ -50,7 +50,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What a malicious node may write: each letter is refused or answered, and nothing comes of it. */
-@Tag("slow")
+@Tag("integration")
 class MutatedQuestionsTest {
     private static final Ed25519Key MALLORY =
             Ed25519Key.ofSeed(Hash.digest("mallory").toArray());

@@ -43,7 +43,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Fourteen storers on three hosts, of which one with four of them is lost. */
-@Tag("slow")
+@Tag("faults")
 class ThreeHostsTest {
     private static final int STORERS = 14;
 

@@ -100,7 +100,7 @@ class JuryProfitTest {
 
     @ParameterizedTest
     @CsvSource({"2", "20", "40", "60", "80", "98"})
-    @Tag("slow")
+    @Tag("integration")
     @Tag("computing")
     void court05WhoLiesEarnsLessThanWhoDoesNot(int liars) {
         double honest = earned(liars, false, false);

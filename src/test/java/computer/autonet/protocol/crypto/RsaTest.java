@@ -90,7 +90,7 @@ class RsaTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("integration")
     @Tag("computing")
     @DisplayName("MSG-10 a seed keeps its key")
     void ofSeed() {

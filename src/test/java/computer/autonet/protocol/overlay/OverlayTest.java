@@ -240,7 +240,7 @@ class OverlayTest {
 
     /** Of 2,000 nodes a fifth answers nothing, or names only one another. */
     @Test
-    @Tag("slow")
+    @Tag("integration")
     @Tag("computing")
     void over08ASearchFindsTheNearestPastWhoeverIsSilentOrLies() {
         var random = new Random(4);

@@ -83,7 +83,7 @@ class EntryCostTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("integration")
     @Tag("computing")
     void anEntryOfAMillionRowsCostsAtMostTwiceOneOfAThousand() {
         cost(1_000);

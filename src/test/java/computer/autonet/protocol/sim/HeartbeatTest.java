@@ -61,14 +61,14 @@ class HeartbeatTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("integration")
     @Tag("computing")
     void cert13WhileHalfOfTheStakeSignsNothingNoRoundBeginsAndNobodyPaysAndThenWorkGoesOnByItself() {
         signNothingFor(20 * MINUTE);
     }
 
     @Test
-    @Tag("slow")
+    @Tag("integration")
     @Tag("computing")
     void cert13SoItIsAfterThreeDays() {
         signNothingFor(3 * 24 * 60 * MINUTE);
@@ -102,7 +102,7 @@ class HeartbeatTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("integration")
     @Tag("computing")
     void cert13Comm09IfHalfOfTheStakeIsDownForThreeDaysWorkHaltsAndTheRestGoesOnAloneAfterItsPatience() {
         begin();
@@ -135,7 +135,7 @@ class HeartbeatTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("integration")
     @Tag("computing")
     void cert13WhileNobodyAsksForABeaconThoseWhoAreDownStillCountAndWorkWaitsForThem() {
         begin();

@@ -170,7 +170,7 @@ class StateCommandTableTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("integration")
     @Tag("computing")
     void theColumnFromNamesWhoSentWhatTheRulesAccepted() throws IOException {
         var seen = new TreeMap<String, Set<String>>();
@@ -217,7 +217,7 @@ class StateCommandTableTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("integration")
     @Tag("computing")
     void whatIsAcceptedInALogActsInTheTable() throws IOException {
         var seen = new TreeSet<String>();
@@ -239,7 +239,7 @@ class StateCommandTableTest {
 
     /** Each message of a log is put to the other states that its process had, from the one who sent it. */
     @Test
-    @Tag("slow")
+    @Tag("integration")
     @Tag("computing")
     void whatTheTablesRefuseIsRefusedWithThatCode() throws IOException {
         var refusing = new TreeSet<String>();
