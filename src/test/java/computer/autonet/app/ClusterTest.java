@@ -43,7 +43,6 @@ import org.junit.jupiter.api.io.TempDir;
  * NODE-05: a cluster works for what its sponsor founds. One that loses a node in the middle of a round loses nothing else, and
  * has it back when it is started again.
  */
-@Tag("integration")
 @Tag("alone")
 class ClusterTest {
     private static final int ROUNDS = 5;
@@ -72,7 +71,19 @@ class ClusterTest {
     @TempDir
     private Path folder;
 
+    /** The smoke test of the CI gate. Failure detection and phases are lenient, so a slow machine only makes it slower. */
     @Test
+    @Tag("integration")
+    void aClusterTrainsThroughTheLossOfANodeAndItsExportVerifies() throws Exception {
+        run(
+                ThreeNodes.lenient(folder, TestCassandra.shared(), "smoke", true),
+                folder,
+                PhaseTimes.each(240_000),
+                Moment.TRAINING);
+    }
+
+    @Test
+    @Tag("faults")
     void aNodeKilledInTheMiddleOfARoundCostsNoAcknowledgedMessageAndNoRoundAndWorksAgainWhenItIsBack()
             throws Exception {
         run(folder, "kill", Moment.TRAINING);
@@ -81,12 +92,19 @@ class ClusterTest {
     /** @return how long after the kill all answered again */
     static Duration run(Path folder, String keyspace, Moment moment) throws Exception {
         assertThat(VICTIM).as("autonet.victim is one of %s", ThreeNodes.NAMES).isNotNegative();
-        try (ThreeNodes cluster = ThreeNodes.onLoopback(folder, TestCassandra.shared(), keyspace, true);
+        Duration answered =
+                run(ThreeNodes.onLoopback(folder, TestCassandra.shared(), keyspace, true), folder, PHASES, moment);
+        assertThat(answered).isLessThan(ANSWER_AGAIN);
+        return answered;
+    }
+
+    private static Duration run(ThreeNodes cluster, Path folder, PhaseTimes phases, Moment moment) throws Exception {
+        try (cluster;
                 var stranger = new Local()) {
             var gateway = stranger.gateway("127.0.0.1", cluster.gateways.get(OTHER));
             NetworkClient client = stranger.client(gateway);
             SigningKey owner = TinyProject.owner(cluster.network(""));
-            ProcessId project = new TinyProject(ROUNDS, 2, 3, PHASES).found(client, owner);
+            ProcessId project = new TinyProject(ROUNDS, 2, 3, phases).found(client, owner);
 
             var payments = new Payments(client, owner);
             long killedMillis;
@@ -101,7 +119,6 @@ class ClusterTest {
                 answered = cluster.answerAgain(
                         stranger, VICTIM, killed, node -> questions(node, project, owner.identity()));
                 System.out.println("entities answered again after " + answered.toMillis() + " ms");
-                assertThat(answered).isLessThan(ANSWER_AGAIN);
 
                 // Before it is back: rounds of a whole cluster take a second.
                 CompletableFuture<Identity> acted = course.actOf(identities(cluster.keys(VICTIM)), down);

@@ -320,7 +320,7 @@ class LauncherTest {
 
     private void checkOutTheTestScripts() throws IOException {
         Files.createDirectories(checkout.resolve("src/test/java"));
-        for (String name : List.of("src/test/test", "src/test/progress", "src/test/check-protos")) {
+        for (String name : List.of("src/test/test", "src/test/progress", "src/test/summary", "src/test/check-protos")) {
             Files.copy(Path.of(name), checkout.resolve(name), StandardCopyOption.COPY_ATTRIBUTES);
         }
     }
@@ -336,6 +336,7 @@ class LauncherTest {
                 """.formatted(TestAbortedException.class.getName()));
         script("bin/mvn", "mkdir -p target/surefire-reports && cp TEST-Some.xml target/surefire-reports");
         script("bin/npm");
+        script("src/test/lint/run", "echo 'left out: ruff'");
         script("bin/sleep", QUICK_SLEEP);
         script(
                 "contracts/check",
@@ -343,9 +344,11 @@ class LauncherTest {
                 "echo '[SKIP: no vectors] test_vectors() (gas: 0)'",
                 "echo 'contracts: all checks passed'");
         List<String> said = shell("JAVA_HOME=\"$PWD/jdk\" PATH=\"$PWD/bin:$PATH\" ./autonet test");
-        assertThat(said.stream().dropWhile(line -> !line.equals("seconds by package:")))
+        assertThat(said.stream().dropWhile(line -> !line.equals("slowest classes, in seconds:")))
                 .as(String.join("\n", said))
                 .contains(
+                        "     1.0  Some",
+                        "left out: ruff",
                         "left out: 1 tests: a condition",
                         "left out: 1 tests: an assumption",
                         "left out: 1 tests: an abort",
@@ -353,7 +356,23 @@ class LauncherTest {
                         "1 passed, 0 failed, 3 skipped")
                 .anyMatch(line -> line.startsWith("left out: long fuzzing and coverage of the contracts"))
                 .anyMatch(line -> line.startsWith("left out: the lint of the gRPC API"))
-                .anyMatch(line -> line.startsWith("left out: what --all runs"));
+                .anyMatch(line -> line.startsWith("left out: --suite faults"));
+    }
+
+    @Test
+    void aSuiteRunsOnlyItsTagOnceAndItsFailureFailsTheRun() throws Exception {
+        checkOutTheTestScripts();
+        script("autonet");
+        script("contracts/check");
+        script("bin/sleep", QUICK_SLEEP);
+        script("bin/mvn", "for word; do case $word in -Dtests.with=*) echo \"$word\" >>tags; exit 1 ;; esac; done");
+        assertThat(shell(
+                        "export PATH=\"$PWD/bin:$PATH\"",
+                        "src/test/test --suite compat --suite=models >out || echo $?",
+                        "cat tags",
+                        "grep -c 'shared/compat is absent' out",
+                        "src/test/test --suite fault 2>out || echo $?"))
+                .containsExactly("1", "-Dtests.with=compat", "-Dtests.with=models", "1", "2");
     }
 
     /** This Maven ends when the run has told its phase and logged its line, or after 15 s. */

@@ -26,6 +26,9 @@ public final class Campaign {
     private static final double MINUTES = Double.parseDouble(System.getProperty("autonet.soak.minutes", "1"));
     private static final long ANY = -1;
 
+    /** If positive, a campaign runs seeds 1 to this, whatever the time and the earlier runs. The CI gate sets it. */
+    private static final long SEEDS = Long.getLong("autonet.soak.seeds", 0);
+
     /** One seed's work. What it returns stands in the campaign's file; it throws where something does not hold. */
     @FunctionalInterface
     public interface Trial {
@@ -81,7 +84,9 @@ public final class Campaign {
         List<Long> millis = new ArrayList<>();
         String last = "";
         do {
-            long seed = asked != ANY ? asked : failed.isEmpty() ? next++ : failed.pollFirst();
+            long seed = asked != ANY
+                    ? asked
+                    : SEEDS > 0 ? seeds.size() + 1 : failed.isEmpty() ? next++ : failed.pollFirst();
             System.out.println("autonet.soak " + name + " seed " + seed);
             long began = System.nanoTime();
             try {
@@ -98,7 +103,7 @@ public final class Campaign {
             seeds.add(seed);
             millis.add(TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - began));
             remember(seed + " passed " + last);
-        } while (asked == ANY && System.nanoTime() < end);
+        } while (asked == ANY && (SEEDS > 0 ? seeds.size() < SEEDS : System.nanoTime() < end));
         tell(seeds, millis, "none failed; the last: " + last);
     }
 

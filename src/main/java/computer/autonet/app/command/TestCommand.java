@@ -26,11 +26,15 @@ import picocli.CommandLine.Unmatched;
             "else goes to stderr. Exit 0: all passed. 1: one did not."
         })
 public final class TestCommand implements Callable<Integer> {
-    @Option(
-            names = "--all",
-            description =
-                    "Also the slow tests, and a short run of eight campaigns, as CI does: 45 minutes instead of 8.")
+    @Option(names = "--all", description = "Run every suite.")
     boolean all;
+
+    @Option(
+            names = "--suite",
+            paramLabel = "NAME",
+            description =
+                    "Run this suite: unit (the default), integration, compat, faults, kubernetes, contracts-long or models. Repeatable.")
+    List<String> suites = new ArrayList<>();
 
     @Mixin
     OutputOptions output = new OutputOptions();
@@ -44,6 +48,7 @@ public final class TestCommand implements Callable<Integer> {
         if (all) {
             arguments.add("--all");
         }
+        suites.forEach(suite -> arguments.add("--suite=" + suite));
         if (output.json()) {
             arguments.add("--json");
         }
