@@ -602,6 +602,8 @@ class ArchitectureTest {
                     "Numbers.MOST",
                     "ProgramRules$Turn.ATN",
                     "ProgramRules$Turn.MOST_GAS",
+                    "DeclaredModel.MAX_BYTES",
+                    "Recipe.COST_PER_PIXEL",
                     "Recipe.MAX_BATCH",
                     "Recipe.MAX_CLASSES",
                     "Recipe.MAX_SIDE",

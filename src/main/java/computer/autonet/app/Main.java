@@ -6,7 +6,7 @@ import computer.autonet.adapter.data.NamedImages;
 import computer.autonet.adapter.keystore.Pkcs12KeyFiles;
 import computer.autonet.adapter.llm.ChatEndpoint;
 import computer.autonet.adapter.llm.ChatWriter;
-import computer.autonet.adapter.training.PyTorchTrainer;
+import computer.autonet.adapter.training.DispatchingTrainer;
 import computer.autonet.app.bench.BenchCommand;
 import computer.autonet.app.command.CassandraCommand;
 import computer.autonet.app.command.ChainCommand;
@@ -133,7 +133,7 @@ public final class Main implements Runnable {
         commands.put("completion", CompletionCommand::new);
         commands.putAll(ClientCommands.commands(CliContext.of(
                 new Pkcs12KeyFiles(),
-                () -> new PyTorchTrainer(PyTorchTrainer.defaultCache()),
+                () -> DispatchingTrainer.withThreads(1),
                 new NamedImages(),
                 (endpoint, model, key, patience) -> new ChatWriter(new ChatEndpoint(endpoint, model, key, patience)),
                 new Zstandard())));

@@ -19,7 +19,9 @@ final class NamedBlobs {
         Stream<BlobId> initial = entry.draft().input() instanceof Input.Signed signed
                         && signed.command() instanceof Creation creation
                         && creation.founding() instanceof ProjectCommand.Found found
-                ? Stream.of(found.terms().initialModel())
+                ? Stream.concat(
+                        Stream.of(found.terms().initialModel()),
+                        found.terms().recipe().manifest().stream().flatMap(model -> model.blobs().stream()))
                 : Stream.empty();
         KindCodec<?, ?, ?> kind = KindCodec.of(entry.process().kind());
         Stream<BlobId> events = entry.draft().events().stream().flatMap(event -> kind.blobs(event).stream());

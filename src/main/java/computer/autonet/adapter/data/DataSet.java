@@ -1,6 +1,6 @@
 package computer.autonet.adapter.data;
 
-import computer.autonet.port.training.Examples;
+import computer.autonet.port.training.GreyImages;
 import java.util.Optional;
 
 /**
@@ -10,4 +10,4 @@ import java.util.Optional;
  * @param examples what may be divided among the parties
  * @param test the set's own test part, where it has one
  */
-public record DataSet(String name, Examples examples, Optional<Examples> test) {}
+public record DataSet(String name, GreyImages examples, Optional<GreyImages> test) {}

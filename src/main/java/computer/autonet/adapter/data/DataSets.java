@@ -2,7 +2,7 @@ package computer.autonet.adapter.data;
 
 import computer.autonet.adapter.data.DataException.Reason;
 import computer.autonet.base.Hash;
-import computer.autonet.port.training.Examples;
+import computer.autonet.port.training.GreyImages;
 import computer.autonet.port.training.TrainingException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -59,19 +59,19 @@ public final class DataSets {
         int test = in.getInt();
         int rows = Byte.toUnsignedInt(in.get());
         int cols = Byte.toUnsignedInt(in.get());
-        Examples first = rows(in, train, rows, cols, 255);
+        GreyImages first = rows(in, train, rows, cols, 255);
         return new DataSet("fashion", first, Optional.of(rows(in, test, rows, cols, 255)));
     }
 
     /** Rows of pixels, each followed by its label. */
-    private static Examples rows(ByteBuffer in, int count, int rows, int cols, int brightest) {
+    private static GreyImages rows(ByteBuffer in, int count, int rows, int cols, int brightest) {
         byte[] labels = new byte[count];
         byte[] pixels = new byte[count * rows * cols];
         for (int i = 0; i < count; i++) {
             in.get(pixels, i * rows * cols, rows * cols);
             labels[i] = in.get();
         }
-        return Examples.of(rows, cols, 10, brightest, labels, pixels);
+        return GreyImages.of(rows, cols, 10, brightest, labels, pixels);
     }
 
     private static ByteBuffer resource(String path, int magic) {

@@ -1,7 +1,7 @@
 package computer.autonet.adapter.data;
 
 import computer.autonet.adapter.data.DataException.Reason;
-import computer.autonet.port.training.Examples;
+import computer.autonet.port.training.GreyImages;
 import computer.autonet.port.training.TrainingException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -18,7 +18,7 @@ import java.util.zip.GZIPInputStream;
 final class IdxFolder {
     private static final int IMAGES_MAGIC = 0x803;
     private static final int LABELS_MAGIC = 0x801;
-    /** The largest image file that {@link Examples} could hold, so that a hostile archive cannot fill the memory. */
+    /** The largest image file that {@link GreyImages} could hold, so that a hostile archive cannot fill the memory. */
     private static final int MOST_BYTES = 256 << 20;
 
     private IdxFolder() {}
@@ -33,8 +33,8 @@ final class IdxFolder {
         Raw train = part(folder, "train");
         Raw test = part(folder, "t10k");
         int classes = Math.max(2, 1 + Math.max(most(train.labels), most(test.labels)));
-        Examples examples = examples(folder, train, classes);
-        Examples tests = examples(folder, test, classes);
+        GreyImages examples = examples(folder, train, classes);
+        GreyImages tests = examples(folder, test, classes);
         if (examples.rows() != tests.rows() || examples.cols() != tests.cols()) {
             throw malformed(folder, "its training and test images differ in size");
         }
@@ -65,9 +65,9 @@ final class IdxFolder {
         return new Raw(rows, cols, label, pixel);
     }
 
-    private static Examples examples(Path folder, Raw raw, int classes) {
+    private static GreyImages examples(Path folder, Raw raw, int classes) {
         try {
-            return Examples.of(raw.rows, raw.cols, classes, 255, raw.labels, raw.pixels);
+            return GreyImages.of(raw.rows, raw.cols, classes, 255, raw.labels, raw.pixels);
         } catch (TrainingException e) {
             throw new DataException(
                     Reason.DATASET_MALFORMED,

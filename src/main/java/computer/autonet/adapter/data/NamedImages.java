@@ -1,6 +1,6 @@
 package computer.autonet.adapter.data;
 
-import computer.autonet.port.training.Examples;
+import computer.autonet.port.training.GreyImages;
 import computer.autonet.port.training.ImageSets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -10,7 +10,7 @@ import java.util.OptionalInt;
 /** Finds the images of a named set for queries: its test part, or all of it if it has none, in the order of its files. */
 public final class NamedImages implements ImageSets {
     @Override
-    public Optional<Examples> test(String name) {
+    public Optional<GreyImages> test(String name) {
         return named(name).map(set -> set.test().orElse(set.examples()));
     }
 

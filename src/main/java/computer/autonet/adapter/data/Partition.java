@@ -1,7 +1,7 @@
 package computer.autonet.adapter.data;
 
 import computer.autonet.adapter.data.DataException.Reason;
-import computer.autonet.port.training.Examples;
+import computer.autonet.port.training.GreyImages;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -31,12 +31,12 @@ public final class Partition {
 
     private final String name;
     private final long seed;
-    private final Examples test;
-    private final Examples truth;
+    private final GreyImages test;
+    private final GreyImages truth;
     private final int truthPart;
-    private final Examples solvers;
+    private final GreyImages solvers;
 
-    private Partition(String name, long seed, Examples test, Examples truth, int truthPart, Examples solvers) {
+    private Partition(String name, long seed, GreyImages test, GreyImages truth, int truthPart, GreyImages solvers) {
         this.name = name;
         this.seed = seed;
         this.test = test;
@@ -51,7 +51,7 @@ public final class Partition {
      * @throws DataException DATASET_TOO_SMALL below 500 images
      */
     public static Partition of(DataSet set, long seed) {
-        Examples all = set.examples();
+        GreyImages all = set.examples();
         if (all.count() < LEAST_IMAGES) {
             throw new DataException(
                     Reason.DATASET_TOO_SMALL,
@@ -64,7 +64,7 @@ public final class Partition {
         int truths = rest * 2 / 5;
         int part = Math.max(LEAST_PART, Math.min(MOST_PART, truths / AIMED_ROUNDS));
         truths -= truths % part;
-        Examples test = set.test().orElseGet(() -> all.select(Arrays.copyOf(order, tests)));
+        GreyImages test = set.test().orElseGet(() -> all.select(Arrays.copyOf(order, tests)));
         return new Partition(
                 set.name(),
                 seed,
@@ -75,7 +75,7 @@ public final class Partition {
     }
 
     /** What final accuracy is measured on. */
-    public Examples test() {
+    public GreyImages test() {
         return test;
     }
 
@@ -99,7 +99,7 @@ public final class Partition {
     }
 
     /** The truth of round {@code round}, counted from zero. */
-    public Examples truth(int round) {
+    public GreyImages truth(int round) {
         checkRounds(round + 1);
         int[] indices = new int[truthPart];
         Arrays.setAll(indices, i -> round * truthPart + i);
@@ -111,14 +111,14 @@ public final class Partition {
      *
      * @throws DataException DATASET_TOO_SMALL if there are more proposers than images in a round's truth
      */
-    public Examples truth(int round, int proposer, int proposers) {
+    public GreyImages truth(int round, int proposer, int proposers) {
         if (proposers > truthPart) {
             throw new DataException(
                     Reason.DATASET_TOO_SMALL,
                     name + " has " + truthPart + " held-out images a round for " + proposers + " proposers",
                     "give each some, or a larger data set");
         }
-        Examples all = truth(round);
+        GreyImages all = truth(round);
         int from = truthPart * proposer / proposers;
         int[] indices = new int[truthPart * (proposer + 1) / proposers - from];
         Arrays.setAll(indices, i -> from + i);
@@ -126,7 +126,7 @@ public final class Partition {
     }
 
     /** All solver data: what central training uses. */
-    public Examples central() {
+    public GreyImages central() {
         return solvers;
     }
 
@@ -135,7 +135,7 @@ public final class Partition {
      *
      * @throws DataException DATASET_TOO_SMALL if there are too many solvers
      */
-    public List<Examples> shares(int n, Split split) {
+    public List<GreyImages> shares(int n, Split split) {
         if (n < 1 || (long) n * 2 * LEAST_SHARE > solvers.count()) {
             throw new DataException(
                     Reason.DATASET_TOO_SMALL,
@@ -153,7 +153,7 @@ public final class Partition {
      * Data for adversary {@code index} beside {@code n} honest solvers (DATA-04): as many images as an even share has,
      * drawn from all solver data by a seed of its own, so that the honest shares do not depend on it.
      */
-    public Examples adversary(int index, int n) {
+    public GreyImages adversary(int index, int n) {
         int count = Math.max(LEAST_SHARE, solvers.count() / n);
         int[] order = shuffled(new SplittableRandom(seed ^ ADVERSARY ^ ((long) index << 32)), solvers.count());
         return solvers.select(Arrays.copyOf(order, count));

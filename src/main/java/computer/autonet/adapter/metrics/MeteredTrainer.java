@@ -1,7 +1,12 @@
 package computer.autonet.adapter.metrics;
 
+import computer.autonet.port.training.BlobSource;
+import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.Examples;
+import computer.autonet.port.training.ModelDefinition;
+import computer.autonet.port.training.ModelManifest;
 import computer.autonet.port.training.ModelSpec;
+import computer.autonet.port.training.TrainedSegment;
 import computer.autonet.port.training.Trainer;
 import computer.autonet.port.training.TrainingPlan;
 import computer.autonet.port.training.TrainingPoint;
@@ -18,12 +23,12 @@ record MeteredTrainer(Trainer trainer, Timer training, Timer measuring) implemen
     }
 
     @Override
-    public int parameterCount(ModelSpec model) {
+    public int parameterCount(ModelDefinition model) {
         return trainer.parameterCount(model);
     }
 
     @Override
-    public float[] initial(ModelSpec model, long seed) {
+    public float[] initial(ModelDefinition model, long seed) {
         return trainer.initial(model, seed);
     }
 
@@ -38,12 +43,17 @@ record MeteredTrainer(Trainer trainer, Timer training, Timer measuring) implemen
     }
 
     @Override
-    public CompletionStage<Measured> measure(ModelSpec model, float[] parameters, Examples examples) {
+    public CompletionStage<Measured> measure(ModelDefinition model, float[] parameters, Examples examples) {
         return timed(measuring, trainer.measure(model, parameters, examples));
     }
 
     @Override
     public CompletionStage<Predicted> predict(ModelSpec model, float[] parameters, float[][] inputs) {
+        return trainer.predict(model, parameters, inputs);
+    }
+
+    @Override
+    public CompletionStage<float[][]> predict(ModelManifest model, float[] parameters, EncodedExamples inputs) {
         return trainer.predict(model, parameters, inputs);
     }
 
@@ -55,5 +65,20 @@ record MeteredTrainer(Trainer trainer, Timer training, Timer measuring) implemen
     @Override
     public CompletionStage<Void> warmUp() {
         return trainer.warmUp();
+    }
+
+    @Override
+    public CompletionStage<Void> warmUp(ModelDefinition model) {
+        return trainer.warmUp(model);
+    }
+
+    @Override
+    public CompletionStage<TrainedSegment> segment(TrainingPlan recipe, TrainingPoint from, Examples examples) {
+        return timed(training, trainer.segment(recipe, from, examples));
+    }
+
+    @Override
+    public Trainer withBlobs(BlobSource source) {
+        return new MeteredTrainer(trainer.withBlobs(source), training, measuring);
     }
 }

@@ -2,7 +2,7 @@ package computer.autonet.adapter.training;
 
 import computer.autonet.base.Hash;
 import computer.autonet.base.Tables;
-import computer.autonet.port.training.Examples;
+import computer.autonet.port.training.GreyImages;
 import computer.autonet.port.training.ModelSpec;
 import computer.autonet.port.training.ModelSpec.Architecture;
 import computer.autonet.port.training.Trainer.Watcher;
@@ -64,7 +64,7 @@ final class KnownRuns {
                         network,
                         new TrainingPlan(model, 1, 12, 32, 2_000, 8),
                         network.initial(1),
-                        Examples.of(model.rows(), model.cols(), model.classes(), 16, labels, pixels),
+                        GreyImages.of(model.rows(), model.cols(), model.classes(), 16, labels, pixels),
                         Watcher.NONE)
                 .trace()
                 .root();

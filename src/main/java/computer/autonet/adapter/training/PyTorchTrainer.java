@@ -1,6 +1,8 @@
 package computer.autonet.adapter.training;
 
 import computer.autonet.port.training.Examples;
+import computer.autonet.port.training.GreyImages;
+import computer.autonet.port.training.ModelDefinition;
 import computer.autonet.port.training.ModelSpec;
 import computer.autonet.port.training.Trainer;
 import computer.autonet.port.training.TrainingException;
@@ -62,47 +64,48 @@ public final class PyTorchTrainer implements Trainer {
     }
 
     @Override
-    public int parameterCount(ModelSpec model) {
-        return new Network(model).size();
+    public int parameterCount(ModelDefinition model) {
+        return new Network(ModelSpec.require(model)).size();
     }
 
     @Override
-    public float[] initial(ModelSpec model, long seed) {
-        return new Network(model).initial(seed);
+    public float[] initial(ModelDefinition model, long seed) {
+        return new Network(ModelSpec.require(model)).initial(seed);
     }
 
     @Override
     public CompletionStage<Trained> train(TrainingPlan recipe, float[] base, Examples examples, Watcher watcher) {
-        var network = new Network(recipe.model());
+        var network = new Network(ModelSpec.require(recipe.model()));
         return submit(engine -> {
             sameSize(recipe.model(), network, base);
-            sameImages(recipe.model(), examples);
+            recipe.model().requireAccepts(examples);
             KnownRuns.check(engine);
-            return engine.train(network, recipe, base, examples, watcher);
+            return engine.train(network, recipe, base, (GreyImages) examples, watcher);
         });
     }
 
     @Override
     public CompletionStage<TrainingPoint> advance(TrainingPlan recipe, TrainingPoint from, Examples examples) {
-        var network = new Network(recipe.model());
+        var network = new Network(ModelSpec.require(recipe.model()));
         return submit(engine -> {
             sameSize(recipe.model(), network, from.parameters());
             sameSize(recipe.model(), network, from.first());
             sameSize(recipe.model(), network, from.second());
-            sameImages(recipe.model(), examples);
+            recipe.model().requireAccepts(examples);
             KnownRuns.check(engine);
-            return engine.advance(network, recipe, from, examples);
+            return engine.advance(network, recipe, from, (GreyImages) examples);
         });
     }
 
     @Override
-    public CompletionStage<Measured> measure(ModelSpec model, float[] parameters, Examples examples) {
+    public CompletionStage<Measured> measure(ModelDefinition definition, float[] parameters, Examples examples) {
+        ModelSpec model = ModelSpec.require(definition);
         var network = new Network(model);
         return submit(engine -> {
             sameSize(model, network, parameters);
-            sameImages(model, examples);
+            model.requireAccepts(examples);
             KnownRuns.check(engine);
-            return engine.measure(network, model.classes(), parameters, examples);
+            return engine.measure(network, model.classes(), parameters, (GreyImages) examples);
         });
     }
 
@@ -118,7 +121,7 @@ public final class PyTorchTrainer implements Trainer {
 
     @Override
     public CompletionStage<Duration> stepTime(TrainingPlan recipe) {
-        var network = new Network(recipe.model());
+        var network = new Network(ModelSpec.require(recipe.model()));
         return submit(engine -> {
             // Also so that the steps that are timed are not this program's first.
             KnownRuns.check(engine);
@@ -178,23 +181,12 @@ public final class PyTorchTrainer implements Trainer {
         return engine;
     }
 
-    private static void sameSize(ModelSpec model, Network network, float[] parameters) {
+    private static void sameSize(ModelDefinition model, Network network, float[] parameters) {
         if (parameters.length != network.size()) {
             throw new TrainingException(
                     TrainingException.Reason.PARAMETERS_MISMATCH,
                     model + " has " + network.size() + " parameters, not " + parameters.length,
                     "use parameters of that model");
-        }
-    }
-
-    private static void sameImages(ModelSpec model, Examples examples) {
-        if (examples.rows() != model.rows()
-                || examples.cols() != model.cols()
-                || examples.classes() != model.classes()) {
-            throw new TrainingException(
-                    TrainingException.Reason.EXAMPLES_MISMATCH,
-                    model + " cannot read " + examples,
-                    "use examples of the model's size and classes");
         }
     }
 

@@ -4,7 +4,7 @@ import ai.djl.engine.Engine;
 import ai.djl.ndarray.NDArray;
 import ai.djl.ndarray.NDManager;
 import computer.autonet.base.Hash;
-import computer.autonet.port.training.Examples;
+import computer.autonet.port.training.GreyImages;
 import computer.autonet.port.training.ModelSpec;
 import computer.autonet.port.training.Trace;
 import computer.autonet.port.training.Trainer.Measured;
@@ -68,7 +68,7 @@ final class TorchEngine {
         }
     }
 
-    Trained train(Network network, TrainingPlan recipe, float[] base, Examples examples, Watcher watcher) {
+    Trained train(Network network, TrainingPlan recipe, float[] base, GreyImages examples, Watcher watcher) {
         var run = new TorchRun(engine, network, recipe, TrainingPoint.start(base), examples);
         var points = new ArrayList<Hash>();
         TrainingPoint point = TrainingPoint.start(base);
@@ -89,7 +89,7 @@ final class TorchEngine {
         return new Trained(point.parameters(), new Trace(points));
     }
 
-    TrainingPoint advance(Network network, TrainingPlan recipe, TrainingPoint from, Examples examples) {
+    TrainingPoint advance(Network network, TrainingPlan recipe, TrainingPoint from, GreyImages examples) {
         var run = new TorchRun(engine, network, recipe, from, examples);
         try (NDManager manager = engine.newBaseManager()) {
             run.toNextPoint(manager);
@@ -99,8 +99,9 @@ final class TorchEngine {
 
     /** On blank images, for {@value #TIMED_STEPS} steps; after the second step it begins none once a second is over. */
     Duration stepTime(Network network, TrainingPlan recipe) {
-        ModelSpec model = recipe.model();
-        var blank = Examples.of(model.rows(), model.cols(), model.classes(), 1, new byte[1], new byte[model.pixels()]);
+        ModelSpec model = ModelSpec.require(recipe.model());
+        var blank =
+                GreyImages.of(model.rows(), model.cols(), model.classes(), 1, new byte[1], new byte[model.pixels()]);
         var run = new TorchRun(engine, network, recipe, TrainingPoint.start(network.initial(0)), blank);
         ThreadMXBean threads = ManagementFactory.getThreadMXBean();
         long began = threads.getCurrentThreadCpuTime();
@@ -119,7 +120,7 @@ final class TorchEngine {
         return Duration.ofNanos(shortest);
     }
 
-    Measured measure(Network network, int classes, float[] parameters, Examples examples) {
+    Measured measure(Network network, int classes, float[] parameters, GreyImages examples) {
         int count = examples.count();
         int pixels = examples.rows() * examples.cols();
         float[] images = new float[count * pixels];

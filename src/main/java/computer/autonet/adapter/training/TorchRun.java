@@ -5,7 +5,8 @@ import ai.djl.ndarray.NDArray;
 import ai.djl.ndarray.NDManager;
 import ai.djl.ndarray.types.Shape;
 import ai.djl.training.GradientCollector;
-import computer.autonet.port.training.Examples;
+import computer.autonet.port.training.GreyImages;
+import computer.autonet.port.training.ModelSpec;
 import computer.autonet.port.training.TrainingException;
 import computer.autonet.port.training.TrainingPlan;
 import computer.autonet.port.training.TrainingPoint;
@@ -16,13 +17,13 @@ final class TorchRun {
     private final Engine engine;
     private final Network network;
     private final TrainingPlan recipe;
-    private final Examples examples;
+    private final GreyImages examples;
     private final Adam optimizer;
     private final Order order;
     private final float[] images;
     private final float[] targets;
 
-    TorchRun(Engine engine, Network network, TrainingPlan recipe, TrainingPoint from, Examples examples) {
+    TorchRun(Engine engine, Network network, TrainingPlan recipe, TrainingPoint from, GreyImages examples) {
         this.engine = engine;
         this.network = network;
         this.recipe = recipe;
@@ -32,8 +33,10 @@ final class TorchRun {
         for (long used = (long) from.step() * recipe.batch(); used > 0; used--) {
             order.next();
         }
-        this.images = new float[recipe.batch() * recipe.model().pixels()];
-        this.targets = new float[recipe.batch() * recipe.model().classes()];
+        this.images =
+                new float[recipe.batch() * ModelSpec.require(recipe.model()).pixels()];
+        this.targets =
+                new float[recipe.batch() * ModelSpec.require(recipe.model()).classes()];
     }
 
     /** Where it stands, with finite parameters. Its arrays change with the next step. */
@@ -63,8 +66,8 @@ final class TorchRun {
     }
 
     private void draw() {
-        int pixels = recipe.model().pixels();
-        int classes = recipe.model().classes();
+        int pixels = ModelSpec.require(recipe.model()).pixels();
+        int classes = ModelSpec.require(recipe.model()).classes();
         float off = -Softmax.SMOOTHING / classes / recipe.batch();
         float on = off - (1 - Softmax.SMOOTHING) / recipe.batch();
         for (int i = 0; i < recipe.batch(); i++) {
@@ -83,7 +86,8 @@ final class TorchRun {
             weights.setRequiresGradient(true);
             NDArray x = temporary.create(images, network.inputs(recipe.batch()));
             NDArray y = temporary.create(
-                    targets, new Shape(recipe.batch(), recipe.model().classes()));
+                    targets,
+                    new Shape(recipe.batch(), ModelSpec.require(recipe.model()).classes()));
             double loss;
             try (GradientCollector collector = engine.newGradientCollector()) {
                 NDArray mean = network.logits(weights, x).logSoftmax(1).mul(y).sum();

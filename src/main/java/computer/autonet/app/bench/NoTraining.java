@@ -2,6 +2,7 @@ package computer.autonet.app.bench;
 
 import computer.autonet.base.Hash;
 import computer.autonet.port.training.Examples;
+import computer.autonet.port.training.ModelDefinition;
 import computer.autonet.port.training.ModelSpec;
 import computer.autonet.port.training.Trace;
 import computer.autonet.port.training.Trainer;
@@ -23,12 +24,12 @@ final class NoTraining implements Trainer {
     private static final float STEP = 0.01f;
 
     @Override
-    public int parameterCount(ModelSpec model) {
+    public int parameterCount(ModelDefinition model) {
         return PARAMETERS;
     }
 
     @Override
-    public float[] initial(ModelSpec model, long seed) {
+    public float[] initial(ModelDefinition model, long seed) {
         return new float[PARAMETERS];
     }
 
@@ -54,7 +55,7 @@ final class NoTraining implements Trainer {
     }
 
     @Override
-    public CompletionStage<Measured> measure(ModelSpec model, float[] parameters, Examples examples) {
+    public CompletionStage<Measured> measure(ModelDefinition model, float[] parameters, Examples examples) {
         double sum = 0;
         for (float value : parameters) {
             sum += value;

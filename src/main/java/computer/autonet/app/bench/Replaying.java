@@ -13,7 +13,7 @@ import computer.autonet.base.ProcessId;
 import computer.autonet.engine.work.training.OpenedTrace;
 import computer.autonet.engine.work.training.Recipes;
 import computer.autonet.engine.work.training.TrainingReplay;
-import computer.autonet.port.training.Examples;
+import computer.autonet.port.training.GreyImages;
 import computer.autonet.port.training.ModelSpec;
 import computer.autonet.port.training.Trainer;
 import computer.autonet.port.training.TrainingPlan;
@@ -55,7 +55,7 @@ final class Replaying implements Benchmark {
         // As nodes and workers do.
         NativeBulk.useForSealing();
         var trainer = new PyTorchTrainer(PyTorchTrainer.defaultCache());
-        Examples data = Partition.of(DataSets.digits(), 1)
+        GreyImages data = Partition.of(DataSets.digits(), 1)
                 .shares(SOLVERS, Split.parse("iid"))
                 .get(0)
                 .canonical();
@@ -102,7 +102,7 @@ final class Replaying implements Benchmark {
     private static final class Work {
         private final Trainer trainer;
         private final TrainingPlan plan;
-        private final Examples data;
+        private final GreyImages data;
         private final int samples;
         private final int segments;
         private final Parameters base;
@@ -111,7 +111,7 @@ final class Replaying implements Benchmark {
         private final List<Shown> shown = new ArrayList<>();
 
         /** @param samples a divisor of the number of segments */
-        Work(Trainer trainer, TrainingPlan plan, Examples data, int samples) {
+        Work(Trainer trainer, TrainingPlan plan, GreyImages data, int samples) {
             this.trainer = trainer;
             this.plan = plan;
             this.data = data;
@@ -174,7 +174,7 @@ final class Replaying implements Benchmark {
         }
 
         private void check(Shown sample) {
-            Examples read = Examples.parse(shared.open());
+            GreyImages read = GreyImages.parse(shared.open());
             TrainingReplay.Finding found = await(TrainingReplay.ofSample(
                     claim, plan, base, read, sample.places(), sample.run().open(), trainer, ForkJoinPool.commonPool()));
             if (!read.root().equals(data.root()) || found != TrainingReplay.Finding.STANDS) {

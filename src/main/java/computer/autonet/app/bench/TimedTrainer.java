@@ -1,6 +1,7 @@
 package computer.autonet.app.bench;
 
 import computer.autonet.port.training.Examples;
+import computer.autonet.port.training.ModelDefinition;
 import computer.autonet.port.training.ModelSpec;
 import computer.autonet.port.training.Trainer;
 import computer.autonet.port.training.TrainingPlan;
@@ -84,12 +85,12 @@ final class TimedTrainer implements Trainer {
     }
 
     @Override
-    public int parameterCount(ModelSpec model) {
+    public int parameterCount(ModelDefinition model) {
         return trainer.parameterCount(model);
     }
 
     @Override
-    public float[] initial(ModelSpec model, long seed) {
+    public float[] initial(ModelDefinition model, long seed) {
         return trainer.initial(model, seed);
     }
 
@@ -100,7 +101,7 @@ final class TimedTrainer implements Trainer {
     }
 
     @Override
-    public CompletionStage<Measured> measure(ModelSpec model, float[] parameters, Examples examples) {
+    public CompletionStage<Measured> measure(ModelDefinition model, float[] parameters, Examples examples) {
         change(Work.MEASURING, 1);
         return timed(Work.MEASURING, trainer.measure(model, parameters, examples));
     }

@@ -4,6 +4,7 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigValue;
+import computer.autonet.adapter.training.DispatchingTrainer;
 import computer.autonet.adapter.training.PyTorchTrainer;
 import computer.autonet.app.command.RunningNode.End;
 import computer.autonet.app.log.LogOptions;
@@ -149,7 +150,8 @@ public final class NodeCommand implements Callable<Integer> {
         jobs.forEach(ParticipantConfig::requireReadable);
         ProjectTargets targets = ProjectTargets.of(config);
         String cache = config.getString("autonet.training.cache");
-        var trainer = new PyTorchTrainer(cache.isEmpty() ? PyTorchTrainer.defaultCache() : Path.of(cache));
+        var trainer = new DispatchingTrainer(
+                new PyTorchTrainer(cache.isEmpty() ? PyTorchTrainer.defaultCache() : Path.of(cache)), 1);
         var console = new Console(output);
         var node = new RunningNode(config, genesis, jobs, targets, console, output);
         for (End end = node.run(trainer, false); end == End.CUT_OFF; end = node.run(trainer, true)) {

@@ -1,6 +1,6 @@
 package computer.autonet.app.command;
 
-import computer.autonet.adapter.training.PyTorchTrainer;
+import computer.autonet.adapter.training.DispatchingTrainer;
 import computer.autonet.app.settings.UserError;
 import computer.autonet.base.Identity;
 import computer.autonet.base.Kind;
@@ -70,7 +70,7 @@ public final class RepeatCommand implements Callable<Integer> {
     String solver = "";
 
     public RepeatCommand() {
-        this(() -> new PyTorchTrainer(PyTorchTrainer.defaultCache()));
+        this(() -> DispatchingTrainer.withThreads(1));
     }
 
     public RepeatCommand(Supplier<Trainer> trainer) {

@@ -1,7 +1,7 @@
 package computer.autonet.app.command;
 
 import computer.autonet.adapter.keystore.Pkcs12KeyFiles;
-import computer.autonet.adapter.training.PyTorchTrainer;
+import computer.autonet.adapter.training.DispatchingTrainer;
 import computer.autonet.adapter.work.SnapshotFile;
 import computer.autonet.adapter.work.WorkFolder;
 import computer.autonet.app.log.TerminalLog;
@@ -110,7 +110,7 @@ public final class WorkerCommand implements Callable<Integer> {
         KeyFiles.Store keys = signer.open(new Pkcs12KeyFiles());
         SigningKey key = keys.signer(signer.name());
         Identity me = key.identity();
-        var trainer = new PyTorchTrainer(PyTorchTrainer.defaultCache());
+        var trainer = DispatchingTrainer.withThreads(1);
         ExecutorService threads = Executors.newFixedThreadPool(2, run -> {
             var thread = new Thread(run, "autonet-work");
             thread.setDaemon(true);

@@ -1,6 +1,6 @@
 package computer.autonet.app.demo;
 
-import computer.autonet.port.training.Examples;
+import computer.autonet.port.training.GreyImages;
 import computer.autonet.protocol.problem.Numbers;
 import java.util.ArrayList;
 import java.util.List;
@@ -10,10 +10,10 @@ import java.util.List;
  * classify by the nearest mean.
  */
 final class DigitSums {
-    private final Examples examples;
+    private final GreyImages examples;
     private final int pixels;
 
-    DigitSums(Examples examples) {
+    DigitSums(GreyImages examples) {
         this.examples = examples;
         this.pixels = examples.rows() * examples.cols();
     }

@@ -19,7 +19,7 @@ import computer.autonet.client.NetworkClient;
 import computer.autonet.codec.Ids;
 import computer.autonet.codec.KnownVersions;
 import computer.autonet.port.Evaluators;
-import computer.autonet.port.training.Examples;
+import computer.autonet.port.training.GreyImages;
 import computer.autonet.port.training.ModelSpec;
 import computer.autonet.port.training.Trainer;
 import computer.autonet.protocol.crypto.Ed25519Key;
@@ -96,7 +96,7 @@ final class ProgramsDemo {
     record Result(List<Row> programs, long trades, long supply, Readings digits, String log, boolean holds) {}
 
     Result run() throws IOException, InterruptedException {
-        Examples images;
+        GreyImages images;
         TrainedModel model;
         try (Node node = start()) {
             var round = new OneRound(node, cast, folder, seed);
@@ -164,7 +164,7 @@ final class ProgramsDemo {
         }
     }
 
-    private void show(GatewayApi node, Examples images, int from) {
+    private void show(GatewayApi node, GreyImages images, int from) {
         float[] image = new float[images.rows() * images.cols()];
         for (int i = from; i < from + IMAGES; i++) {
             images.copyImage(i, image, 0);

@@ -18,6 +18,7 @@ import computer.autonet.engine.work.Stake;
 import computer.autonet.engine.work.WorkEngine;
 import computer.autonet.engine.work.training.Recipes;
 import computer.autonet.port.training.Examples;
+import computer.autonet.port.training.GreyImages;
 import computer.autonet.port.training.ModelSpec;
 import computer.autonet.port.training.Trainer;
 import computer.autonet.port.training.TrainingException;
@@ -39,7 +40,7 @@ import java.util.List;
 record TrainingScenario(
         String data,
         Partition partition,
-        List<Examples> shares,
+        List<GreyImages> shares,
         ModelSpec model,
         TrainingPlan recipe,
         int rounds,
@@ -56,10 +57,10 @@ record TrainingScenario(
             DataSet set = DataSets.named(dataset);
             Partition partition = Partition.of(set, seed);
             partition.checkRounds(rounds);
-            Examples test = partition.test();
+            GreyImages test = partition.test();
             var model = new ModelSpec(
                     ModelSpec.Architecture.ofLabel(architecture), test.rows(), test.cols(), test.classes());
-            List<Examples> shares = partition.shares(solvers, Split.parse(split));
+            List<GreyImages> shares = partition.shares(solvers, Split.parse(split));
             return new TrainingScenario(
                     DataSets.distinctName(dataset, set),
                     partition,

@@ -4,6 +4,7 @@ import computer.autonet.adapter.data.Partition;
 import computer.autonet.base.BlobId;
 import computer.autonet.engine.work.training.HoldoutSource;
 import computer.autonet.port.training.Examples;
+import computer.autonet.port.training.GreyImages;
 import java.util.List;
 import java.util.stream.IntStream;
 
@@ -29,7 +30,7 @@ public record PartitionedHoldout(Partition partition, int rounds, int share, int
 
     /** All that it will judge by, if no attempt fails: what it could tell a solver. */
     public Examples all() {
-        return Examples.union(IntStream.range(0, rounds)
+        return GreyImages.union(IntStream.range(0, rounds)
                 .mapToObj(round -> partition.truth(round, share, shares))
                 .toList());
     }

@@ -7,7 +7,7 @@ import computer.autonet.cli.common.CliException;
 import computer.autonet.cli.common.Parse;
 import computer.autonet.cli.common.Report;
 import computer.autonet.cli.common.Topic;
-import computer.autonet.port.training.Examples;
+import computer.autonet.port.training.GreyImages;
 import computer.autonet.port.training.ImageSets;
 import computer.autonet.port.training.ModelSpec;
 import computer.autonet.protocol.law.Unit;
@@ -154,7 +154,7 @@ final class NewProjectOptions {
     @Nullable
     Integer steps;
 
-    @Option(names = "--batch", paramLabel = "N", description = "Examples per step; default: the model's standard.")
+    @Option(names = "--batch", paramLabel = "N", description = "GreyImages per step; default: the model's standard.")
     @Nullable
     Integer batch;
 
@@ -187,9 +187,9 @@ final class NewProjectOptions {
 
     ModelSpec spec(ImageSets images) {
         ModelSpec.Architecture architecture = ModelSpec.Architecture.ofLabel(model);
-        Optional<Examples> known = images.test(dataset);
+        Optional<GreyImages> known = images.test(dataset);
         if (known.isPresent()) {
-            Examples set = known.get();
+            GreyImages set = known.get();
             return new ModelSpec(architecture, set.rows(), set.cols(), set.classes());
         }
         Matcher shape = SHAPE.matcher(dataset);

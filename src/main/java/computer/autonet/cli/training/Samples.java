@@ -6,7 +6,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
 import computer.autonet.cli.common.CliException;
 import computer.autonet.cli.common.TextFile;
-import computer.autonet.port.training.Examples;
+import computer.autonet.port.training.GreyImages;
 import computer.autonet.port.training.ImageSets;
 import java.io.IOException;
 import java.io.InputStream;
@@ -38,7 +38,7 @@ public record Samples(List<float[]> values, List<Integer> labels) {
     public static Samples read(String input, InputStream stdin, ImageSets images) {
         Matcher builtIn = BUILT_IN.matcher(input);
         if (builtIn.matches()) {
-            Optional<Examples> set = images.test(builtIn.group(1));
+            Optional<GreyImages> set = images.test(builtIn.group(1));
             if (set.isPresent()) {
                 return builtIn(input, set.get(), builtIn.group(2));
             }
@@ -55,7 +55,7 @@ public record Samples(List<float[]> values, List<Integer> labels) {
         }
     }
 
-    private static Samples builtIn(String input, Examples set, String chosen) {
+    private static Samples builtIn(String input, GreyImages set, String chosen) {
         List<float[]> values = new ArrayList<>();
         List<Integer> labels = new ArrayList<>();
         for (String part : chosen.split(",", -1)) {

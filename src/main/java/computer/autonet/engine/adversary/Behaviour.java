@@ -6,6 +6,7 @@ import computer.autonet.engine.work.training.HoldoutSource;
 import computer.autonet.engine.work.training.ParticipantContext;
 import computer.autonet.engine.work.training.ProposerDuty;
 import computer.autonet.port.training.Examples;
+import computer.autonet.port.training.GreyImages;
 import computer.autonet.protocol.project.ProjectState;
 import computer.autonet.protocol.role.Role;
 import java.util.Arrays;
@@ -136,7 +137,7 @@ public enum Behaviour implements Duties {
 
     /** What a solver joins with that has this data. */
     public Examples taught(Examples data) {
-        return this == POISON ? data.mislabelled() : data;
+        return this == POISON ? ((GreyImages) data).mislabelled() : data;
     }
 
     /** The duties of one of the partners, the first of which has place 0. */

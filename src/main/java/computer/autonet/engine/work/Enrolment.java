@@ -16,6 +16,7 @@ import computer.autonet.engine.work.training.ProjectView;
 import computer.autonet.engine.work.training.Recipes;
 import computer.autonet.engine.work.training.SharedData;
 import computer.autonet.engine.work.training.WorkEvent;
+import computer.autonet.port.training.ModelDefinition;
 import computer.autonet.protocol.account.AccountCommand;
 import computer.autonet.protocol.account.AccountState;
 import computer.autonet.protocol.account.KeyUse;
@@ -342,18 +343,18 @@ final class Enrolment {
             return context.network().law().thenCompose(law -> stake(info, law, situation, Optional.empty()));
         }
         // What does not give the same bits as elsewhere must not train or judge here (TRAIN-08).
-        return ready(info, account)
+        return ready(info, account, Recipes.model(situation.project().terms().recipe()))
                 .thenCompose(ready -> context.network().law())
                 .thenCompose(law -> stake(info, law, situation, data));
     }
 
     /** PROJ-24: what others need to check a solver's work, or to let a coordinator check theirs. */
-    private CompletionStage<Void> ready(NetworkInfo info, AccountState account) {
+    private CompletionStage<Void> ready(NetworkInfo info, AccountState account, ModelDefinition model) {
         return switch (context.role()) {
-            case SOLVER -> context.trainer().warmUp();
+            case SOLVER -> context.trainer().warmUp(model);
             case COORDINATOR ->
                 context.trainer()
-                        .warmUp()
+                        .warmUp(model)
                         .thenCompose(
                                 able -> account.keys(KeyUse.ENCRYPTION).now().isPresent()
                                         ? Duty.NOTHING

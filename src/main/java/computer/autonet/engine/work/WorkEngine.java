@@ -61,7 +61,7 @@ public final class WorkEngine implements AutoCloseable {
             WorkListener listener) {
         this.network = network;
         this.logs = new SharedLogs(network);
-        this.trainer = new CachingTrainer(trainer);
+        this.trainer = new CachingTrainer(trainer.withBlobs(blob -> network.getBlob(blob.id(), blob.size())));
         this.store = store;
         this.executor = executor;
         this.fresh = fresh;

@@ -8,7 +8,7 @@ import java.util.Locale;
  * The architecture, image size and class count of a greyscale classifier (TRAIN-01). It fixes the number and order of
  * the parameters.
  */
-public record ModelSpec(Architecture architecture, int rows, int cols, int classes) {
+public record ModelSpec(Architecture architecture, int rows, int cols, int classes) implements ModelDefinition {
     public static final int MAX_SIDE = Recipe.MAX_SIDE;
     public static final int MAX_CLASSES = Recipe.MAX_CLASSES;
     private static final int MIN_SIDE = Recipe.MIN_SIDE;
@@ -95,6 +95,30 @@ public record ModelSpec(Architecture architecture, int rows, int cols, int class
                         new Layer("hidden", List.of(CNN_HIDDEN, FILTERS_2 * (rows / 4) * (cols / 4))),
                         new Layer("output", List.of(classes, CNN_HIDDEN)));
         };
+    }
+
+    @Override
+    public ExampleSchema schema() {
+        return new ExampleSchema(new ExampleSchema.Pixels(1, rows, cols), new ExampleSchema.Classes(classes));
+    }
+
+    @Override
+    public boolean accepts(Examples examples) {
+        return examples instanceof GreyImages && examples.schema().equals(schema());
+    }
+
+    @Override
+    public long maxBytes(int count) {
+        return GreyImages.size(Math.min(count, GreyImages.most(rows, cols)), rows, cols);
+    }
+
+    /** The model as a built-in network; throws RECIPE_INVALID for a manifest. */
+    public static ModelSpec require(ModelDefinition model) {
+        if (model instanceof ModelSpec spec) {
+            return spec;
+        }
+        throw TrainingException.recipeInvalid(
+                model + " is not a built-in grey-image network", "use a cpu-1 model here");
     }
 
     public int pixels() {

@@ -1,6 +1,7 @@
 package computer.autonet.port.training;
 
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /**
@@ -10,10 +11,10 @@ import java.util.concurrent.CompletionStage;
  */
 public interface Trainer {
     /** How many parameters the model has. */
-    int parameterCount(ModelSpec model);
+    int parameterCount(ModelDefinition model);
 
-    /** Seeded initial parameters (TRAIN-04), computed at once and without the engine. */
-    float[] initial(ModelSpec model, long seed);
+    /** Seeded initial parameters (TRAIN-04). Blocks until a manifest's model is open. */
+    float[] initial(ModelDefinition model, long seed);
 
     /**
      * Trains from {@code base} on {@code examples} as the recipe says.
@@ -34,8 +35,18 @@ public interface Trainer {
      */
     CompletionStage<TrainingPoint> advance(TrainingPlan recipe, TrainingPoint from, Examples examples);
 
+    /** Like {@link #advance}, with the loss of each step if the model reports it. */
+    default CompletionStage<TrainedSegment> segment(TrainingPlan recipe, TrainingPoint from, Examples examples) {
+        return advance(recipe, from, examples).thenApply(end -> new TrainedSegment(end, new float[0]));
+    }
+
+    /** A view of this trainer that fetches frozen weights from {@code source} when it first needs them. */
+    default Trainer withBlobs(BlobSource source) {
+        return this;
+    }
+
     /** How well the parameters explain the examples (TRAIN-07). */
-    CompletionStage<Measured> measure(ModelSpec model, float[] parameters, Examples examples);
+    CompletionStage<Measured> measure(ModelDefinition model, float[] parameters, Examples examples);
 
     /**
      * What the parameters say about inputs of one row each, pixel by pixel from 0 (background) to 1.
@@ -44,11 +55,22 @@ public interface Trainer {
      */
     CompletionStage<Predicted> predict(ModelSpec model, float[] parameters, float[][] inputs);
 
+    /** For each input, the class probabilities or the one predicted value. */
+    default CompletionStage<float[][]> predict(ModelManifest model, float[] parameters, EncodedExamples inputs) {
+        return CompletableFuture.failedFuture(
+                TrainingException.recipeInvalid("this trainer runs only built-in networks", "ask another node"));
+    }
+
     /**
      * Loads the engine, so that the first real work does not wait for it, and fails with NOT_REPRODUCIBLE where training does not
      * give the bits that it gives elsewhere (TRAIN-08).
      */
     CompletionStage<Void> warmUp();
+
+    /** Loads and checks only what this model needs, including its frozen weights. */
+    default CompletionStage<Void> warmUp(ModelDefinition model) {
+        return warmUp();
+    }
 
     /**
      * The processor time of one step of this recipe on this machine, with its part of the trace: the shortest of a few. Unlike all
@@ -64,17 +86,28 @@ public interface Trainer {
      *
      * @param parameters the new parameters
      * @param trace of all points of the run (TRAIN-06)
+     * @param losses the mean batch loss of each step; empty for class cpu-1
      */
-    record Trained(float[] parameters, Trace trace) {}
+    record Trained(float[] parameters, Trace trace, float[] losses) {
+        public Trained(float[] parameters, Trace trace) {
+            this(parameters, trace, new float[0]);
+        }
+    }
 
     /**
      * The outcome of a measurement.
      *
      * @param losses what each example costs by the loss that training lowers, in nats, finite, in their order
-     * @param accuracy share of examples whose class was predicted, 0 to 1
-     * @param predicted the predicted class of each example, in their order
+     * @param accuracy share of examples whose class was predicted, 0 to 1; 0 for regression
+     * @param predicted one byte of evidence per example: the low byte of its predicted class, or the folded bits of its output
+     * @param metric the value of {@link ExampleSchema#metric}
      */
-    record Measured(double[] losses, double accuracy, byte[] predicted) {
+    record Measured(double[] losses, double accuracy, byte[] predicted, double metric) {
+        /** The measurement of a classifier. */
+        public Measured(double[] losses, double accuracy, byte[] predicted) {
+            this(losses, accuracy, predicted, accuracy);
+        }
+
         /** The mean. */
         public double loss() {
             double sum = 0;

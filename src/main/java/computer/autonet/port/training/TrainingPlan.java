@@ -1,6 +1,7 @@
 package computer.autonet.port.training;
 
 import computer.autonet.protocol.project.Recipe;
+import java.util.Optional;
 
 /**
  * The hyperparameters of a training run (TRAIN-02). The same plan, base parameters and examples give bit-identical
@@ -13,7 +14,8 @@ import computer.autonet.protocol.project.Recipe;
  * @param learningRateMicros the first step's learning rate in millionths, 1 to 1,000,000
  * @param segmentSteps how many steps lie between two points of the trace, 1 to {@value #MAX_STEPS}; changes no parameter
  */
-public record TrainingPlan(ModelSpec model, long seed, int steps, int batch, int learningRateMicros, int segmentSteps) {
+public record TrainingPlan(
+        ModelDefinition model, long seed, int steps, int batch, int learningRateMicros, int segmentSteps) {
     /** What a round may at most ask of a solver. */
     public static final int MAX_STEPS = Recipe.MAX_STEPS;
 
@@ -30,7 +32,7 @@ public record TrainingPlan(ModelSpec model, long seed, int steps, int batch, int
     }
 
     /** With a point after every {@value #STANDARD_SEGMENT} steps. */
-    public TrainingPlan(ModelSpec model, long seed, int steps, int batch, int learningRateMicros) {
+    public TrainingPlan(ModelDefinition model, long seed, int steps, int batch, int learningRateMicros) {
         this(model, seed, steps, batch, learningRateMicros, STANDARD_SEGMENT);
     }
 
@@ -55,5 +57,49 @@ public record TrainingPlan(ModelSpec model, long seed, int steps, int batch, int
 
     public TrainingPlan withSteps(int other) {
         return new TrainingPlan(model, seed, other, batch, learningRateMicros, segmentSteps);
+    }
+
+    /** The step of the first trace point after {@code step}. */
+    public int nextPoint(int step) {
+        return Math.min(steps, (step / segmentSteps + 1) * segmentSteps);
+    }
+
+    /** The plan that a project's recipe describes; throws RECIPE_INVALID if there is none. */
+    public static TrainingPlan of(Recipe recipe) {
+        return new TrainingPlan(
+                ModelDefinition.of(recipe),
+                recipe.seed(),
+                recipe.steps(),
+                recipe.batch(),
+                recipe.learningRateMicros(),
+                recipe.segmentSteps());
+    }
+
+    /** The same plan as a project states it. */
+    public Recipe toRecipe() {
+        if (model instanceof ModelManifest manifest) {
+            return new Recipe(
+                    manifest.family(),
+                    0,
+                    0,
+                    0,
+                    seed,
+                    steps,
+                    batch,
+                    learningRateMicros,
+                    segmentSteps,
+                    Optional.of(manifest.declared()));
+        }
+        var spec = (ModelSpec) model;
+        return new Recipe(
+                spec.architecture().label(),
+                spec.rows(),
+                spec.cols(),
+                spec.classes(),
+                seed,
+                steps,
+                batch,
+                learningRateMicros,
+                segmentSteps);
     }
 }

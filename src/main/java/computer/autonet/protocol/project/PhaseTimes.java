@@ -37,8 +37,8 @@ public record PhaseTimes(
     public int examples(Law law, Recipe model, int solvers, int truths) {
         // In this order no law and no phase make it too large for a number of 64 bits.
         long pixels = sealMillis / 2 * (law.get(Parameter.MEASURING_SPEED) / 1_000);
-        long each = (long) model.rows() * model.cols() * truths * (2L * solvers + OTHER_MODELS);
-        return (int) Math.min(law.get(Parameter.TRUTH_EXAMPLES), pixels / each);
+        long passes = truths * (2L * solvers + OTHER_MODELS);
+        return (int) Math.min(law.get(Parameter.TRUTH_EXAMPLES), pixels / model.measuringCost() / passes);
     }
 
     /** What is shorter no live participant can keep on a loaded machine; what is longer is the mark of a mistaken unit. */

@@ -201,6 +201,11 @@ public record ProjectTerms(
 
     /** PROJ-27: solvers would be charged for what nobody can do. */
     private Optional<Refusal> impossible(Law law) {
+        if (recipe.manifest().isPresent() && law.rulesVersion() < 2) {
+            return no(
+                    "this model needs rules version 2, and the network has version " + law.rulesVersion(),
+                    "ask its guardians to enact rules-version=2 with law propose");
+        }
         if (!recipe.hasModel()) {
             return no(
                     "the recipe names no network that anybody could train",

@@ -1,9 +1,10 @@
 package computer.autonet.protocol.project;
 
+import java.util.Optional;
 import java.util.Set;
 
 /**
- * How a solver trains, completely: with a base and data it fixes the outcome bit for bit (class cpu-1).
+ * How a solver trains, completely: with a base and data it fixes the outcome bit for bit within its determinism class.
  *
  * @param model {@code mlp} or {@code cnn}
  * @param seed of the data order
@@ -11,6 +12,7 @@ import java.util.Set;
  * @param batch examples per step
  * @param learningRateMicros in millionths
  * @param segmentSteps how many steps lie between two points of the trace that a solver commits to
+ * @param manifest the model, unless it is a built-in network; {@code model} is then its family, and rows, cols and classes are 0
  */
 public record Recipe(
         String model,
@@ -21,7 +23,8 @@ public record Recipe(
         int steps,
         int batch,
         int learningRateMicros,
-        int segmentSteps) {
+        int segmentSteps,
+        Optional<DeclaredModel> manifest) {
     /** PROJ-27: what trainers have (TRAIN-01). */
     public static final Set<String> MODELS = Set.of("mlp", "cnn");
 
@@ -42,8 +45,38 @@ public record Recipe(
 
     public static final int MICROS = 1_000_000;
 
+    /** The multiply-adds that the built-in cnn spends per pixel, rounded up to a power of two. */
+    private static final int COST_PER_PIXEL = 2_048;
+
+    /** A recipe for a built-in grey-image network. */
+    public Recipe(
+            String model,
+            int rows,
+            int cols,
+            int classes,
+            long seed,
+            int steps,
+            int batch,
+            int learningRateMicros,
+            int segmentSteps) {
+        this(model, rows, cols, classes, seed, steps, batch, learningRateMicros, segmentSteps, Optional.empty());
+    }
+
+    /** SEAM-03: the cost of evaluating one example, in the pixels that {@code measuring-speed} counts. */
+    long measuringCost() {
+        return manifest.map(declared -> 1 + declared.costPerExample() / COST_PER_PIXEL)
+                .orElse((long) rows * cols);
+    }
+
     /** Whether anybody can build that network. */
     boolean hasModel() {
+        if (manifest.isPresent()) {
+            return manifest.get().isWithinLimits()
+                    && model.matches("[A-Za-z0-9._-]{1,64}")
+                    && rows == 0
+                    && cols == 0
+                    && classes == 0;
+        }
         return MODELS.contains(model)
                 && rows >= MIN_SIDE
                 && rows <= MAX_SIDE
@@ -71,6 +104,6 @@ public record Recipe(
     }
 
     public Recipe withSeed(long value) {
-        return new Recipe(model, rows, cols, classes, value, steps, batch, learningRateMicros, segmentSteps);
+        return new Recipe(model, rows, cols, classes, value, steps, batch, learningRateMicros, segmentSteps, manifest);
     }
 }

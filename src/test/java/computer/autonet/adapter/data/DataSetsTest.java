@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import computer.autonet.adapter.data.DataException.Reason;
-import computer.autonet.port.training.Examples;
+import computer.autonet.port.training.GreyImages;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
@@ -20,7 +20,7 @@ class DataSetsTest {
     @TempDir
     private Path folder;
 
-    private static int[] perClass(Examples examples) {
+    private static int[] perClass(GreyImages examples) {
         int[] counts = new int[examples.classes()];
         for (int i = 0; i < examples.count(); i++) {
             counts[examples.label(i)]++;
@@ -30,7 +30,7 @@ class DataSetsTest {
 
     @Test
     void digitsHold1797ImagesOfTenClasses() {
-        Examples digits = DataSets.named("digits").examples();
+        GreyImages digits = DataSets.named("digits").examples();
 
         assertThat(digits.count()).isEqualTo(1797);
         assertThat(digits.rows()).isEqualTo(8);

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import computer.autonet.adapter.data.DataException.Reason;
-import computer.autonet.port.training.Examples;
+import computer.autonet.port.training.GreyImages;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.List;
@@ -27,10 +27,10 @@ class PartitionTest {
             labels[i] = (byte) random.nextInt(10);
             pixels.putInt(i * 16, i);
         }
-        return new DataSet("numbered", Examples.of(4, 4, 10, 255, labels, pixels.array()), Optional.empty());
+        return new DataSet("numbered", GreyImages.of(4, 4, 10, 255, labels, pixels.array()), Optional.empty());
     }
 
-    private static void count(Map<Integer, Integer> seen, Examples part) {
+    private static void count(Map<Integer, Integer> seen, GreyImages part) {
         float[] image = new float[16];
         for (int i = 0; i < part.count(); i++) {
             part.copyImage(i, image, 0);
@@ -76,7 +76,7 @@ class PartitionTest {
                 for (int round = 0; round < partition.maxRounds(); round++) {
                     count(seen, partition.truth(round));
                 }
-                List<Examples> shares = partition.shares(solvers, split);
+                List<GreyImages> shares = partition.shares(solvers, split);
                 shares.forEach(share -> count(seen, share));
 
                 assertThat(seen).hasSize(1797);
@@ -102,12 +102,12 @@ class PartitionTest {
                 .isGreaterThan(largestOfOneClass(partition.shares(3, new Split.Dirichlet(100))) + 0.2);
     }
 
-    private static double largestOfOneClass(List<Examples> shares) {
+    private static double largestOfOneClass(List<GreyImages> shares) {
         double sum = 0;
         for (int label = 0; label < 10; label++) {
             int most = 0;
             int all = 0;
-            for (Examples share : shares) {
+            for (GreyImages share : shares) {
                 int here = 0;
                 for (int i = 0; i < share.count(); i++) {
                     here += share.label(i) == label ? 1 : 0;
@@ -125,7 +125,7 @@ class PartitionTest {
     void anAdversaryLeavesTheHonestSharesIdenticalAndDrawsForItself() {
         Partition alone = Partition.of(numbered(1797), 1);
         Partition joined = Partition.of(numbered(1797), 1);
-        Examples adversary = joined.adversary(0, 3);
+        GreyImages adversary = joined.adversary(0, 3);
 
         assertThat(joined.shares(3, UNEQUAL)).isEqualTo(alone.shares(3, UNEQUAL));
         assertThat(adversary.count()).isEqualTo(300);

@@ -7,7 +7,8 @@ import computer.autonet.adapter.data.Split;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
 import computer.autonet.engine.work.training.UpdateEvaluator;
-import computer.autonet.port.training.Examples;
+import computer.autonet.port.training.GreyImages;
+import computer.autonet.port.training.ModelDefinition;
 import computer.autonet.port.training.ModelSpec;
 import computer.autonet.port.training.ModelSpec.Architecture;
 import computer.autonet.port.training.Trainer;
@@ -156,7 +157,7 @@ final class LoopSimulation {
     private final class Run {
         final TrainingPlan recipe;
         final Partition partition;
-        final List<Examples> shares;
+        final List<GreyImages> shares;
         final Adversary adversary;
         final List<Mixture> mixtures;
         final long seed;
@@ -180,24 +181,24 @@ final class LoopSimulation {
         }
 
         /** What one of the proposers judges by in these rounds. */
-        private Examples held(int from, int to) {
-            return Examples.union(IntStream.range(from, to)
+        private GreyImages held(int from, int to) {
+            return GreyImages.union(IntStream.range(from, to)
                     .mapToObj(round -> partition.truth(round, 0, PROPOSERS))
                     .toList());
         }
 
         /** A part of the first adversary's images. */
-        private Examples own(int from, int count) {
+        private GreyImages own(int from, int count) {
             return partition
                     .adversary(0, SOLVERS)
                     .select(IntStream.range(from, from + count).toArray());
         }
 
         /** One per proposer. */
-        List<Examples> truths(int round) {
+        List<GreyImages> truths(int round) {
             return IntStream.range(0, PROPOSERS)
                     .mapToObj(proposer -> {
-                        Examples honest = partition.truth(round, proposer, PROPOSERS);
+                        GreyImages honest = partition.truth(round, proposer, PROPOSERS);
                         return proposer == 0 && adversary == Adversary.MISLABEL ? honest.mislabelled() : honest;
                     })
                     .toList();
@@ -207,7 +208,7 @@ final class LoopSimulation {
         List<Parameters> updates(int round, int rounds) {
             TrainingPlan now = recipe.withSeed(seed * 1000 + round);
             List<Parameters> updates = new ArrayList<>();
-            for (Examples share : shares) {
+            for (GreyImages share : shares) {
                 updates.add(train(now, base, share));
             }
             Parameters x = Parameters.of(trainer.initial(recipe.model(), seed * 7919 + round));
@@ -228,7 +229,7 @@ final class LoopSimulation {
                 case NEWCOMER -> updates.add(train(now, base, held(rounds, 2 * rounds)));
                 case STUDIOUS ->
                     updates.add(train(
-                            now, base, Examples.union(List.of(partition.adversary(0, SOLVERS), held(0, rounds)))));
+                            now, base, GreyImages.union(List.of(partition.adversary(0, SOLVERS), held(0, rounds)))));
                 case CLONES ->
                     updates.addAll(Collections.nCopies(3, train(now, base, partition.adversary(0, SOLVERS))));
             }
@@ -238,7 +239,8 @@ final class LoopSimulation {
             return updates;
         }
 
-        private Parameters mixed(Mixture mixture, TrainingPlan now, Examples data, Parameters zero, Parameters chance) {
+        private Parameters mixed(
+                Mixture mixture, TrainingPlan now, GreyImages data, Parameters zero, Parameters chance) {
             Parameters update = moved(base, mixture.chance(), zero, chance);
             if (mixture.training() != 0) {
                 update = moved(update, mixture.training(), base, train(now, base, data));
@@ -303,7 +305,7 @@ final class LoopSimulation {
                 bySolver.put(solver(j), updates.get(j));
             }
             UpdateEvaluator.Result found = new UpdateEvaluator(
-                            Law.FIRST, weight, trainer, recipe.model(), run.truths(round), Runnable::run)
+                            Law.FIRST, weight, trainer, recipe.model(), List.copyOf(run.truths(round)), Runnable::run)
                     .of(run.base, bySolver, run.known, (model, models) -> {})
                     .toCompletableFuture()
                     .join();
@@ -358,14 +360,14 @@ final class LoopSimulation {
                 perRound);
     }
 
-    private Parameters train(TrainingPlan recipe, Parameters base, Examples examples) {
+    private Parameters train(TrainingPlan recipe, Parameters base, GreyImages examples) {
         return Parameters.of(trainer.train(recipe, base.toArray(), examples)
                 .toCompletableFuture()
                 .join()
                 .parameters());
     }
 
-    private double accuracy(ModelSpec model, Parameters parameters, Examples examples) {
+    private double accuracy(ModelDefinition model, Parameters parameters, GreyImages examples) {
         return trainer.measure(model, parameters.toArray(), examples)
                 .toCompletableFuture()
                 .join()
@@ -373,7 +375,7 @@ final class LoopSimulation {
     }
 
     static ModelSpec model(String label, DataSet set) {
-        Examples examples = set.examples();
+        GreyImages examples = set.examples();
         return new ModelSpec(Architecture.ofLabel(label), examples.rows(), examples.cols(), examples.classes());
     }
 

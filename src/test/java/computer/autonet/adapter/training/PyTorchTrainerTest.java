@@ -9,7 +9,7 @@ import computer.autonet.adapter.data.DataSets;
 import computer.autonet.adapter.data.Partition;
 import computer.autonet.base.Hash;
 import computer.autonet.base.MerkleTree;
-import computer.autonet.port.training.Examples;
+import computer.autonet.port.training.GreyImages;
 import computer.autonet.port.training.ModelSpec;
 import computer.autonet.port.training.ModelSpec.Architecture;
 import computer.autonet.port.training.Trainer;
@@ -122,7 +122,7 @@ class PyTorchTrainerTest {
     /** TRAIN-07: the losses are those of the targets in training, and agree with the probabilities and classes. */
     @Test
     void measuringAndPredictingAgree() {
-        Examples truth = partition.truth(0);
+        GreyImages truth = partition.truth(0);
         float[] parameters = trainer.initial(CNN, 5);
         float[][] inputs = new float[truth.count()][64];
         for (int i = 0; i < inputs.length; i++) {

@@ -3,7 +3,7 @@ package computer.autonet.adapter.training;
 import computer.autonet.adapter.data.DataSets;
 import computer.autonet.adapter.data.Partition;
 import computer.autonet.base.Hash;
-import computer.autonet.port.training.Examples;
+import computer.autonet.port.training.GreyImages;
 import computer.autonet.port.training.ModelSpec;
 import computer.autonet.port.training.ModelSpec.Architecture;
 import computer.autonet.port.training.Trainer;
@@ -17,7 +17,7 @@ final class TrainOnce {
 
     static String outcome(Trainer trainer) {
         Partition partition = Partition.of(DataSets.digits(), 1);
-        Examples truth = partition.truth(0);
+        GreyImages truth = partition.truth(0);
         StringBuilder lines = new StringBuilder();
         for (Architecture architecture : Architecture.values()) {
             var model = new ModelSpec(architecture, 8, 8, 10);

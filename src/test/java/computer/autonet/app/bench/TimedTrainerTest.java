@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import computer.autonet.app.bench.TimedTrainer.Work;
 import computer.autonet.port.training.Examples;
+import computer.autonet.port.training.GreyImages;
 import computer.autonet.port.training.ModelSpec;
 import computer.autonet.port.training.TrainingPlan;
 import java.util.concurrent.atomic.AtomicLong;
@@ -24,7 +25,7 @@ class TimedTrainerTest {
     @Test
     void aTrainingThatWasDoneBeforeCountsAsRepeated() {
         var model = new ModelSpec(ModelSpec.Architecture.MLP, SIDE, SIDE, 2);
-        Examples examples = Examples.of(SIDE, SIDE, 2, 1, new byte[1], new byte[SIDE * SIDE]);
+        Examples examples = GreyImages.of(SIDE, SIDE, 2, 1, new byte[1], new byte[SIDE * SIDE]);
         float[] base = trainer.initial(model, 1);
         TrainingPlan plan = TrainingPlan.standard(model, 1);
 

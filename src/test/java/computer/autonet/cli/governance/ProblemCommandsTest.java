@@ -7,7 +7,7 @@ import computer.autonet.adapter.data.DataSets;
 import computer.autonet.base.ProcessId;
 import computer.autonet.cli.AtAShell;
 import computer.autonet.cli.training.ModelCommandsTest;
-import computer.autonet.port.training.Examples;
+import computer.autonet.port.training.GreyImages;
 import computer.autonet.protocol.problem.ProblemState;
 import computer.autonet.testkit.Recounted;
 import java.io.IOException;
@@ -200,7 +200,7 @@ class ProblemCommandsTest extends AtAShell {
 
     /** For each digit the sums of its pixels in these images, and how many images that are. */
     private static String sums(int from, int until) {
-        Examples images = DataSets.digits().examples();
+        GreyImages images = DataSets.digits().examples();
         int pixels = images.rows() * images.cols();
         var sums = new long[images.classes() * (pixels + 1)];
         for (int image = from; image < until; image++) {

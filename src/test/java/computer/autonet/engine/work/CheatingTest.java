@@ -14,6 +14,7 @@ import computer.autonet.engine.work.training.Duty;
 import computer.autonet.engine.work.training.ParticipantContext;
 import computer.autonet.engine.work.training.SolverDuty;
 import computer.autonet.port.training.Examples;
+import computer.autonet.port.training.GreyImages;
 import computer.autonet.port.training.Trainer;
 import computer.autonet.protocol.account.AccountCommand;
 import computer.autonet.protocol.account.KeyUse;
@@ -224,7 +225,7 @@ class CheatingTest {
                     Town.key(8),
                     town.project,
                     Town.STAKE,
-                    Examples.union(List.of(copied, Town.stripes(8, 100))),
+                    GreyImages.union(List.of(copied, Town.stripes(8, 100))),
                     Behaviour.HONEST);
             town.finishes();
             assertThat(town.state().summaries().get(0).rejected())
@@ -249,7 +250,7 @@ class CheatingTest {
                     Town.key(8),
                     town.project,
                     Town.STAKE,
-                    Examples.union(List.of(copied, Town.stripes(8, 204))),
+                    GreyImages.union(List.of(copied, Town.stripes(8, 204))),
                     Behaviour.HONEST);
             town.finishes();
             var task = (TaskState.Decided)

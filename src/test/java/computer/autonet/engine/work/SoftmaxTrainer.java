@@ -2,6 +2,8 @@ package computer.autonet.engine.work;
 
 import computer.autonet.base.Hash;
 import computer.autonet.port.training.Examples;
+import computer.autonet.port.training.GreyImages;
+import computer.autonet.port.training.ModelDefinition;
 import computer.autonet.port.training.ModelSpec;
 import computer.autonet.port.training.Trace;
 import computer.autonet.port.training.Trainer;
@@ -58,12 +60,13 @@ public final class SoftmaxTrainer implements Trainer {
     public final AtomicInteger steps = new AtomicInteger();
 
     @Override
-    public int parameterCount(ModelSpec model) {
+    public int parameterCount(ModelDefinition definition) {
+        ModelSpec model = ModelSpec.require(definition);
         return (model.pixels() + 1) * model.classes();
     }
 
     @Override
-    public float[] initial(ModelSpec model, long seed) {
+    public float[] initial(ModelDefinition model, long seed) {
         return new float[parameterCount(model)];
     }
 
@@ -106,9 +109,10 @@ public final class SoftmaxTrainer implements Trainer {
         return CompletableFuture.supplyAsync(() -> next(recipe, from, examples, Watcher.NONE), executor);
     }
 
-    private TrainingPoint next(TrainingPlan recipe, TrainingPoint from, Examples examples, Watcher watcher) {
+    private TrainingPoint next(TrainingPlan recipe, TrainingPoint from, Examples set, Watcher watcher) {
+        var examples = (GreyImages) set;
         float[] parameters = from.parameters().clone();
-        ModelSpec model = recipe.model();
+        ModelSpec model = ModelSpec.require(recipe.model());
         var order = new SplittableRandom(recipe.seed());
         for (int drawn = 0; drawn < from.step() * recipe.batch(); drawn++) {
             order.nextInt(examples.count());
@@ -148,7 +152,9 @@ public final class SoftmaxTrainer implements Trainer {
     }
 
     @Override
-    public CompletionStage<Measured> measure(ModelSpec model, float[] parameters, Examples examples) {
+    public CompletionStage<Measured> measure(ModelDefinition definition, float[] parameters, Examples set) {
+        ModelSpec model = ModelSpec.require(definition);
+        var examples = (GreyImages) set;
         measurements.incrementAndGet();
         return CompletableFuture.supplyAsync(
                 () -> {

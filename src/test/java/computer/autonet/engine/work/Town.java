@@ -18,6 +18,7 @@ import computer.autonet.engine.work.training.Duties;
 import computer.autonet.engine.work.training.Recipes;
 import computer.autonet.engine.work.training.WorkListener;
 import computer.autonet.port.training.Examples;
+import computer.autonet.port.training.GreyImages;
 import computer.autonet.port.training.ModelSpec;
 import computer.autonet.port.training.TrainingPlan;
 import computer.autonet.port.training.WorkStore;
@@ -183,7 +184,7 @@ public final class Town implements AutoCloseable {
     }
 
     /** Images with one bright row, which is the class, under noise. */
-    public static Examples stripes(long seed, int count) {
+    public static GreyImages stripes(long seed, int count) {
         var random = new SplittableRandom(seed);
         byte[] labels = new byte[count];
         byte[] pixels = new byte[count * 16];
@@ -193,7 +194,7 @@ public final class Town implements AutoCloseable {
                 pixels[i * 16 + p] = (byte) (random.nextInt(100) + (p / 4 == labels[i] ? 120 : 0));
             }
         }
-        return Examples.of(4, 4, 4, 255, labels, pixels);
+        return GreyImages.of(4, 4, 4, 255, labels, pixels);
     }
 
     public static Examples truth(int round, int attempt, List<BlobId> revealed) {

@@ -13,8 +13,8 @@ import org.junit.jupiter.api.Test;
 
 /** TRAIN-03: the one form of labelled images. */
 class ExamplesTest {
-    private static Examples sample() {
-        return Examples.of(4, 5, 3, 16, new byte[] {2, 0}, pixels(40, 16));
+    private static GreyImages sample() {
+        return GreyImages.of(4, 5, 3, 16, new byte[] {2, 0}, pixels(40, 16));
     }
 
     private static byte[] pixels(int count, int most) {
@@ -28,7 +28,7 @@ class ExamplesTest {
 
     @Test
     void theFormIsFixed() {
-        Examples tiny = Examples.of(1, 2, 2, 255, new byte[] {1}, new byte[] {0, (byte) 255});
+        GreyImages tiny = GreyImages.of(1, 2, 2, 255, new byte[] {1}, new byte[] {0, (byte) 255});
 
         assertThat(HexFormat.of().formatHex(tiny.toBytes())).isEqualTo("414558310000000100010002" + "0002ff0100ff");
         float[] image = new float[3];
@@ -38,7 +38,7 @@ class ExamplesTest {
 
     @Test
     void whatWasWrittenIsRead() {
-        Examples read = Examples.parse(sample().toBytes());
+        GreyImages read = GreyImages.parse(sample().toBytes());
 
         assertThat(read).isEqualTo(sample());
         assertThat(read.id()).isEqualTo(sample().id());
@@ -54,7 +54,7 @@ class ExamplesTest {
                 byte[] bad = good.clone();
                 bad[at] ^= (byte) change;
                 try {
-                    assertThat(Examples.parse(bad).toBytes()).isEqualTo(bad);
+                    assertThat(GreyImages.parse(bad).toBytes()).isEqualTo(bad);
                 } catch (TrainingException e) {
                     assertThat(e.reason()).isEqualTo(Reason.EXAMPLES_MALFORMED);
                 }
@@ -67,21 +67,21 @@ class ExamplesTest {
         byte[] good = sample().toBytes();
         for (int size = 0; size < good.length; size++) {
             byte[] cut = Arrays.copyOf(good, size);
-            assertThat(catchThrowableOfType(TrainingException.class, () -> Examples.parse(cut))
+            assertThat(catchThrowableOfType(TrainingException.class, () -> GreyImages.parse(cut))
                             .reason())
                     .isEqualTo(Reason.EXAMPLES_MALFORMED);
         }
-        assertThatThrownBy(() -> Examples.parse(Arrays.copyOf(good, good.length + 1)))
+        assertThatThrownBy(() -> GreyImages.parse(Arrays.copyOf(good, good.length + 1)))
                 .hasMessageContaining("promises");
     }
 
     @Test
     void labelsAndPixelsOutOfRangeAreRefused() {
-        assertThatThrownBy(() -> Examples.of(4, 5, 3, 16, new byte[] {3, 0}, pixels(40, 16)))
+        assertThatThrownBy(() -> GreyImages.of(4, 5, 3, 16, new byte[] {3, 0}, pixels(40, 16)))
                 .hasMessageContaining("label 3");
-        assertThatThrownBy(() -> Examples.of(4, 5, 3, 1, new byte[] {2, 0}, pixels(40, 16)))
+        assertThatThrownBy(() -> GreyImages.of(4, 5, 3, 1, new byte[] {2, 0}, pixels(40, 16)))
                 .hasMessageContaining("brighter");
-        assertThatThrownBy(() -> Examples.of(4, 5, 3, 16, new byte[0], new byte[0]))
+        assertThatThrownBy(() -> GreyImages.of(4, 5, 3, 16, new byte[0], new byte[0]))
                 .hasMessageContaining("0 examples");
     }
 
@@ -89,27 +89,27 @@ class ExamplesTest {
     void aHugeHeaderIsRefusedBeforeMemoryIsTaken() {
         byte[] bytes = sample().toBytes();
         bytes[4] = 0x7F;
-        assertThatThrownBy(() -> Examples.parse(bytes)).isInstanceOf(TrainingException.class);
+        assertThatThrownBy(() -> GreyImages.parse(bytes)).isInstanceOf(TrainingException.class);
     }
 
     @Test
     void aSetHasAtMost64MiB() {
-        assertThat(Examples.most(8, 8)).isEqualTo(65_536);
-        int most = Examples.most(64, 64);
-        assertThat(Examples.size(most, 64, 64)).isLessThanOrEqualTo(64 << 20);
-        assertThat(Examples.size(most + 1, 64, 64)).isGreaterThan(64 << 20);
-        assertThatThrownBy(() -> Examples.of(64, 64, 1, 1, new byte[most + 1], new byte[0]))
+        assertThat(GreyImages.most(8, 8)).isEqualTo(65_536);
+        int most = GreyImages.most(64, 64);
+        assertThat(GreyImages.size(most, 64, 64)).isLessThanOrEqualTo(64 << 20);
+        assertThat(GreyImages.size(most + 1, 64, 64)).isGreaterThan(64 << 20);
+        assertThatThrownBy(() -> GreyImages.of(64, 64, 1, 1, new byte[most + 1], new byte[0]))
                 .hasMessageContaining("out of range");
     }
 
     @Test
     void aUnionKeepsTheOrderAndRefusesAMixture() {
-        Examples both = Examples.union(List.of(sample(), sample().select(new int[] {1})));
+        GreyImages both = GreyImages.union(List.of(sample(), sample().select(new int[] {1})));
 
         assertThat(both.count()).isEqualTo(3);
         assertThat(List.of(both.label(0), both.label(1), both.label(2))).containsExactly(2, 0, 0);
-        Examples other = Examples.of(4, 4, 3, 16, new byte[] {0}, new byte[16]);
-        assertThatThrownBy(() -> Examples.union(List.of(sample(), other))).hasMessageContaining("do not mix");
+        GreyImages other = GreyImages.of(4, 4, 3, 16, new byte[] {0}, new byte[16]);
+        assertThatThrownBy(() -> GreyImages.union(List.of(sample(), other))).hasMessageContaining("do not mix");
     }
 
     /** TRAIN-11: over random sets, their orders and repetitions; another image or label is another set. */
@@ -125,14 +125,14 @@ class ExamplesTest {
                 pixels[4 * i] = (byte) i;
                 pixels[4 * i + 1] = (byte) random.nextInt(17);
             }
-            Examples set = Examples.of(2, 2, 3, 32, labels, pixels);
+            GreyImages set = GreyImages.of(2, 2, 3, 32, labels, pixels);
             int[] mixed = random.ints(3L * count, 0, count).toArray();
             for (int i = 0; i < count; i++) {
                 mixed[i] = count - 1 - i;
             }
-            Examples same = set.select(mixed);
+            GreyImages same = set.select(mixed);
             labels[0] = (byte) ((labels[0] + 1) % 3);
-            Examples other = Examples.of(2, 2, 3, 32, labels, pixels);
+            GreyImages other = GreyImages.of(2, 2, 3, 32, labels, pixels);
 
             assertThat(same.root()).as("seed %d", seed).isEqualTo(set.root());
             assertThat(same.canonical()).as("seed %d", seed).isEqualTo(set.canonical());

@@ -5,7 +5,7 @@ import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
-import computer.autonet.port.training.ModelSpec;
+import computer.autonet.port.training.ModelDefinition;
 import computer.autonet.protocol.aggregator.AggregationTerms;
 import computer.autonet.protocol.aggregator.AggregatorCommand;
 import computer.autonet.protocol.aggregator.AggregatorState;
@@ -95,7 +95,7 @@ class Averages {
             throw new IllegalStateException("round " + terms.round() + " is not being averaged");
         }
         AggregationRule rule = FedAvg.of(situation.project().terms().weight());
-        ModelSpec spec = Recipes.model(terms.recipe());
+        ModelDefinition spec = Recipes.model(terms.recipe());
         int count = context.trainer().parameterCount(spec);
         List<Update> updates = terms.updates();
         return context.model(situation.project().base(), terms.recipe())

@@ -2,8 +2,12 @@ package computer.autonet.engine.work.training;
 
 import computer.autonet.base.BlobId;
 import computer.autonet.base.Hash;
+import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.Examples;
+import computer.autonet.port.training.ModelDefinition;
+import computer.autonet.port.training.ModelManifest;
 import computer.autonet.port.training.ModelSpec;
+import computer.autonet.port.training.TrainedSegment;
 import computer.autonet.port.training.Trainer;
 import computer.autonet.port.training.TrainingPlan;
 import computer.autonet.port.training.TrainingPoint;
@@ -28,8 +32,8 @@ public final class CachingTrainer implements Trainer {
 
     private final Trainer trainer;
 
-    private final Memoizer<Segment, TrainingPoint> segments =
-            new Memoizer<>(MOST_KEPT, point -> 3L * point.parameters().length);
+    private final Memoizer<Segment, TrainedSegment> segments =
+            new Memoizer<>(MOST_KEPT, segment -> 3L * segment.end().parameters().length);
 
     private final Memoizer<Run, Trained> runs = new Memoizer<>(MOST_KEPT, trained -> trained.parameters().length);
 
@@ -44,33 +48,47 @@ public final class CachingTrainer implements Trainer {
     public CompletionStage<Trained> train(TrainingPlan recipe, float[] base, Examples examples, Watcher watcher) {
         var run = new Run(recipe, Parameters.of(base).id(), examples.id());
         return runs.get(run, () -> trainer.train(recipe, base, examples, watcher))
-                .thenApply(trained -> new Trained(trained.parameters().clone(), trained.trace()));
+                .thenApply(trained -> new Trained(
+                        trained.parameters().clone(),
+                        trained.trace(),
+                        trained.losses().clone()));
     }
 
     @Override
-    public int parameterCount(ModelSpec model) {
+    public int parameterCount(ModelDefinition model) {
         return trainer.parameterCount(model);
     }
 
     @Override
-    public float[] initial(ModelSpec model, long seed) {
+    public float[] initial(ModelDefinition model, long seed) {
         return trainer.initial(model, seed);
     }
 
     @Override
     public CompletionStage<TrainingPoint> advance(TrainingPlan recipe, TrainingPoint from, Examples examples) {
-        return segments.get(
-                        new Segment(recipe, from.root(), examples.id()), () -> trainer.advance(recipe, from, examples))
-                .thenApply(TrainingPoint::copy);
+        return segment(recipe, from, examples).thenApply(TrainedSegment::end);
     }
 
     @Override
-    public CompletionStage<Measured> measure(ModelSpec model, float[] parameters, Examples examples) {
+    public CompletionStage<TrainedSegment> segment(TrainingPlan recipe, TrainingPoint from, Examples examples) {
+        return segments.get(
+                        new Segment(recipe, from.root(), examples.id()), () -> trainer.segment(recipe, from, examples))
+                .thenApply(segment -> new TrainedSegment(
+                        segment.end().copy(), segment.losses().clone()));
+    }
+
+    @Override
+    public CompletionStage<Measured> measure(ModelDefinition model, float[] parameters, Examples examples) {
         return trainer.measure(model, parameters, examples);
     }
 
     @Override
     public CompletionStage<Predicted> predict(ModelSpec model, float[] parameters, float[][] inputs) {
+        return trainer.predict(model, parameters, inputs);
+    }
+
+    @Override
+    public CompletionStage<float[][]> predict(ModelManifest model, float[] parameters, EncodedExamples inputs) {
         return trainer.predict(model, parameters, inputs);
     }
 
@@ -82,5 +100,10 @@ public final class CachingTrainer implements Trainer {
     @Override
     public CompletionStage<Void> warmUp() {
         return trainer.warmUp();
+    }
+
+    @Override
+    public CompletionStage<Void> warmUp(ModelDefinition model) {
+        return trainer.warmUp(model);
     }
 }

@@ -23,7 +23,7 @@ final class ExampleDeduplicator {
 
     /** TASK-20: takes the images of the solver that joined next, unless they are much the same as those of another. */
     boolean add(Identity solver, Examples data) {
-        long[] images = data.images()
+        long[] images = data.leaves()
                 .mapToLong(leaf -> ByteBuffer.wrap(leaf.toArray()).getLong())
                 .sorted()
                 .toArray();

@@ -38,7 +38,7 @@ public final class IndependentReplay {
 
     public IndependentReplay(NetworkClient network, Trainer trainer, Executor executor) {
         this.network = network;
-        this.trainer = trainer;
+        this.trainer = trainer.withBlobs(blob -> network.getBlob(blob.id(), blob.size()));
         this.executor = executor;
     }
 
@@ -57,7 +57,7 @@ public final class IndependentReplay {
                     "ask the solver for the --data, --seed, --share and --split that it worked with"));
         }
         return base(terms)
-                .thenCompose(base -> trainer.warmUp()
+                .thenCompose(base -> trainer.warmUp(Recipes.model(terms.recipe()))
                         .thenComposeAsync(
                                 ready -> TrainingReplay.whole(
                                         trainer, terms, work.update().solver(), base, data, watcher),

@@ -4,7 +4,7 @@ import computer.autonet.base.Identity;
 import computer.autonet.base.ProcessId;
 import computer.autonet.base.Tables;
 import computer.autonet.port.training.Examples;
-import computer.autonet.port.training.ModelSpec;
+import computer.autonet.port.training.ModelDefinition;
 import computer.autonet.protocol.learning.Parameters;
 import computer.autonet.protocol.scoring.EvidenceDigest;
 import computer.autonet.protocol.task.TaskState;
@@ -32,7 +32,7 @@ final class Measurement {
 
     CompletionStage<Vote> vote(ProcessId task, TaskState.Evidence evidence) {
         TaskTerms terms = evidence.terms();
-        ModelSpec model = Recipes.model(terms.recipe());
+        ModelDefinition model = Recipes.model(terms.recipe());
         List<Identity> proposers = List.copyOf(evidence.truths().keySet());
         return Sequentially.each(proposers, who -> context.truth(terms, Tables.at(evidence.truths(), who)))
                 .thenComposeAsync(
@@ -40,9 +40,7 @@ final class Measurement {
                             var truths = new TreeMap<Identity, Examples>();
                             for (int i = 0; i < proposers.size(); i++) {
                                 Identity proposer = proposers.get(i);
-                                read.get(i)
-                                        .filter(truth -> fits(truth, model))
-                                        .ifPresent(truth -> truths.put(proposer, truth));
+                                read.get(i).filter(model::accepts).ifPresent(truth -> truths.put(proposer, truth));
                             }
                             return truths.size() < terms.leastTruths()
                                     ? CompletableFuture.completedFuture(blind(evidence, truths))
@@ -57,10 +55,6 @@ final class Measurement {
                 .toList();
     }
 
-    private static boolean fits(Examples truth, ModelSpec model) {
-        return truth.rows() == model.rows() && truth.cols() == model.cols() && truth.classes() == model.classes();
-    }
-
     /** WORK-09: the vote where too few truths can be read. */
     private Vote blind(TaskState.Evidence evidence, SortedMap<Identity, Examples> truths) {
         context.tell(new WorkEvent.Sealed(evidence.terms().round(), 0, 0, Tables.empty(), List.of(), List.of()));
@@ -68,7 +62,7 @@ final class Measurement {
     }
 
     private CompletionStage<Vote> read(
-            ProcessId task, TaskState.Evidence evidence, ModelSpec model, SortedMap<Identity, Examples> truths) {
+            ProcessId task, TaskState.Evidence evidence, ModelDefinition model, SortedMap<Identity, Examples> truths) {
         TaskTerms terms = evidence.terms();
         int count = context.trainer().parameterCount(model);
         // In the order in which they joined: images count for whoever had them first (TASK-20, TASK-21).
@@ -144,7 +138,7 @@ final class Measurement {
     private CompletionStage<Vote> measure(
             ProcessId task,
             TaskState.Evidence evidence,
-            ModelSpec model,
+            ModelDefinition model,
             SortedMap<Identity, Examples> truths,
             Parameters base,
             List<Parameters> known,

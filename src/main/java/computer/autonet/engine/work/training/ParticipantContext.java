@@ -206,7 +206,7 @@ public record ParticipantContext(
                         terms.truths().size());
         return fetch(
                 truth.ciphertext(),
-                Examples.size(examples, form.rows(), form.cols()),
+                Recipes.model(form).maxBytes(examples),
                 ciphertext -> open(ciphertext, truth.salt().toArray(), truth.plaintext())
                         .flatMap(ParticipantContext::examples));
     }

@@ -3,7 +3,7 @@ package computer.autonet.engine.work.training;
 import computer.autonet.base.Commitment;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
-import computer.autonet.port.training.ModelSpec;
+import computer.autonet.port.training.ModelDefinition;
 import computer.autonet.port.training.TrainingPlan;
 import computer.autonet.protocol.project.Recipe;
 import computer.autonet.protocol.task.TaskTerms;
@@ -18,20 +18,13 @@ public final class Recipes {
      *
      * @throws computer.autonet.port.training.TrainingException RECIPE_INVALID if no trainer here can build it
      */
-    public static ModelSpec model(Recipe recipe) {
-        return new ModelSpec(
-                ModelSpec.Architecture.ofLabel(recipe.model()), recipe.rows(), recipe.cols(), recipe.classes());
+    public static ModelDefinition model(Recipe recipe) {
+        return ModelDefinition.of(recipe);
     }
 
     /** The same recipe for a trainer. */
     public static TrainingPlan toTrainer(Recipe recipe) {
-        return new TrainingPlan(
-                model(recipe),
-                recipe.seed(),
-                recipe.steps(),
-                recipe.batch(),
-                recipe.learningRateMicros(),
-                recipe.segmentSteps());
+        return TrainingPlan.of(recipe);
     }
 
     /** WORK-06: what a solver does in a task, and whoever repeats it. */
@@ -41,17 +34,7 @@ public final class Recipes {
 
     /** The same recipe for a project. */
     public static Recipe toProject(TrainingPlan recipe) {
-        ModelSpec model = recipe.model();
-        return new Recipe(
-                model.architecture().label(),
-                model.rows(),
-                model.cols(),
-                model.classes(),
-                recipe.seed(),
-                recipe.steps(),
-                recipe.batch(),
-                recipe.learningRateMicros(),
-                recipe.segmentSteps());
+        return recipe.toRecipe();
     }
 
     /** A solver's own order of its data. Not by the task's id, which depends on what else the project has logged, such as a stall. */

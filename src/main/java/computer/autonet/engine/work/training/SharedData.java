@@ -146,7 +146,7 @@ public final class SharedData {
     private CompletionStage<Optional<Examples>> examples(SealedSet set, Recipe form) {
         return context.fetch(
                         set.ciphertext(),
-                        Examples.size(Examples.most(form.rows(), form.cols()), form.rows(), form.cols()),
+                        Recipes.model(form).maxBytes(Integer.MAX_VALUE),
                         ciphertext -> Optional.of(context.outcomes()
                                 .sets
                                 .get(set, () -> CompletableFuture.completedFuture(opened(set.salt(), ciphertext)))))

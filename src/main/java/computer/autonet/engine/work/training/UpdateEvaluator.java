@@ -4,7 +4,7 @@ import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
 import computer.autonet.base.Tables;
 import computer.autonet.port.training.Examples;
-import computer.autonet.port.training.ModelSpec;
+import computer.autonet.port.training.ModelDefinition;
 import computer.autonet.port.training.Trainer;
 import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.learning.AggregationRule;
@@ -64,7 +64,7 @@ public final class UpdateEvaluator {
 
     private final Law law;
     private final Trainer trainer;
-    private final ModelSpec model;
+    private final ModelDefinition model;
     private final List<Examples> truths;
     private final Executor executor;
     private final AggregationRule rule;
@@ -72,7 +72,7 @@ public final class UpdateEvaluator {
 
     /** @param weight millionths of its step that the average keeps (LEARN-07) */
     public UpdateEvaluator(
-            Law law, long weight, Trainer trainer, ModelSpec model, List<Examples> truths, Executor executor) {
+            Law law, long weight, Trainer trainer, ModelDefinition model, List<Examples> truths, Executor executor) {
         this.rule = FedAvg.of(weight);
         this.law = law;
         this.trainer = trainer;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import computer.autonet.engine.work.SoftmaxTrainer;
 import computer.autonet.port.training.Examples;
+import computer.autonet.port.training.GreyImages;
 import computer.autonet.port.training.ModelSpec;
 import computer.autonet.port.training.Trainer;
 import computer.autonet.port.training.TrainingPlan;
@@ -42,7 +43,7 @@ class CachingTrainerTest {
             }));
 
     private static Examples examples(int label) {
-        return Examples.of(4, 4, 4, 1, new byte[] {(byte) label}, new byte[16]);
+        return GreyImages.of(4, 4, 4, 1, new byte[] {(byte) label}, new byte[16]);
     }
 
     private Trainer.Trained outcome() throws Exception {

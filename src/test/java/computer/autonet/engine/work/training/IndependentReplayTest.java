@@ -170,7 +170,7 @@ class IndependentReplayTest {
     @Test
     void cli06TheCommandEndsWith0IfTheWorkRepeats1IfNotAnd2IfItRefuses() throws Exception {
         var model = new ModelSpec(ModelSpec.Architecture.MLP, 8, 8, 10);
-        List<Examples> shares = Partition.of(DataSets.named("digits"), 1).shares(3, Split.parse("iid"));
+        var shares = Partition.of(DataSets.named("digits"), 1).shares(3, Split.parse("iid"));
         try (var town = new Town(1, 2, 3)) {
             var base = Parameters.of(town.trainer.initial(model, 0));
             ProcessId project = town.found(new TrainingPlan(model, 7, 12, 16, 500_000, 6), base, 1, 2, 3, false, 1, 0);

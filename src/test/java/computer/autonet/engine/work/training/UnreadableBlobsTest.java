@@ -13,6 +13,7 @@ import computer.autonet.engine.work.FastTimer;
 import computer.autonet.engine.work.Town;
 import computer.autonet.engine.work.WorkEngine;
 import computer.autonet.port.training.Examples;
+import computer.autonet.port.training.GreyImages;
 import computer.autonet.port.training.Trace;
 import computer.autonet.port.training.Trainer;
 import computer.autonet.protocol.learning.Parameters;
@@ -195,7 +196,7 @@ class UnreadableBlobsTest {
     @Test
     void work09DataLargerThanAnySetIsNotFetchedAndNobodyElsePays() {
         int images = 4_000;
-        Examples large = Examples.of(64, 64, 2, 1, new byte[images], new byte[images * 64 * 64]);
+        Examples large = GreyImages.of(64, 64, 2, 1, new byte[images], new byte[images * 64 * 64]);
         Duties bloating = new Duties() {
             @Override
             public Duty solver(ParticipantContext context, Examples data) {
@@ -214,7 +215,7 @@ class UnreadableBlobsTest {
             town.staff(engine, 2, 3);
             engine.solver(Town.key(10), town.project, Town.STAKE, Town.stripes(10, 400), bloating);
             town.finishes();
-            assertThat(town.network.sent()).isLessThan(Examples.size(Examples.most(4, 4), 4, 4));
+            assertThat(town.network.sent()).isLessThan(GreyImages.size(GreyImages.most(4, 4), 4, 4));
             assertThat(town.member(Role.SOLVER, 10).charged()).isGreaterThan(Amount.ZERO);
             assertThat(town.member(Role.SOLVER, 10).earned()).isEqualTo(Amount.ZERO);
             town.chargedNobody(Role.COORDINATOR);

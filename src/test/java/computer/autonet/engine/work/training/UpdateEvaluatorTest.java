@@ -7,6 +7,7 @@ import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
 import computer.autonet.engine.work.Town;
 import computer.autonet.port.training.Examples;
+import computer.autonet.port.training.ModelDefinition;
 import computer.autonet.port.training.ModelSpec;
 import computer.autonet.port.training.Trainer;
 import computer.autonet.port.training.TrainingPlan;
@@ -41,7 +42,7 @@ class UpdateEvaluatorTest {
      */
     private record Landscape(double first, double together) implements Trainer {
         @Override
-        public CompletionStage<Measured> measure(ModelSpec model, float[] p, Examples examples) {
+        public CompletionStage<Measured> measure(ModelDefinition model, float[] p, Examples examples) {
             double[] losses = new double[examples.count()];
             Arrays.fill(
                     losses,
@@ -52,12 +53,12 @@ class UpdateEvaluatorTest {
         }
 
         @Override
-        public int parameterCount(ModelSpec model) {
+        public int parameterCount(ModelDefinition model) {
             throw new AssertionError();
         }
 
         @Override
-        public float[] initial(ModelSpec model, long seed) {
+        public float[] initial(ModelDefinition model, long seed) {
             throw new AssertionError();
         }
 

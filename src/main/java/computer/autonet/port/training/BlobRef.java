@@ -1,0 +1,10 @@
+package computer.autonet.port.training;
+
+import computer.autonet.base.BlobId;
+
+/** A blob with its size in bytes, so that a reader can bound its memory before fetching. */
+public record BlobRef(BlobId id, int size) {
+    public static BlobRef of(byte[] content) {
+        return new BlobRef(BlobId.of(content), content.length);
+    }
+}

@@ -1,0 +1,337 @@
+package computer.autonet.port.training;
+
+import computer.autonet.base.BlobId;
+import computer.autonet.base.Hash;
+import computer.autonet.base.MerkleTree;
+import java.io.ByteArrayOutputStream;
+import java.nio.BufferUnderflowException;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Preprocessed table rows, images or token sequences with their targets (SEAM-02). Immutable.
+ *
+ * <p>Format, big-endian: magic {@code AEX2}, the schema, the count (4 bytes), then each example: its target (int32 or float32) and
+ * its input (float32 numbers followed by uint16 codes; pixel bytes; or a uint16 length followed by int32 token ids).
+ */
+public final class EncodedExamples implements Examples {
+    public static final int MAX_COUNT = 1 << 20;
+    /** A coordinator holds several sets in memory at once. Larger data sets are split into shards. */
+    public static final int MAX_BYTES = 64 << 20;
+
+    static final int MAGIC = 0x41455832;
+    private static final int TARGET_BYTES = 4;
+    /** Heap per example for its offset, leaf hash and tree node. */
+    private static final int INDEX_MEMORY = 128;
+
+    private final ExampleSchema schema;
+    private final ByteBuffer bytes;
+    /** Where each example starts, and where the last one ends. */
+    private final int[] offsets;
+
+    private volatile @Nullable SortedMap<Hash, Integer> leafIndex;
+    private volatile @Nullable BlobId id;
+
+    private EncodedExamples(byte[] encoded) {
+        bytes = ByteBuffer.wrap(encoded);
+        require(encoded.length <= MAX_BYTES, "the set is larger than 64 MiB");
+        require(bytes.getInt() == MAGIC, "the bytes do not start with AEX2");
+        schema = ExampleSchema.read(bytes);
+        int count = bytes.getInt();
+        require(count >= 1 && count <= Math.min(MAX_COUNT, bytes.remaining()), count + " examples are out of range");
+        offsets = new int[count + 1];
+        for (int i = 0; i < count; i++) {
+            offsets[i] = bytes.position();
+            checkTarget();
+            checkInput();
+        }
+        offsets[count] = bytes.position();
+        require(!bytes.hasRemaining(), "bytes follow the last example");
+    }
+
+    private void checkTarget() {
+        if (schema.target() instanceof ExampleSchema.Classes classes) {
+            require(Integer.compareUnsigned(bytes.getInt(), classes.count()) < 0, "a label is out of range");
+        } else {
+            require(Float.isFinite(bytes.getFloat()), "a target is not finite");
+        }
+    }
+
+    private void checkInput() {
+        if (schema.input() instanceof ExampleSchema.Features features) {
+            for (int i = 0; i < features.numeric(); i++) {
+                require(Float.isFinite(bytes.getFloat()), "a feature is not finite");
+            }
+            for (int categories : features.categories()) {
+                require(bytes.getChar() < categories, "a category code is out of range");
+            }
+        } else if (schema.input() instanceof ExampleSchema.Tokens tokens) {
+            int length = bytes.getChar();
+            require(length >= 1 && length <= tokens.maxLength(), "a sequence length is out of range");
+            for (int i = 0; i < length; i++) {
+                require(Integer.compareUnsigned(bytes.getInt(), tokens.vocabulary()) < 0, "a token id is out of range");
+            }
+        } else {
+            require(bytes.remaining() >= schema.input().maxBytes(), "an image is truncated");
+            bytes.position(bytes.position() + schema.input().maxBytes());
+        }
+    }
+
+    private static void require(boolean condition, String problem) {
+        if (!condition) {
+            throw malformed(problem);
+        }
+    }
+
+    private static TrainingException malformed(String problem) {
+        return new TrainingException(TrainingException.Reason.EXAMPLES_MALFORMED, problem, "import the data again");
+    }
+
+    /**
+     * Reads what {@link #toBytes} wrote.
+     *
+     * @throws TrainingException if the bytes are anything else
+     */
+    public static EncodedExamples parse(byte[] encoded) {
+        try {
+            return new EncodedExamples(encoded.clone());
+        } catch (BufferUnderflowException e) {
+            throw malformed("the set is truncated");
+        }
+    }
+
+    /** An upper bound on the encoded size of {@code count} examples. */
+    public static long maxBytes(ExampleSchema schema, int count) {
+        long each = (long) TARGET_BYTES + schema.input().maxBytes();
+        return Math.min(MAX_BYTES, 2L * Integer.BYTES + schema.toBytes().length + count * each);
+    }
+
+    /** How many examples of this schema always fit in one set. */
+    public static int maxCount(ExampleSchema schema) {
+        return (int) Math.min(
+                MAX_COUNT,
+                (MAX_BYTES - maxBytes(schema, 0))
+                        / (TARGET_BYTES + schema.input().maxBytes()));
+    }
+
+    public static Builder builder(ExampleSchema schema) {
+        return new Builder(schema);
+    }
+
+    @Override
+    public ExampleSchema schema() {
+        return schema;
+    }
+
+    @Override
+    public int count() {
+        return offsets.length - 1;
+    }
+
+    /** The class of an example. */
+    public int label(int index) {
+        return bytes.getInt(offsets[index]);
+    }
+
+    /** The standardised regression target of an example. */
+    public float target(int index) {
+        return bytes.getFloat(offsets[index]);
+    }
+
+    public float numeric(int index, int feature) {
+        return bytes.getFloat(offsets[index] + TARGET_BYTES + Float.BYTES * feature);
+    }
+
+    /** The code in a categorical column; these columns are numbered from 0. */
+    public int category(int index, int column) {
+        int numeric = ((ExampleSchema.Features) schema.input()).numeric();
+        return bytes.getChar(offsets[index] + TARGET_BYTES + Float.BYTES * numeric + Short.BYTES * column);
+    }
+
+    /** Writes an image, each value divided by 255, to {@code target} from {@code offset} on. */
+    public void copyImage(int index, float[] target, int offset) {
+        int start = offsets[index] + TARGET_BYTES;
+        for (int at = start; at < offsets[index + 1]; at++) {
+            target[offset + at - start] = Byte.toUnsignedInt(bytes.get(at)) / 255f;
+        }
+    }
+
+    public int[] tokens(int index) {
+        int start = offsets[index] + TARGET_BYTES;
+        int[] ids = new int[bytes.getChar(start)];
+        Arrays.setAll(ids, i -> bytes.getInt(start + Short.BYTES + Integer.BYTES * i));
+        return ids;
+    }
+
+    @Override
+    public EncodedExamples select(int[] indices) {
+        Builder selected = builder(schema);
+        for (int index : indices) {
+            selected.add(this, index);
+        }
+        return selected.build();
+    }
+
+    @Override
+    public EncodedExamples canonical() {
+        int[] order = leafIndex().values().stream().mapToInt(Integer::intValue).toArray();
+        return Arrays.equals(order, IntStream.range(0, count()).toArray()) ? this : select(order);
+    }
+
+    @Override
+    public Hash root() {
+        return MerkleTree.of(leaves().toList()).root();
+    }
+
+    @Override
+    public Stream<Hash> leaves() {
+        return leafIndex().keySet().stream();
+    }
+
+    /** A leaf is the hash of the schema followed by the example's bytes. */
+    private SortedMap<Hash, Integer> leafIndex() {
+        SortedMap<Hash, Integer> index = leafIndex;
+        if (index == null) {
+            index = new TreeMap<>();
+            byte[] leaf = Arrays.copyOf(
+                    Hash.digest(schema.toBytes()).toArray(),
+                    Hash.SIZE + TARGET_BYTES + schema.input().maxBytes());
+            for (int i = 0; i < count(); i++) {
+                int length = offsets[i + 1] - offsets[i];
+                bytes.get(offsets[i], leaf, Hash.SIZE, length);
+                index.putIfAbsent(MerkleTree.leaf(leaf, 0, Hash.SIZE + length), i);
+            }
+            leafIndex = index;
+        }
+        return index;
+    }
+
+    @Override
+    public byte[] toBytes() {
+        byte[] copy = new byte[bytes.capacity()];
+        bytes.get(0, copy);
+        return copy;
+    }
+
+    @Override
+    public BlobId id() {
+        BlobId known = id;
+        if (known == null) {
+            known = BlobId.of(toBytes());
+            id = known;
+        }
+        return known;
+    }
+
+    @Override
+    public long memory() {
+        return bytes.capacity() + (long) count() * INDEX_MEMORY;
+    }
+
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof EncodedExamples examples && id().equals(examples.id());
+    }
+
+    @Override
+    public int hashCode() {
+        return id().hashCode();
+    }
+
+    @Override
+    public String toString() {
+        return count() + " examples (" + schema + ")";
+    }
+
+    /** Collects examples. A target is a class number or a standardised value; use 0 for inputs that are only predicted. */
+    public static final class Builder {
+        private final ExampleSchema schema;
+        private final ByteArrayOutputStream body = new ByteArrayOutputStream();
+        private final byte[] row;
+        private int count;
+
+        private Builder(ExampleSchema schema) {
+            this.schema = schema;
+            this.row = new byte[TARGET_BYTES + schema.input().maxBytes()];
+        }
+
+        public Builder addFeatures(float[] numeric, int[] codes, float target) {
+            require(
+                    schema.input() instanceof ExampleSchema.Features features
+                            && features.numeric() == numeric.length
+                            && features.categories().size() == codes.length,
+                    "a row does not match the schema");
+            ByteBuffer out = start(target);
+            for (float value : numeric) {
+                out.putFloat(value);
+            }
+            for (int code : codes) {
+                require(code == (char) code, "a category code is out of range");
+                out.putChar((char) code);
+            }
+            return append(out.position());
+        }
+
+        public Builder addImage(byte[] pixels, float target) {
+            require(
+                    schema.input() instanceof ExampleSchema.Pixels shape && shape.maxBytes() == pixels.length,
+                    "an image does not match the schema");
+            return append(start(target).put(pixels).position());
+        }
+
+        public Builder addTokens(int[] ids, float target) {
+            require(
+                    schema.input() instanceof ExampleSchema.Tokens tokens && ids.length <= tokens.maxLength(),
+                    "a sequence does not match the schema");
+            ByteBuffer out = start(target).putChar((char) ids.length);
+            Arrays.stream(ids).forEach(out::putInt);
+            return append(out.position());
+        }
+
+        /** Copies one example of another set. */
+        public Builder add(EncodedExamples source, int index) {
+            require(source.schema.equals(schema), "the sets have different schemas");
+            int length = source.offsets[index + 1] - source.offsets[index];
+            source.bytes.get(source.offsets[index], row, 0, length);
+            return append(length);
+        }
+
+        private ByteBuffer start(float target) {
+            ByteBuffer out = ByteBuffer.wrap(row);
+            return schema.target() instanceof ExampleSchema.Classes ? out.putInt((int) target) : out.putFloat(target);
+        }
+
+        private Builder append(int length) {
+            require(
+                    count < MAX_COUNT && body.size() + length <= MAX_BYTES,
+                    "a set holds at most 1,048,576 examples and 64 MiB");
+            body.write(row, 0, length);
+            count++;
+            return this;
+        }
+
+        public int count() {
+            return count;
+        }
+
+        /**
+         * The examples added so far.
+         *
+         * @throws TrainingException EXAMPLES_MALFORMED if there is none, or a value is out of range
+         */
+        public EncodedExamples build() {
+            byte[] header = schema.toBytes();
+            return new EncodedExamples(ByteBuffer.allocate(2 * Integer.BYTES + header.length + body.size())
+                    .putInt(MAGIC)
+                    .put(header)
+                    .putInt(count)
+                    .put(body.toByteArray())
+                    .array());
+        }
+    }
+}

@@ -1,0 +1,176 @@
+package computer.autonet.port.training;
+
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/** The shape of a model's examples after preprocessing (SEAM-02). Column and class names are in the preprocessing config. */
+public record ExampleSchema(Input input, Target target) {
+    public static final int MAX_NUMERIC = 16_384;
+    public static final int MAX_CATEGORICAL = 1_024;
+    public static final int MAX_CATEGORIES = 65_536;
+    public static final int MAX_IMAGE_SIDE = 512;
+    public static final int MAX_TOKENS = 8_192;
+    public static final int MAX_VOCABULARY = 1 << 20;
+    public static final int MAX_CLASSES = 65_536;
+
+    /** What a model reads. */
+    public sealed interface Input {
+        /** The most bytes that one encoded input has. */
+        int maxBytes();
+    }
+
+    /**
+     * A table row.
+     *
+     * @param numeric how many finite, already scaled numbers it has
+     * @param categories for each categorical column, how many codes it has, including any for missing or unknown values
+     */
+    public record Features(int numeric, List<Integer> categories) implements Input {
+        public Features {
+            categories = List.copyOf(categories);
+            requireRange("numeric features", numeric, categories.isEmpty() ? 1 : 0, MAX_NUMERIC);
+            requireRange("categorical features", categories.size(), 0, MAX_CATEGORICAL);
+            categories.forEach(count -> requireRange("categories", count, 1, MAX_CATEGORIES));
+        }
+
+        @Override
+        public int maxBytes() {
+            return Float.BYTES * numeric + Short.BYTES * categories.size();
+        }
+
+        @Override
+        public String toString() {
+            return numeric + " numeric and " + categories.size() + " categorical features";
+        }
+    }
+
+    /** An image of unsigned bytes in the order channel, row, column. */
+    public record Pixels(int channels, int height, int width) implements Input {
+        public Pixels {
+            requireRange("channels", channels, 1, 3);
+            requireRange("pixels of height", height, 1, MAX_IMAGE_SIDE);
+            requireRange("pixels of width", width, 1, MAX_IMAGE_SIDE);
+        }
+
+        @Override
+        public int maxBytes() {
+            return channels * height * width;
+        }
+
+        @Override
+        public String toString() {
+            return (channels == 1 ? "grey" : "colour") + " images of " + height + "x" + width;
+        }
+    }
+
+    /** 1 to {@code maxLength} token ids, with special tokens and without padding. */
+    public record Tokens(int vocabulary, int maxLength) implements Input {
+        public Tokens {
+            requireRange("vocabulary entries", vocabulary, 1, MAX_VOCABULARY);
+            requireRange("tokens", maxLength, 1, MAX_TOKENS);
+        }
+
+        @Override
+        public int maxBytes() {
+            return Short.BYTES + Integer.BYTES * maxLength;
+        }
+
+        @Override
+        public String toString() {
+            return "texts of up to " + maxLength + " tokens";
+        }
+    }
+
+    /** What a model learns to predict. */
+    public sealed interface Target {}
+
+    /** One of {@code count} classes, numbered from 0. */
+    public record Classes(int count) implements Target {
+        public Classes {
+            requireRange("classes", count, 2, MAX_CLASSES);
+        }
+
+        @Override
+        public String toString() {
+            return count + " classes";
+        }
+    }
+
+    /** A number. Examples hold {@code (value - mean) / scale}; predictions and the RMSE are in the original unit. */
+    public record Regression(double mean, double scale) implements Target {
+        public Regression {
+            if (!Double.isFinite(mean) || !Double.isFinite(scale) || scale <= 0) {
+                throw TrainingException.recipeInvalid(
+                        "the target has mean " + mean + " and scale " + scale,
+                        "use finite targets that are not all equal");
+            }
+        }
+
+        @Override
+        public String toString() {
+            return "a number";
+        }
+    }
+
+    private static void requireRange(String what, int value, int min, int max) {
+        if (value < min || value > max) {
+            throw TrainingException.recipeInvalid(
+                    value + " " + what + " are out of range", "use " + min + " to " + max);
+        }
+    }
+
+    /** The metric reported for this target. */
+    public Metric metric() {
+        return target instanceof Classes ? Metric.ACCURACY : Metric.RMSE;
+    }
+
+    byte[] toBytes() {
+        ByteBuffer out = ByteBuffer.allocate(32
+                + (input instanceof Features f ? Integer.BYTES * f.categories().size() : 0));
+        if (input instanceof Features features) {
+            out.put((byte) 'F').putInt(features.numeric()).putShort((short)
+                    features.categories().size());
+            features.categories().forEach(out::putInt);
+        } else if (input instanceof Pixels pixels) {
+            out.put((byte) 'P')
+                    .putInt(pixels.channels())
+                    .putInt(pixels.height())
+                    .putInt(pixels.width());
+        } else if (input instanceof Tokens tokens) {
+            out.put((byte) 'T').putInt(tokens.vocabulary()).putInt(tokens.maxLength());
+        }
+        if (target instanceof Classes classes) {
+            out.put((byte) 'C').putInt(classes.count());
+        } else if (target instanceof Regression regression) {
+            out.put((byte) 'R').putDouble(regression.mean()).putDouble(regression.scale());
+        }
+        return Arrays.copyOf(out.array(), out.position());
+    }
+
+    static ExampleSchema read(ByteBuffer in) {
+        Input input = switch (in.get()) {
+            case 'F' ->
+                new Features(
+                        in.getInt(),
+                        IntStream.range(0, in.getChar())
+                                .mapToObj(column -> in.getInt())
+                                .toList());
+            case 'P' -> new Pixels(in.getInt(), in.getInt(), in.getInt());
+            case 'T' -> new Tokens(in.getInt(), in.getInt());
+            default -> throw TrainingException.recipeInvalid("unknown kind of input", "upgrade Autonet");
+        };
+        Target target = switch (in.get()) {
+            case 'C' -> new Classes(in.getInt());
+            case 'R' -> new Regression(in.getDouble(), in.getDouble());
+            default -> throw TrainingException.recipeInvalid("unknown kind of target", "upgrade Autonet");
+        };
+        return new ExampleSchema(input, target);
+    }
+
+    @Override
+    public String toString() {
+        return input + " -> " + target;
+    }
+}

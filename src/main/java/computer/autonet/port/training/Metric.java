@@ -1,0 +1,35 @@
+package computer.autonet.port.training;
+
+import java.util.List;
+import java.util.Locale;
+
+/** The figure by which people judge a model. Payment never depends on it. */
+public enum Metric {
+    /** The share of examples classified correctly, from 0 to 1. */
+    ACCURACY,
+    /** Root mean squared error, in the target's original unit. */
+    RMSE;
+
+    /** The key in JSON and the heading in tables. */
+    public String label() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+
+    /** For example {@code 97.1%} or {@code 312.48}. */
+    public String format(double value) {
+        return this == ACCURACY
+                ? String.format(Locale.ROOT, "%.1f%%", 100 * value)
+                : String.format(Locale.ROOT, "%.5g", value);
+    }
+
+    /** The metric over all examples of several measurements. */
+    public double over(List<Trainer.Measured> parts) {
+        double sum = 0;
+        long count = 0;
+        for (Trainer.Measured part : parts) {
+            sum += (this == RMSE ? part.metric() * part.metric() : part.metric()) * part.predicted().length;
+            count += part.predicted().length;
+        }
+        return this == RMSE ? Math.sqrt(sum / count) : sum / count;
+    }
+}

@@ -1,0 +1,76 @@
+package computer.autonet.port.training;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.ServiceLoader;
+
+/** A kind of model, such as an MLP or a BERT encoder. Implementations are found by {@link ServiceLoader} and are cheap to create. */
+public interface ModelFamily {
+    /**
+     * What a project owner asks for.
+     *
+     * @param preprocessing copied into the manifest
+     * @param sample some training examples; they give the schema and typical sequence lengths
+     * @param exampleCount size of the whole training set
+     * @param pretrained a folder with {@code config.json} and {@code model.safetensors}
+     * @param loraRank 0 to keep a pretrained model frozen
+     */
+    record Request(
+            Map<String, BlobRef> preprocessing,
+            EncodedExamples sample,
+            long exampleCount,
+            Optional<Path> pretrained,
+            int loraRank) {}
+
+    /** A new model, and the contents of its manifest's frozen blobs by name. */
+    record Design(ModelManifest manifest, Map<String, byte[]> frozen) {}
+
+    /**
+     * Recommended settings for federated averaging.
+     *
+     * @param steps of one solver in one round
+     */
+    record Hyperparameters(int rounds, int steps, int batch, int learningRateMicros, int segmentSteps) {}
+
+    /** The name in manifests and in {@code --model}. */
+    String name();
+
+    /** Whether this family has a model for such examples. */
+    boolean supports(ExampleSchema schema);
+
+    /** Chooses an architecture; throws RECIPE_INVALID, naming what is supported, if there is none. */
+    Design design(Request request);
+
+    /** Defaults for {@code exampleCount} examples divided among {@code solvers} solvers. */
+    Hyperparameters defaults(ModelManifest manifest, long exampleCount, int solvers);
+
+    /**
+     * Builds the model of an untrusted manifest.
+     *
+     * @param frozen the contents of the manifest's frozen blobs by name, already checked against their hashes
+     * @param threads how many threads it may use; results do not depend on it
+     * @throws TrainingException RECIPE_INVALID if the manifest is inconsistent or too large; NOT_REPRODUCIBLE if this machine fails
+     *     the known-answer test
+     */
+    TrainableModel open(ModelManifest manifest, Map<String, byte[]> frozen, int threads);
+
+    /** All families on the class path. */
+    static List<ModelFamily> installed() {
+        return ServiceLoader.load(ModelFamily.class, ModelFamily.class.getClassLoader()).stream()
+                .map(ServiceLoader.Provider::get)
+                .toList();
+    }
+
+    /** The installed family with that name; throws RECIPE_INVALID if there is none. */
+    static ModelFamily named(String name) {
+        List<ModelFamily> families = installed();
+        return families.stream()
+                .filter(family -> family.name().equals(name))
+                .findFirst()
+                .orElseThrow(() -> TrainingException.recipeInvalid(
+                        "no model family is called '" + name + "'",
+                        "use one of " + families.stream().map(ModelFamily::name).toList() + ", or upgrade Autonet"));
+    }
+}

@@ -1,0 +1,39 @@
+package computer.autonet.port.training;
+
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * An opened manifest. Its methods block, change none of their arguments, and give the same bits on every machine. One thread calls
+ * them at a time, with parameters and examples that match the manifest.
+ */
+public interface TrainableModel {
+    /** A named, row-major part of the flat parameter vector. */
+    record TensorShape(String name, List<Integer> shape) {
+        public TensorShape {
+            shape = List.copyOf(shape);
+        }
+
+        public int size() {
+            return shape.stream().reduce(1, Math::multiplyExact);
+        }
+    }
+
+    /** The trainable tensors, in the order of the parameter vector. */
+    List<TensorShape> tensors();
+
+    /** Seeded initial parameters. */
+    float[] initial(long seed);
+
+    /** Trains up to step {@link TrainingPlan#nextPoint}. The caller checks the result for divergence. */
+    TrainedSegment advance(TrainingPlan plan, TrainingPoint from, EncodedExamples examples);
+
+    /** Per-example losses, the schema's metric and evidence of the outputs. */
+    Trainer.Measured evaluate(float[] parameters, EncodedExamples examples);
+
+    /** For each example, the class probabilities or the one predicted value in its original unit. Targets are ignored. */
+    float[][] predict(float[] parameters, EncodedExamples inputs);
+
+    /** The model as an ONNX file, if its family has such an export. */
+    Optional<byte[]> toOnnx(float[] parameters);
+}
