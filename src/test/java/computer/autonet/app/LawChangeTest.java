@@ -122,16 +122,16 @@ class LawChangeTest {
                 var stranger = new Local()) {
             cluster.whole();
             NetworkClient client = stranger.client(stranger.gateway("127.0.0.1", cluster.gateways.get(0)));
-            long from = enact(client, TinyProject.owner(cluster.network("")), Map.of("rules-version", 2L));
+            long from = enact(client, TinyProject.owner(cluster.network("")), Map.of("rules-version", 3L));
 
             Forked old = cluster.nodes.get(2);
-            old.awaitWords("this program cannot decide by: it names version 2 of the rules", SECONDS);
+            old.awaitWords("this program cannot decide by: it names version 3 of the rules", SECONDS);
             assertThat(cluster.metrics(2)).contains("autonet_law_ready 0.0");
             assertThat(cluster.metrics(0)).contains("autonet_law_ready 1.0");
             var told = stranger.gateway("127.0.0.1", cluster.gateways.get(2))
                     .getNetwork(GetNetworkRequest.getDefaultInstance());
             assertThat(Local.await(told, SECONDS).getEnacted(0).getLacking())
-                    .contains("take a release of Autonet that has version 2");
+                    .contains("take a release of Autonet that has version 3");
 
             assertThat(old.status(SECONDS)).isEqualTo(2);
             long left = from - System.currentTimeMillis();
@@ -179,7 +179,7 @@ class LawChangeTest {
             assertThat(new Verifier(new ExportFolder(Path.of(export))).verify().problem())
                     .get()
                     .asString()
-                    .contains("version 2 of the rules");
+                    .contains("version 3 of the rules");
 
             Forked again = cluster.fork(2);
             assertThat(again.status(SECONDS)).isEqualTo(2);

@@ -291,10 +291,10 @@ class TamperedEntriesTest extends Exported {
         reseal(
                 account(0),
                 0,
-                under(scene.network.log(account(0)).get(0).draft(), Law.FIRST.with(Parameter.RULES_VERSION, 2)));
+                under(scene.network.log(account(0)).get(0).draft(), Law.FIRST.with(Parameter.RULES_VERSION, 3)));
         assertThat(problem())
                 .isEqualTo(new Finding(account(0).toString(), 0, problem().what()));
-        assertThat(problem().what()).contains("version 2 of the rules").contains("take a release of Autonet");
+        assertThat(problem().what()).contains("version 3 of the rules").contains("take a release of Autonet");
     }
 
     @Test

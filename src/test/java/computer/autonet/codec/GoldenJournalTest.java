@@ -33,6 +33,9 @@ import computer.autonet.protocol.process.ProcessState;
 import computer.autonet.protocol.process.Receipts;
 import computer.autonet.protocol.process.Refusal;
 import computer.autonet.protocol.process.TimeMark;
+import computer.autonet.protocol.project.OwnerData;
+import computer.autonet.protocol.task.DataAssignment;
+import computer.autonet.protocol.task.RoundReport;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.reflect.ParameterizedType;
@@ -58,18 +61,23 @@ import org.junit.jupiter.api.Test;
 class GoldenJournalTest {
     private static final String GOLDEN = "/golden/journal-v1.txt";
 
+    /** Optional records that were added after version 1. The samples of version 1 leave them out. */
+    private static final List<Type> EXTENSIONS = List.of(OwnerData.class, DataAssignment.class, RoundReport.class);
+
+    private Optional<Type> extension = Optional.empty();
     private Asset asset = Asset.ATN;
 
     @Test
     void everyMessageOfTheJournalHasItsGoldenBytesAndReadsBack() throws Exception {
         SortedMap<String, String> now = samples();
+        for (Type added : EXTENSIONS) {
+            extension = Optional.of(added);
+            addVariants(now, ".with" + name((Class<?>) added));
+        }
+        extension = Optional.empty();
         // What counts amounts is there twice: of ATN, as before there were other assets, and of another one.
         asset = new Asset(Hash.digest("asset"));
-        samples().forEach((name, bytes) -> {
-            if (!bytes.equals(now.get(name))) {
-                now.put(name + ".ofAnotherAsset", bytes);
-            }
-        });
+        addVariants(now, ".ofAnotherAsset");
         if (System.getProperty("autonet.golden.write") != null) {
             write(now);
         }
@@ -78,6 +86,14 @@ class GoldenJournalTest {
         assertThat(now.keySet())
                 .as("run once with -Dautonet.golden.write=FILE and add the new lines")
                 .isEqualTo(golden.keySet());
+    }
+
+    private void addVariants(SortedMap<String, String> now, String suffix) throws Exception {
+        samples().forEach((name, bytes) -> {
+            if (!bytes.equals(now.get(name))) {
+                now.put(name + suffix, bytes);
+            }
+        });
     }
 
     private SortedMap<String, String> samples() throws Exception {
@@ -230,7 +246,9 @@ class GoldenJournalTest {
                 return List.of(sample(arguments[0]));
             }
             if (generic.getRawType() == Optional.class) {
-                return Optional.of(sample(arguments[0]));
+                return EXTENSIONS.contains(arguments[0]) && !extension.equals(Optional.of(arguments[0]))
+                        ? Optional.empty()
+                        : Optional.of(sample(arguments[0]));
             }
             return table(sample(arguments[0]), sample(arguments[1]));
         }

@@ -124,7 +124,9 @@ class KnownVersionsTest {
             assertThatThrownBy(() -> GenesisCodec.fromJson(file))
                     .isInstanceOf(UnknownVersionException.class)
                     .hasMessageContaining(named(unknown))
-                    .hasMessageContaining("this program has version 1 alone; take a release of Autonet");
+                    .hasMessageContaining("this program has "
+                            + (unknown.rulesVersion() > LATEST.rulesVersion() ? "versions 1 to 2" : "version 1 alone")
+                            + "; take a release of Autonet");
             assertThatThrownBy(() -> KindCodec.of(Kind.ACCOUNT).kernel(genesis(unknown), new ConstitutionGuard()))
                     .isInstanceOf(UnknownVersionException.class);
         }

@@ -15,7 +15,7 @@ import java.util.concurrent.Callable;
 import javax.tools.ToolProvider;
 
 /**
- * This program as the next release could be: with version 2 of the rules, and a parameter that comes with it, made as
+ * This program as the next release could be: with version 3 of the rules, and a parameter that comes with it, made as
  * docs/architecture.md says under "How to change a decision" and "How to add a parameter of the law".
  */
 public final class NextBuild {
@@ -29,11 +29,11 @@ public final class NextBuild {
             new Change(
                     "codec/kind/SolverKind.java",
                     "ByVersion.of(new SolverRules())",
-                    "ByVersion.of(new SolverRules(), ByVersion.since(2, new SolverRules()))"),
+                    "ByVersion.of(new SolverRules(), ByVersion.since(3, new SolverRules()))"),
             new Change(
                     "protocol/law/Parameter.java",
                     ");\n\n    private final Unit unit;",
-                    "), PATIENCE(Unit.NUMBER, 3, 1, 9, 2);\n\n    private final Unit unit;"));
+                    "), PATIENCE(Unit.NUMBER, 3, 1, 9, 3);\n\n    private final Unit unit;"));
 
     private NextBuild() {}
 

@@ -8,6 +8,7 @@ import computer.autonet.codec.Vocabulary;
 import computer.autonet.protocol.process.ByVersion;
 import computer.autonet.protocol.process.Existence;
 import computer.autonet.protocol.process.Rules;
+import computer.autonet.protocol.project.OwnerData;
 import computer.autonet.protocol.project.ProjectCommand;
 import computer.autonet.protocol.project.ProjectEvent;
 import computer.autonet.protocol.project.ProjectRules;
@@ -28,7 +29,9 @@ public final class ProjectKind implements KindDefinition<ProjectState, ProjectCo
 
     @Override
     public ByVersion<Rules<ProjectState, ProjectCommand, ProjectEvent>> rules() {
-        return ByVersion.of(new ProjectRules());
+        // Version 2 differs only in the terms that it accepts (OWNED-01).
+        var rules = new ProjectRules();
+        return ByVersion.of(rules, ByVersion.since(OwnerData.RULES_VERSION, rules));
     }
 
     @Override
@@ -48,6 +51,9 @@ public final class ProjectKind implements KindDefinition<ProjectState, ProjectCo
 
     @Override
     public List<BlobId> blobs(ProjectEvent event) {
+        if (event instanceof ProjectEvent.Founded founded) {
+            return founded.terms().ownerData().map(OwnerData::blobs).orElse(List.of());
+        }
         return event instanceof ProjectEvent.Proposed proposed
                 ? List.of(proposed.bid().truth().ciphertext())
                 : List.of();

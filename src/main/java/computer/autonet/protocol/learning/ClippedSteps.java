@@ -3,6 +3,7 @@ package computer.autonet.protocol.learning;
 import computer.autonet.base.Identity;
 import computer.autonet.base.Tables;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
@@ -58,14 +59,14 @@ public final class ClippedSteps {
      * The base moved by the mean of all steps; the base itself if there is none.
      *
      * @param part that is kept of the mean
+     * @param order all solvers, in the order of summation: binary64 addition is not associative
      */
-    Parameters mean(double part) {
+    Parameters mean(double part, Collection<Identity> order) {
         if (updates.isEmpty()) {
             return base;
         }
         double[] sum = new double[base.count()];
-        // Binary64 addition is not associative: the order is that of the identities.
-        updates.forEach((solver, update) -> add(solver, update, sum));
+        order.forEach(solver -> add(solver, Tables.at(updates, solver), sum));
         for (int i = 0; i < sum.length; i++) {
             sum[i] *= part;
         }

@@ -2,7 +2,9 @@ package computer.autonet.protocol.learning;
 
 import computer.autonet.base.Identity;
 import computer.autonet.protocol.law.Law;
+import java.util.List;
 import java.util.SortedMap;
+import java.util.TreeMap;
 
 /**
  * The base moved by the mean of all steps, each weighing the same and none longer than half of them (McMahan et al., 2017,
@@ -34,6 +36,13 @@ public final class FedAvg implements AggregationRule {
 
     @Override
     public Parameters aggregate(Parameters base, SortedMap<Identity, Parameters> updates) {
-        return new ClippedSteps(base, updates).mean(part);
+        return aggregate(base, updates, updates.keySet().stream().sorted().toList());
+    }
+
+    /** The average of the updates of the solvers in {@code order}, summed in that order (OWNED-04). */
+    public Parameters aggregate(Parameters base, SortedMap<Identity, Parameters> updates, List<Identity> order) {
+        var chosen = new TreeMap<>(updates);
+        chosen.keySet().retainAll(order);
+        return new ClippedSteps(base, chosen).mean(part, order);
     }
 }

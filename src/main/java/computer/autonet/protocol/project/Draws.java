@@ -125,10 +125,19 @@ final class Draws {
             return;
         }
         Proposal proposal = drawing.proposal();
-        List<Identity> solvers = bySeniority(drawing.invitation().members());
-        if (solvers.isEmpty()) {
+        ProjectTerms terms = progress.state().terms();
+        List<Identity> accepted = drawing.invitation().members();
+        List<Identity> solvers = terms.ownerData().isPresent()
+                ? drawing.invitation().candidates().stream()
+                        .filter(accepted::contains)
+                        .toList()
+                : bySeniority(accepted);
+        if (solvers.isEmpty() || (terms.isReproducible() && solvers.size() < terms.solvers())) {
+            solvers.forEach(solver -> progress.send(
+                    context.owned(Kind.SOLVER, solver.address()),
+                    new SolverCommand.Release(proposal.reference(), Service.UNUSED)));
             ending.endVoid(proposal, Optional.empty(), VoidReason.NO_SOLUTION, List.of(), List.of());
-            progress.retry("no solver had free capacity");
+            progress.retry(solvers.isEmpty() ? "no solver had free capacity" : "too few solvers had free capacity");
             return;
         }
         ProcessId task = progress.nextChild(Kind.TASK);
@@ -145,13 +154,27 @@ final class Draws {
                         progress.state().base(),
                         progress.state().madeBase(),
                         solvers,
-                        pledges(Role.SOLVER, solvers),
+                        terms.ownerData()
+                                .map(data -> shards(data, proposal.round(), solvers))
+                                .orElseGet(() -> pledges(Role.SOLVER, solvers)),
                         progress.state().terms().samples(),
                         progress.state().terms().weight(),
                         progress.state().terms().coordinators(),
                         progress.state().terms().phases(),
-                        proposal.law())));
+                        proposal.law(),
+                        terms.ownerData().map(data -> data.assignment(proposal, drawing.beacon())))));
         progress.record(new ProjectEvent.TaskCreated(task, solvers));
+    }
+
+    /** OWNED-03: a solver's slot is its place in the draw. */
+    private SortedMap<Identity, Hash> shards(OwnerData data, int round, List<Identity> solvers) {
+        var shards = new TreeMap<Identity, Hash>();
+        for (int slot = 0; slot < solvers.size(); slot++) {
+            shards.put(
+                    solvers.get(slot),
+                    data.shard(round, progress.state().terms().solvers(), slot).hash());
+        }
+        return shards;
     }
 
     /** TASK-20: in the order in which they joined. */

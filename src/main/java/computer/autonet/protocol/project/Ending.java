@@ -52,7 +52,7 @@ final class Ending {
     /**
      * PROJ-12, PROJ-13: the attempt came to nothing; who was silent is charged, and the round is repeated.
      *
-     * @param compensated solvers among whom the charges of silent proposers are divided
+     * @param compensated solvers among whom the charges of silent proposers are divided, or that are paid for unverified updates
      */
     void fail(
             Stage.Running running,
@@ -65,7 +65,17 @@ final class Ending {
         dismiss(running, Optional.empty(), silent);
         chargeSilence(proposal.law(), silent, compensated);
         slash(proposal.law(), wrong, appellant);
-        endVoid(proposal, Optional.of(running.task()), reason, silent, wrong);
+        List<Earning> earnings = new ArrayList<>();
+        if (reason == VoidReason.NO_DATA) {
+            // OWNED-09: an owner that prevents the replay still pays for the revealed updates.
+            Amount price = progress.state().terms().updatePay(proposal.law());
+            compensated.forEach(solver -> earn(earnings, Role.SOLVER, solver, price));
+        }
+        if (!earnings.isEmpty()) {
+            pay(earnings);
+        }
+        releaseReward();
+        end(proposal, Optional.of(running.task()), reason, silent, wrong, earnings);
         progress.retry(reason.name());
     }
 
@@ -81,25 +91,13 @@ final class Ending {
         // PROJ-23: for a round in which it signed something false, nobody earns as a coordinator.
         var dividends = new TreeMap<>(result.dividends());
         dividends.keySet().removeAll(MemberKey.in(Role.COORDINATOR, published.wrong()));
-        Payout payout = Payout.of(
-                proposal.law(),
-                progress.state().terms().reward(),
-                progress.state().terms().usefulnessPay(),
-                equally(result.truths(), progress.state().terms().truths()),
-                own(result, work(result, averaging.task().solvers().size())),
-                own(result, result.incentives()),
-                dividends);
+        Payout payout = payout(averaging, dividends);
         List<Earning> earnings = new ArrayList<>();
         payout.solvers().forEach((who, amount) -> earn(earnings, Role.SOLVER, who, amount));
         payout.coordinators().forEach((who, amount) -> earn(earnings, Role.COORDINATOR, who, amount));
         payout.proposers().forEach((who, amount) -> earn(earnings, Role.PROPOSER, who, amount));
         published.aggregator().ifPresent(who -> earn(earnings, Role.AGGREGATOR, who, payout.aggregator()));
-        List<Payment> payments = earnings.stream()
-                .map(e -> new Payment(e.member().identity().address(), e.amount()))
-                .toList();
-        progress.send(
-                progress.escrow(),
-                new AccountCommand.Pay(progress.state().escrow().lock(), payments));
+        pay(earnings);
         releaseReward();
         List<Identity> next = progress.turns(averaging.task().beacon(), proposal.round() + 1, proposal.law());
         end(
@@ -115,14 +113,62 @@ final class Ending {
                         result.rejected(),
                         named(silent),
                         wrong,
-                        earnings.stream().map(Earning::amount).reduce(Amount.ZERO, Amount::plus)),
+                        total(earnings),
+                        result.report()),
                 earnings);
         if (proposal.round() >= progress.state().terms().rounds()) {
             progress.complete();
+        } else if (keepsDiverging()) {
+            progress.pause("every training diverged in the last "
+                    + progress.state().terms().attempts()
+                    + " rounds; close the project and create one with a lower learning rate");
         } else {
             progress.record(new ProjectEvent.TurnsDrawn(next));
             progress.openAttempt();
         }
+    }
+
+    /** OWNED-10. */
+    private boolean keepsDiverging() {
+        int inARow = 0;
+        for (RoundSummary summary : progress.state().summaries()) {
+            if (summary.model().isPresent()) {
+                inARow = summary.allDiverged() ? inARow + 1 : 0;
+            }
+        }
+        return inARow >= progress.state().terms().attempts();
+    }
+
+    private Payout payout(Stage.Averaging averaging, SortedMap<Identity, Long> dividends) {
+        Law law = averaging.task().proposal().law();
+        ProjectTerms terms = progress.state().terms();
+        TaskResult result = averaging.result();
+        if (terms.ownerData().isPresent()) {
+            List<Identity> accepted =
+                    result.accepted().stream().map(Update::solver).toList();
+            return Payout.atFixedPrice(law, terms.reward(), terms.solvers(), accepted, dividends);
+        }
+        return Payout.of(
+                law,
+                terms.reward(),
+                terms.usefulnessPay(),
+                equally(result.truths(), terms.truths()),
+                own(result, work(result, averaging.task().solvers().size())),
+                own(result, result.incentives()),
+                dividends);
+    }
+
+    private void pay(List<Earning> earnings) {
+        List<Payment> payments = earnings.stream()
+                .map(e -> new Payment(e.member().identity().address(), e.amount()))
+                .toList();
+        progress.send(
+                progress.escrow(),
+                new AccountCommand.Pay(progress.state().escrow().lock(), payments));
+    }
+
+    private static Amount total(List<Earning> earnings) {
+        return earnings.stream().map(Earning::amount).reduce(Amount.ZERO, Amount::plus);
     }
 
     /** REWARD-05. */
@@ -185,7 +231,13 @@ final class Ending {
             endVoid(seeding.proposal(), Optional.empty(), VoidReason.LAPSED, List.of(), List.of());
             progress.retry(VoidReason.LAPSED.name());
         } else {
-            end(((Stage.Funding) stage).proposal(), Optional.empty(), VoidReason.LAPSED, List.of(), List.of());
+            end(
+                    ((Stage.Funding) stage).proposal(),
+                    Optional.empty(),
+                    VoidReason.LAPSED,
+                    List.of(),
+                    List.of(),
+                    List.of());
             progress.retry(VoidReason.LAPSED.name());
         }
     }
@@ -198,7 +250,7 @@ final class Ending {
             List<MemberKey> silent,
             List<MemberKey> wrong) {
         releaseReward();
-        end(proposal, task, reason, silent, wrong);
+        end(proposal, task, reason, silent, wrong, List.of());
     }
 
     private void end(
@@ -206,7 +258,8 @@ final class Ending {
             Optional<ProcessId> task,
             VoidReason reason,
             List<MemberKey> silent,
-            List<MemberKey> wrong) {
+            List<MemberKey> wrong,
+            List<Earning> earnings) {
         end(
                 new RoundSummary(
                         proposal.round(),
@@ -220,8 +273,8 @@ final class Ending {
                         List.of(),
                         named(silent),
                         wrong,
-                        Amount.ZERO),
-                List.of());
+                        total(earnings)),
+                earnings);
     }
 
     /** What was not paid is free in the escrow again. */

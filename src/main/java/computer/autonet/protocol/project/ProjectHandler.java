@@ -66,6 +66,9 @@ record ProjectHandler(ProjectState.Founded state, Context context)
         }
         Role role = Role.labelled(stake.purpose()).orElseThrow();
         var key = new MemberKey(role, new Identity(stake.owner()));
+        if (!state.terms().admits(role, key.identity())) {
+            return new Decision.Refused<>(OwnerData.notAdmitted(key));
+        }
         Optional<Refusal> unwanted = role == Role.PROPOSER ? againstProposer(key.identity(), stake) : Optional.empty();
         if (unwanted.isPresent()) {
             return new Decision.Refused<>(unwanted.get());
@@ -130,7 +133,7 @@ record ProjectHandler(ProjectState.Founded state, Context context)
 
     /** PROJ-24. */
     private Optional<Hash> pledge(Role role, ProjectCommand.Join command, Backing stake) {
-        if (state.terms().privateData()) {
+        if (state.terms().privateData() || state.terms().ownerData().isPresent()) {
             return Optional.empty();
         }
         return switch (role) {
@@ -143,7 +146,10 @@ record ProjectHandler(ProjectState.Founded state, Context context)
 
     /** PROJ-24: why nobody could check this solver's work, or this coordinator nobody's; absent if they can. */
     private Optional<Refusal> againstPledge(Role role, Optional<Hash> pledge) {
-        if (state.terms().privateData() || role == Role.PROPOSER || role == Role.AGGREGATOR) {
+        if (state.terms().privateData()
+                || state.terms().ownerData().isPresent()
+                || role == Role.PROPOSER
+                || role == Role.AGGREGATOR) {
             return Optional.empty();
         }
         if (pledge.isEmpty()) {

@@ -9,6 +9,7 @@ import computer.autonet.protocol.law.Parameter;
 import computer.autonet.protocol.law.Unit;
 import computer.autonet.protocol.process.Code;
 import computer.autonet.protocol.process.Refusal;
+import computer.autonet.protocol.rewards.Payout;
 import computer.autonet.protocol.role.Role;
 import java.util.List;
 import java.util.Optional;
@@ -30,6 +31,7 @@ import java.util.TreeSet;
  * @param samples how many segments of each update a committee repeats (TASK-18); 0: the whole training
  * @param workPay millionths of the solvers' pay that are for work (REWARD-05); 0 where data is private
  * @param privateWeight millionths of its step and of its pay that an update on private data keeps (LEARN-07); 0 where data is public
+ * @param ownerData present if the owner supplies the data; there are no truths then (OWNED-01)
  */
 public record ProjectTerms(
         String name,
@@ -46,7 +48,8 @@ public record ProjectTerms(
         boolean privateData,
         int samples,
         long workPay,
-        long privateWeight) {
+        long privateWeight,
+        Optional<OwnerData> ownerData) {
     /** PROJ-02: bounds that keep a project's state small. */
     public static final int MAX_ROUNDS = 1_000;
 
@@ -66,6 +69,42 @@ public record ProjectTerms(
 
     public ProjectTerms {
         proposers = List.copyOf(proposers);
+    }
+
+    /** Terms for solver-supplied data. */
+    public ProjectTerms(
+            String name,
+            Recipe recipe,
+            BlobId initialModel,
+            int rounds,
+            Amount reward,
+            int solvers,
+            int coordinators,
+            int truths,
+            List<Identity> proposers,
+            int attempts,
+            PhaseTimes phases,
+            boolean privateData,
+            int samples,
+            long workPay,
+            long privateWeight) {
+        this(
+                name,
+                recipe,
+                initialModel,
+                rounds,
+                reward,
+                solvers,
+                coordinators,
+                truths,
+                proposers,
+                attempts,
+                phases,
+                privateData,
+                samples,
+                workPay,
+                privateWeight,
+                Optional.empty());
     }
 
     /** With the usual shares, where committees repeat the whole training, or nothing because data is private. */
@@ -100,6 +139,60 @@ public record ProjectTerms(
                 privateData ? USUAL_SHARE : 0);
     }
 
+    /** Terms for owner-supplied data: no proposers, and all of the solvers' pay is for work. */
+    public static ProjectTerms withOwnerData(
+            String name,
+            Recipe recipe,
+            BlobId initialModel,
+            int rounds,
+            Amount reward,
+            int solvers,
+            int coordinators,
+            int attempts,
+            PhaseTimes phases,
+            int samples,
+            OwnerData data) {
+        return new ProjectTerms(
+                name,
+                recipe,
+                initialModel,
+                rounds,
+                reward,
+                solvers,
+                coordinators,
+                0,
+                List.of(),
+                attempts,
+                phases,
+                false,
+                samples,
+                Law.WHOLE,
+                0,
+                Optional.of(data));
+    }
+
+    /** OWNED-08: what one update on owner-supplied data earns. */
+    public Amount updatePay(Law law) {
+        return Payout.perUpdate(law, reward, solvers);
+    }
+
+    /** OWNED-02, OWNED-11: whether the terms for owner-supplied data, if there are any, let this identity join in this role. */
+    public boolean admits(Role role, Identity who) {
+        return ownerData.isEmpty()
+                || (role != Role.PROPOSER
+                        && ownerData.get().membership().stream()
+                                .allMatch(named -> named.members().contains(who)));
+    }
+
+    /** OWNED-12: the probability that one forged segment is not replayed. */
+    public double escapeProbability() {
+        return privateData ? 1 : Sampling.escapeProbability(recipe.segments(), samples, 1);
+    }
+
+    boolean isReproducible() {
+        return ownerData.filter(OwnerData::reproducible).isPresent();
+    }
+
     /** LEARN-07: millionths of its step that the average keeps. */
     public long weight() {
         return privateData ? privateWeight : Law.WHOLE;
@@ -112,7 +205,7 @@ public record ProjectTerms(
 
     /** More than half of the truths that are asked for. */
     public int leastTruths() {
-        return truths / 2 + 1;
+        return ownerData.isPresent() ? 0 : truths / 2 + 1;
     }
 
     /** PROJ-26: who judges alone is the owner, or whom the owner trusts. */
@@ -149,7 +242,11 @@ public record ProjectTerms(
         if (coordinators < 1 || coordinators > mostCoordinators) {
             return no(coordinators + " coordinators per committee", "ask for 1 to " + mostCoordinators);
         }
-        if (truths < 1 || truths > MAX_TRUTHS || truths % 2 == 0) {
+        Optional<Refusal> unfitData = ownerData.flatMap(data -> data.unfit(this, law));
+        if (unfitData.isPresent()) {
+            return unfitData;
+        }
+        if (ownerData.isEmpty() && (truths < 1 || truths > MAX_TRUTHS || truths % 2 == 0)) {
             return no(truths + " truths per round", "ask for 1, 3 or 5");
         }
         if (proposers.size() > MAX_NAMED || !proposers.isEmpty() && proposers.size() < truths) {
@@ -231,7 +328,10 @@ public record ProjectTerms(
 
     /** How many steps a seat trains again in one round, if all solvers reveal an update (TASK-16, TASK-18). */
     public long repeatedSteps() {
-        long ofOne = samples == 0 ? recipe.steps() : Math.min(recipe.steps(), (long) samples * recipe.segmentSteps());
+        // OWNED-10: a claimed divergence is replayed in full, so deadlines must allow for that.
+        long ofOne = samples == 0 || ownerData.isPresent()
+                ? recipe.steps()
+                : Math.min(recipe.steps(), (long) samples * recipe.segmentSteps());
         return privateData ? 0 : solvers * ofOne;
     }
 
@@ -245,7 +345,7 @@ public record ProjectTerms(
                             + " ms",
                     "ask for fewer steps, solvers or samples, or give at least " + fastestMillis + " ms to seal votes");
         }
-        return phases.examples(law, recipe, solvers, truths) < Parameter.TRUTH_EXAMPLES.least()
+        return ownerData.isEmpty() && phases.examples(law, recipe, solvers, truths) < Parameter.TRUTH_EXAMPLES.least()
                 ? no(
                         "in " + phases.sealMillis() + " ms not every coordinator can measure " + solvers
                                 + " updates on " + truths + " sets of " + Parameter.TRUTH_EXAMPLES.least()
@@ -254,7 +354,7 @@ public record ProjectTerms(
                 : Optional.empty();
     }
 
-    private static Optional<Refusal> no(String detail, String remedy) {
+    static Optional<Refusal> no(String detail, String remedy) {
         return Optional.of(new Refusal(Code.INVALID_ARGUMENT, detail, remedy));
     }
 }

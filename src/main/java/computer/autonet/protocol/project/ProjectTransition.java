@@ -25,7 +25,10 @@ import computer.autonet.protocol.task.TruthSeal;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** Builds one state transition of a project, with its events and outbox, and decides which attempt follows. */
@@ -99,10 +102,15 @@ final class ProjectTransition {
                 || !enough(Role.COORDINATOR, state.terms().coordinators(), law)
                 || state.eligible(Role.COORDINATOR, law).owners()
                         < TaskRules.leastSeats(state.terms().coordinators())
-                || state.eligible(Role.AGGREGATOR, law).owners() == 0) {
+                || state.eligible(Role.AGGREGATOR, law).owners() == 0
+                || (state.terms().ownerData().isPresent() && !canStaffOwnerData(law))) {
             if (!(state.stage() instanceof Stage.Gathering)) {
                 record(new ProjectEvent.Gathering());
             }
+            return;
+        }
+        if (state.terms().ownerData().isPresent()) {
+            openWithoutProposers(state.terms().ownerData().get(), round, attempt, law);
             return;
         }
         Roster proposers = state.eligible(Role.PROPOSER, law);
@@ -119,6 +127,39 @@ final class ProjectTransition {
         long deadline = context.timestampMillis() + state.terms().phases().proposeMillis();
         record(new ProjectEvent.RoundOpened(round, attempt, inTurn, deadline, law));
         bound();
+    }
+
+    /** OWNED-02, OWNED-04: a committee must remain whichever solvers are drawn, or their updates would be revealed and not paid. */
+    private boolean canStaffOwnerData(Law law) {
+        ProjectTerms terms = state.terms();
+        Roster solvers = state.eligible(Role.SOLVER, law);
+        Roster coordinators = state.eligible(Role.COORDINATOR, law);
+        Set<Hash> solving = solvers.places().values().stream()
+                .map(Roster.Place::owner)
+                .collect(Collectors.toCollection(TreeSet::new));
+        long inBothRoles = coordinators.places().values().stream()
+                .map(Roster.Place::owner)
+                .distinct()
+                .filter(solving::contains)
+                .count();
+        return coordinators.owners() - Math.min(inBothRoles, terms.solvers())
+                        >= TaskRules.leastSeats(terms.coordinators())
+                && (!terms.isReproducible() || solvers.owners() >= terms.solvers());
+    }
+
+    /** OWNED-02: the owner's terms are the proposal. */
+    private void openWithoutProposers(OwnerData data, int round, int attempt, Law law) {
+        record(new ProjectEvent.RoundOpened(round, attempt, List.of(), context.timestampMillis(), law));
+        bound();
+        record(new ProjectEvent.ProposalsClosed(new Proposal(
+                round,
+                attempt,
+                Commitments.reference(context.self(), round, attempt),
+                state.owner(),
+                Tables.empty(),
+                data.recipe(state.terms().recipe(), round, state.terms().rounds()),
+                law)));
+        askReward();
     }
 
     /**

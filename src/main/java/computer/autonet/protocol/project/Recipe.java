@@ -98,6 +98,10 @@ public record Recipe(
         return number >= 1 && number <= most;
     }
 
+    Recipe withLearningRate(int micros) {
+        return new Recipe(model, rows, cols, classes, seed, steps, batch, micros, segmentSteps);
+    }
+
     /** Into how many segments its trace divides a training. */
     public int segments() {
         return (steps + segmentSteps - 1) / segmentSteps;

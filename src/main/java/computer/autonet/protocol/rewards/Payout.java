@@ -6,6 +6,7 @@ import computer.autonet.base.Tables;
 import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.law.Parameter;
 import computer.autonet.protocol.yuma.Fixed;
+import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -59,6 +60,24 @@ public record Payout(
         Amount aggregator = law.share(Parameter.AGGREGATOR_PAY, reward);
         Amount paid = sum(solvers).plus(sum(coordinators)).plus(sum(proposers)).plus(aggregator);
         return new Payout(solvers, coordinators, proposers, aggregator, reward.minus(paid));
+    }
+
+    /** OWNED-08: the price of one update on owner-supplied data; the proposers' share goes to the solvers. */
+    public static Amount perUpdate(Law law, Amount reward, int slots) {
+        return law.share(Parameter.SOLVER_PAY, reward)
+                .plus(law.share(Parameter.PROPOSER_PAY, reward))
+                .share(1, slots);
+    }
+
+    /** OWNED-08: divides a reward so that each accepted solver gets {@link #perUpdate}. */
+    public static Payout atFixedPrice(
+            Law law, Amount reward, int slots, List<Identity> accepted, SortedMap<Identity, Long> dividends) {
+        var solvers = new TreeMap<Identity, Amount>();
+        accepted.forEach(solver -> solvers.put(solver, perUpdate(law, reward, slots)));
+        SortedMap<Identity, Amount> coordinators = divided(law.share(Parameter.COORDINATOR_PAY, reward), dividends);
+        Amount aggregator = law.share(Parameter.AGGREGATOR_PAY, reward);
+        Amount paid = sum(solvers).plus(sum(coordinators)).plus(aggregator);
+        return new Payout(solvers, coordinators, Tables.empty(), aggregator, reward.minus(paid));
     }
 
     /** All parts together: the reward. */

@@ -12,6 +12,7 @@ import computer.autonet.protocol.project.MemberKey;
 import computer.autonet.protocol.project.ProjectCommand;
 import computer.autonet.protocol.role.Role;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -49,8 +50,21 @@ final class Closing {
                     List.of());
             return;
         }
-        acts.event(new TaskEvent.CommitsClosed(
-                context.timestampMillis() + s.terms().phases().revealMillis()));
+        if (s.commitments().values().stream().allMatch(s.terms()::isAbstention)) {
+            noData(s.terms(), List.of());
+            return;
+        }
+        long deadline = context.timestampMillis() + s.terms().phases().revealMillis();
+        acts.event(new TaskEvent.CommitsClosed(deadline));
+        if (s.terms().hasOwnerData()) {
+            // OWNED-05: there is no held-out set to wait for.
+            acts.event(new TaskEvent.TruthsClosed(deadline));
+        }
+    }
+
+    /** OWNED-09: nobody is charged, and the owner pays for the updates that it can read. */
+    private void noData(TaskTerms terms, Collection<Identity> revealed) {
+        voided(terms, VoidReason.NO_DATA, List.copyOf(revealed), List.of(), List.of());
     }
 
     /** TASK-04: one party alone never judges where several were asked for. */
@@ -183,7 +197,9 @@ final class Closing {
     private void disagreed(TaskState.Opening s, boolean last) {
         TaskState.Evidence left = s.readable();
         boolean none = left.solutions().isEmpty();
-        if (last || none) {
+        if (2 * s.seatsWithoutData() > s.seats().size() || (last && s.seatsWithoutData() > 0)) {
+            noData(left.terms(), left.solutions().keySet());
+        } else if (last || none) {
             voided(
                     left.terms(),
                     none ? VoidReason.NO_SOLUTION : VoidReason.UNDECIDED,

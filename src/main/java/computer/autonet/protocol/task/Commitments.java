@@ -10,6 +10,9 @@ import java.util.SortedMap;
 
 /** TASK-02: everything that is committed to in a task. */
 public final class Commitments {
+    /** OWNED-09: stands in for a solver's commitment, or a seat's evidence, when the owner's data cannot be read. */
+    public static final Hash NO_DATA = Hash.digest("autonet/no-data/1");
+
     private Commitments() {}
 
     /** Names one attempt at one round of a project. */
@@ -59,7 +62,7 @@ public final class Commitments {
 
     /** A coordinator's, to its vote. */
     public static Hash vote(ProcessId task, Identity coordinator, Vote vote, Hash salt) {
-        return Commitment.tagged("autonet/vote/1")
+        return vote.extend(Commitment.tagged("autonet/vote/1")
                 .with(task.hash())
                 .with(coordinator.address())
                 .withAll(numbers("autonet/score/1", vote.scores()))
@@ -72,7 +75,7 @@ public final class Commitments {
                 .withAll(copied(vote))
                 .with(vote.evidence())
                 .with(Hash.digest(salt.toArray()))
-                .hash();
+                .hash());
     }
 
     static List<Hash> copied(Vote vote) {

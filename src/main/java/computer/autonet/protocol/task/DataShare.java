@@ -18,6 +18,11 @@ public record DataShare(BlobId ciphertext, BlobId keys, Optional<BlobId> run) {
         this(ciphertext, keys, Optional.empty());
     }
 
+    /** OWNED-05: seats have the owner's data already, so every field names the run. */
+    public static DataShare ofRun(BlobId run) {
+        return new DataShare(run, run, Optional.of(run));
+    }
+
     public List<BlobId> blobs() {
         return Stream.concat(Stream.of(ciphertext, keys), run.stream()).toList();
     }

@@ -17,6 +17,7 @@ import computer.autonet.protocol.yuma.YumaOutcome;
 import computer.autonet.protocol.yuma.YumaParameters;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -44,6 +45,9 @@ sealed interface Tally {
 
     /** Whether the vote has each revealed update in one place, and names truths that were revealed. */
     static boolean wellFormed(TaskState.Evidence evidence, Vote vote) {
+        if (evidence.terms().hasOwnerData() && vote.equals(Vote.noData())) {
+            return true;
+        }
         var truths = new ArrayList<>(vote.unreadableTruths());
         truths.addAll(vote.oddTruths());
         if (!isAscending(vote.unreadableTruths())
@@ -52,7 +56,8 @@ sealed interface Tally {
                 || !evidence.truths().keySet().containsAll(truths)
                 || !isAscending(vote.unaveraged())
                 || !vote.scores().keySet().containsAll(vote.unaveraged())
-                || !copiesFit(evidence, vote)) {
+                || !copiesFit(evidence, vote)
+                || !fitsDataSource(evidence.terms(), vote)) {
             return false;
         }
         if (isBlind(evidence, vote)) {
@@ -75,6 +80,19 @@ sealed interface Tally {
                 && vote.scores().values().stream().allMatch(score -> score >= 0 && score <= Law.WHOLE);
     }
 
+    /** OWNED-06: on owner-supplied data a seat has no discretion; an update that replays has the full score. */
+    private static boolean fitsDataSource(TaskTerms terms, Vote vote) {
+        if (!terms.hasOwnerData()) {
+            return vote.report().stream().allMatch(report -> terms.takesReports() && report.isWellFormed(List.of()));
+        }
+        return vote.report()
+                        .filter(report -> report.isWellFormed(vote.unaveraged()))
+                        .isPresent()
+                && vote.rejected().isEmpty()
+                && vote.copied().isEmpty()
+                && vote.scores().values().stream().allMatch(score -> score == Law.WHOLE);
+    }
+
     /** TASK-21: only of accepted updates, and only where a committee sees the images. */
     private static boolean copiesFit(TaskState.Evidence evidence, Vote vote) {
         return (vote.copied().isEmpty() || evidence.terms().isPublic())
@@ -94,6 +112,9 @@ sealed interface Tally {
     static Tally of(TaskState.Opening opening) {
         TaskState.Evidence evidence = opening.seating().evidence();
         int seats = opening.seats().size();
+        if (2 * opening.seatsWithoutData() > seats) {
+            return new Failed();
+        }
         List<OpenedVote> votes = new ArrayList<>();
         int blind = 0;
         for (Map.Entry<Identity, Vote> entry : opening.votes().entrySet()) {
@@ -121,7 +142,7 @@ sealed interface Tally {
 
     /** TASK-12: coordinators agree when they saw the same predictions, and judged truths and updates alike. */
     private static Hash view(Vote vote) {
-        return Commitment.tagged("autonet/view/1")
+        return vote.extend(Commitment.tagged("autonet/view/1")
                 .with(vote.evidence())
                 .withAll(Commitments.addresses(vote.unreadableTruths()))
                 .withAll(Commitments.addresses(vote.oddTruths()))
@@ -130,7 +151,7 @@ sealed interface Tally {
                 .withAll(Commitments.addresses(vote.unreadable()))
                 .withAll(Commitments.addresses(vote.forged()))
                 .withAll(Commitments.copied(vote))
-                .hash();
+                .hash());
     }
 
     private static Tally epoch(TaskState.Opening opening, Agreement.Reached reached) {
@@ -195,6 +216,11 @@ sealed interface Tally {
             accepted.add(Tables.at(evidence.solutions(), solver));
             incentives.put(solver, decided.incentive().get(columns.indexOf(solver)));
         }
+        if (evidence.terms().hasOwnerData()) {
+            // OWNED-04: summed in the order of slots, the average does not depend on who was drawn.
+            accepted.sort(
+                    Comparator.comparingInt(update -> evidence.terms().solvers().indexOf(update.solver())));
+        }
         SortedMap<Identity, Long> dividends = new TreeMap<>();
         List<Seat> bonds = new ArrayList<>();
         for (int i = 0; i < reached.standing().size(); i++) {
@@ -223,6 +249,7 @@ sealed interface Tally {
                 dividends,
                 bonds,
                 opening.seats(),
-                Optional.empty()));
+                Optional.empty(),
+                agreed.report()));
     }
 }

@@ -21,6 +21,7 @@ import java.util.SortedMap;
  * @param bonds after the epoch, per agreeing coordinator
  * @param certifiers the committee that certifies the average
  * @param appellant a solver that asked for a second committee, which found the same: it is slashed twice (TASK-19)
+ * @param report the committee's measurement of the average (OWNED-07)
  */
 public record TaskResult(
         List<Identity> truths,
@@ -35,7 +36,8 @@ public record TaskResult(
         SortedMap<Identity, Long> dividends,
         List<Seat> bonds,
         List<Seat> certifiers,
-        Optional<Identity> appellant) {
+        Optional<Identity> appellant,
+        Optional<RoundReport> report) {
     public TaskResult {
         truths = List.copyOf(truths);
         accepted = List.copyOf(accepted);
@@ -49,6 +51,38 @@ public record TaskResult(
         dividends = Tables.copyOf(dividends);
         bonds = List.copyOf(bonds);
         certifiers = List.copyOf(certifiers);
+    }
+
+    /** A result without a measurement. */
+    public TaskResult(
+            List<Identity> truths,
+            List<Update> accepted,
+            List<Identity> unaveraged,
+            List<Identity> rejected,
+            List<MemberKey> silent,
+            List<MemberKey> wrong,
+            List<Identity> poorCoordinators,
+            SortedMap<Identity, Long> incentives,
+            SortedMap<Identity, Long> copied,
+            SortedMap<Identity, Long> dividends,
+            List<Seat> bonds,
+            List<Seat> certifiers,
+            Optional<Identity> appellant) {
+        this(
+                truths,
+                accepted,
+                unaveraged,
+                rejected,
+                silent,
+                wrong,
+                poorCoordinators,
+                incentives,
+                copied,
+                dividends,
+                bonds,
+                certifiers,
+                appellant,
+                Optional.empty());
     }
 
     /** The updates of which the round's model is the average, in the order of their solvers. */
@@ -72,6 +106,7 @@ public record TaskResult(
                 dividends,
                 bonds,
                 certifiers,
-                inVain);
+                inVain,
+                report);
     }
 }

@@ -235,7 +235,7 @@ public final class TaskRules implements Rules<TaskState, TaskCommand, TaskEvent>
                 closing.noCommittee(s);
             } else {
                 long deadline = context.timestampMillis()
-                        + (terms.isPublic()
+                        + (terms.hasSharingPhase()
                                 ? terms.phases().revealMillis()
                                 : terms.phases().sealMillis());
                 closing.event(

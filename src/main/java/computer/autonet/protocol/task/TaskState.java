@@ -6,7 +6,9 @@ import computer.autonet.base.Tables;
 import computer.autonet.protocol.draw.Seeds;
 import computer.autonet.protocol.project.MemberKey;
 import computer.autonet.protocol.role.Role;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -221,14 +223,23 @@ public sealed interface TaskState {
         }
 
         boolean complete() {
-            return solutions.size() == commitments.size();
+            return solutions.size() + abstained().size() == commitments.size();
+        }
+
+        /** OWNED-09: the solvers that cannot read the owner's data. */
+        public List<Identity> abstained() {
+            return commitments.keySet().stream()
+                    .filter(solver -> terms.isAbstention(Tables.at(commitments, solver)))
+                    .toList();
         }
 
         /** Drawn solvers without a revealed update, and proposers without a fresh truth. */
         List<MemberKey> silent() {
+            var solvers = new ArrayList<>(missing(terms.solvers(), solutions));
+            solvers.removeAll(abstained());
             return MemberKey.together(
                     MemberKey.all(Role.PROPOSER, missing(terms.truths().keySet(), truths)),
-                    MemberKey.all(Role.SOLVER, missing(terms.solvers(), solutions)));
+                    MemberKey.all(Role.SOLVER, solvers));
         }
     }
 
@@ -387,6 +398,11 @@ public sealed interface TaskState {
                                             .filter(vote -> vote.unreadable().contains(solver))
                                             .count()
                             > seats.size());
+        }
+
+        /** OWNED-09: how many seats cannot read the owner's data. */
+        int seatsWithoutData() {
+            return seating.evidence().terms().hasOwnerData() ? Collections.frequency(votes.values(), Vote.noData()) : 0;
         }
 
         /** Who of this committee has opened no vote. */

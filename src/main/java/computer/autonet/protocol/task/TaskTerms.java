@@ -6,6 +6,7 @@ import computer.autonet.base.Identity;
 import computer.autonet.base.ProcessId;
 import computer.autonet.base.Tables;
 import computer.autonet.protocol.law.Law;
+import computer.autonet.protocol.project.OwnerData;
 import computer.autonet.protocol.project.PhaseTimes;
 import computer.autonet.protocol.project.Recipe;
 import java.util.List;
@@ -27,6 +28,8 @@ import java.util.SortedMap;
  * @param weight millionths of its step that the average keeps (LEARN-07)
  * @param coordinators how many to seat
  * @param law that the attempt opened under; it decides the task to its end (LAW-05)
+ * @param assignment present if the owner supplies the data. Then {@code solvers} is in the order of slots, and {@code data}
+ *     names the blob of each solver's shard (OWNED-03)
  */
 public record TaskTerms(
         ProcessId project,
@@ -44,11 +47,50 @@ public record TaskTerms(
         long weight,
         int coordinators,
         PhaseTimes phases,
-        Law law) {
+        Law law,
+        Optional<DataAssignment> assignment) {
     public TaskTerms {
         solvers = List.copyOf(solvers);
         data = Tables.copyOf(data);
         truths = Tables.copyOf(truths);
+    }
+
+    /** A task on solver-supplied data. */
+    public TaskTerms(
+            ProcessId project,
+            int round,
+            int attempt,
+            Hash reference,
+            SortedMap<Identity, TruthSeal> truths,
+            int leastTruths,
+            Recipe recipe,
+            BlobId base,
+            Optional<ProcessId> before,
+            List<Identity> solvers,
+            SortedMap<Identity, Hash> data,
+            int samples,
+            long weight,
+            int coordinators,
+            PhaseTimes phases,
+            Law law) {
+        this(
+                project,
+                round,
+                attempt,
+                reference,
+                truths,
+                leastTruths,
+                recipe,
+                base,
+                before,
+                solvers,
+                data,
+                samples,
+                weight,
+                coordinators,
+                phases,
+                law,
+                Optional.empty());
     }
 
     /** Whether coordinators repeat what solvers did. */
@@ -59,5 +101,29 @@ public record TaskTerms(
     /** TASK-18: whether they repeat only some segments of each training. */
     public boolean isSampled() {
         return isPublic() && samples > 0 && samples < recipe.segments();
+    }
+
+    public boolean hasOwnerData() {
+        return assignment.isPresent();
+    }
+
+    /** The shard of the owner's data that a solver trains on. */
+    public BlobId shardOf(Identity solver) {
+        return new BlobId(Tables.at(data, solver));
+    }
+
+    /** OWNED-05: whether solvers have anything to send to a seated committee. */
+    boolean hasSharingPhase() {
+        return hasOwnerData() ? isSampled() : isPublic();
+    }
+
+    /** OWNED-09: whether this commitment says that the solver cannot read the owner's data. */
+    public boolean isAbstention(Hash commitment) {
+        return hasOwnerData() && commitment.equals(Commitments.NO_DATA);
+    }
+
+    /** OWNED-07: whether votes may report the round's metric. */
+    public boolean takesReports() {
+        return law.rulesVersion() >= OwnerData.RULES_VERSION;
     }
 }

@@ -8,7 +8,8 @@ public enum VoidReason {
     NO_COMMITTEE("not enough coordinators could be seated"),
     UNDECIDED("two committees in turn opened too few votes, or did not agree"),
     NOT_CERTIFIED("no aggregator produced the average that the committee certifies"),
-    LAPSED("a process that the attempt needed did not answer");
+    LAPSED("a process that the attempt needed did not answer"),
+    NO_DATA("the owner's data or model is missing or malformed");
 
     private final String meaning;
 

@@ -4,6 +4,7 @@ import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
 import computer.autonet.base.Tables;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 
 /**
@@ -19,6 +20,7 @@ import java.util.SortedMap;
  * @param forged solvers whose training does not repeat with what they committed to (TASK-16)
  * @param copied per solver with a score, the millionths of its images that count for others; left out where none do (TASK-21)
  * @param evidence digest of the predicted classes
+ * @param report the measurement of the average (OWNED-07)
  */
 public record Vote(
         List<Identity> unreadableTruths,
@@ -29,7 +31,8 @@ public record Vote(
         List<Identity> unreadable,
         List<Identity> forged,
         SortedMap<Identity, Long> copied,
-        Hash evidence) {
+        Hash evidence,
+        Optional<RoundReport> report) {
     public Vote {
         unreadableTruths = List.copyOf(unreadableTruths);
         oddTruths = List.copyOf(oddTruths);
@@ -39,6 +42,30 @@ public record Vote(
         unreadable = List.copyOf(unreadable);
         forged = List.copyOf(forged);
         copied = Tables.copyOf(copied);
+    }
+
+    /** A vote without a measurement. */
+    public Vote(
+            List<Identity> unreadableTruths,
+            List<Identity> oddTruths,
+            SortedMap<Identity, Long> scores,
+            List<Identity> unaveraged,
+            List<Identity> rejected,
+            List<Identity> unreadable,
+            List<Identity> forged,
+            SortedMap<Identity, Long> copied,
+            Hash evidence) {
+        this(
+                unreadableTruths,
+                oddTruths,
+                scores,
+                unaveraged,
+                rejected,
+                unreadable,
+                forged,
+                copied,
+                evidence,
+                Optional.empty());
     }
 
     /** By truths that all stand, of solvers that have no images in common, with all accepted updates averaged. */
@@ -68,6 +95,40 @@ public record Vote(
     /** The same with other scores. */
     public Vote with(SortedMap<Identity, Long> others) {
         return new Vote(
-                unreadableTruths, oddTruths, others, unaveraged, rejected, unreadable, forged, copied, evidence);
+                unreadableTruths,
+                oddTruths,
+                others,
+                unaveraged,
+                rejected,
+                unreadable,
+                forged,
+                copied,
+                evidence,
+                report);
+    }
+
+    /** The same vote with a measurement. */
+    public Vote with(RoundReport measured) {
+        return new Vote(
+                unreadableTruths,
+                oddTruths,
+                scores,
+                unaveraged,
+                rejected,
+                unreadable,
+                forged,
+                copied,
+                evidence,
+                Optional.of(measured));
+    }
+
+    /** OWNED-09: the vote of a seat that cannot read the owner's data. */
+    public static Vote noData() {
+        return blind(List.of(), Commitments.NO_DATA);
+    }
+
+    /** A commitment to the other fields, extended by the report if there is one. */
+    Hash extend(Hash commitment) {
+        return report.map(measured -> measured.extend(commitment)).orElse(commitment);
     }
 }

@@ -198,10 +198,10 @@ class WriterTest {
     void proc15ALogOfAVersionThatThisProgramDoesNotHaveIsNotRecovered() {
         KindCodec<?, ?, ?> accounts = KindCodec.of(Kind.ACCOUNT);
         recover(accounts, Law.FIRST);
-        assertThatThrownBy(() -> recover(accounts, Law.FIRST.with(Parameter.RULES_VERSION, 2)))
+        assertThatThrownBy(() -> recover(accounts, Law.FIRST.with(Parameter.RULES_VERSION, 3)))
                 .isInstanceOf(CorruptEntryException.class)
                 .hasMessageContaining(account(ALICE).toString())
-                .hasMessageContaining("version 2 of the rules");
+                .hasMessageContaining("version 3 of the rules");
     }
 
     @Test

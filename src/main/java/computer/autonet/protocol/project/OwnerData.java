@@ -1,0 +1,111 @@
+package computer.autonet.protocol.project;
+
+import computer.autonet.base.BlobId;
+import computer.autonet.base.Commitment;
+import computer.autonet.base.Hash;
+import computer.autonet.protocol.law.Law;
+import computer.autonet.protocol.process.Code;
+import computer.autonet.protocol.process.Refusal;
+import computer.autonet.protocol.role.Role;
+import computer.autonet.protocol.task.DataAssignment;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The data set that a project's owner supplies, and the schedule by which solvers train on it (OWNED-01).
+ *
+ * @param shards the training set; each blob holds one set of examples
+ * @param validation the examples on which committees measure each round's model
+ * @param membership present if the data is encrypted to named participants
+ * @param reproducible whether the models depend on the terms alone, and not on the beacon (OWNED-04)
+ * @param decay whether the learning rate falls linearly from round to round
+ */
+public record OwnerData(
+        List<BlobId> shards,
+        BlobId validation,
+        Optional<NamedMembers> membership,
+        boolean reproducible,
+        boolean decay) {
+    /** The first version of the rules that accepts these terms. */
+    public static final int RULES_VERSION = 2;
+
+    public static final int MAX_SHARDS = 512;
+
+    public OwnerData {
+        shards = List.copyOf(shards);
+    }
+
+    public OwnerData withSchedule(boolean isReproducible, boolean decays) {
+        return new OwnerData(shards, validation, membership, isReproducible, decays);
+    }
+
+    /** The blob of the encrypted data key; empty if the data is public. */
+    public Optional<BlobId> keys() {
+        return membership.map(NamedMembers::keys);
+    }
+
+    /** Every blob that these terms name. */
+    public List<BlobId> blobs() {
+        return Stream.of(shards, List.of(validation), keys().stream().toList())
+                .flatMap(List::stream)
+                .toList();
+    }
+
+    /** OWNED-03: rounds take the shards in rotation, so all are trained on equally often. Slots count from 0. */
+    BlobId shard(int round, int slots, int slot) {
+        return shards.get(((round - 1) * slots + slot) % shards.size());
+    }
+
+    /** OWNED-03, OWNED-04. */
+    DataAssignment assignment(Proposal proposal, Hash beacon) {
+        Commitment seed = Commitment.tagged("autonet/round-seed/1")
+                .with(Long.toString(proposal.recipe().seed()))
+                .with(proposal.round());
+        return new DataAssignment(
+                (reproducible ? seed : seed.with(beacon).with(proposal.reference())).hash(), validation, keys());
+    }
+
+    /** The recipe of one round. */
+    Recipe recipe(Recipe first, int round, int rounds) {
+        long decayed = (long) first.learningRateMicros() * (rounds - round + 1) / rounds;
+        return decay ? first.withLearningRate((int) Math.max(1, decayed)) : first;
+    }
+
+    /** OWNED-01: why these terms cannot use owner-supplied data, if so. */
+    Optional<Refusal> unfit(ProjectTerms terms, Law law) {
+        if (law.rulesVersion() < RULES_VERSION) {
+            return ProjectTerms.no(
+                    "owner-supplied data needs version " + RULES_VERSION
+                            + " of the rules, and this network is at version " + law.rulesVersion(),
+                    "upgrade every node, then have the guardians adopt: autonet law propose --title Upgrade rules-version="
+                            + RULES_VERSION);
+        }
+        if (shards.isEmpty() || shards.size() > MAX_SHARDS) {
+            return ProjectTerms.no(shards.size() + " shards", "divide the training set into 1 to " + MAX_SHARDS);
+        }
+        if (terms.truths() != 0
+                || !terms.proposers().isEmpty()
+                || terms.privateData()
+                || terms.workPay() != Law.WHOLE) {
+            return ProjectTerms.no(
+                    "owner-supplied data is combined with terms for solver-supplied data",
+                    "ask for no truths, proposers or private data, and a work-pay of 100%");
+        }
+        return membership.flatMap(named -> named.unfit(terms.solvers() + terms.coordinators()));
+    }
+
+    /** The refusal for a participant that {@link ProjectTerms#admits} excludes. */
+    public static Refusal notAdmitted(MemberKey who) {
+        return who.role() == Role.PROPOSER
+                ? new Refusal(
+                        Code.NOT_AUTHORISED,
+                        "a project with owner-supplied data has no proposers",
+                        "join in another role")
+                : new Refusal(
+                        Code.NOT_AUTHORISED,
+                        "the project's data is encrypted to named members, and "
+                                + who.identity().brief() + " is not one of them",
+                        "join another project");
+    }
+}

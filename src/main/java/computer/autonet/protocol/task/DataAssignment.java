@@ -1,0 +1,25 @@
+package computer.autonet.protocol.task;
+
+import computer.autonet.base.BlobId;
+import computer.autonet.base.Commitment;
+import computer.autonet.base.Hash;
+import java.nio.ByteBuffer;
+import java.util.Optional;
+
+/**
+ * What a task on owner-supplied data needs besides each solver's shard (OWNED-03).
+ *
+ * @param seed of the round
+ * @param keys blob of the encrypted data key; empty if the data is public
+ */
+public record DataAssignment(Hash seed, BlobId validation, Optional<BlobId> keys) {
+    /** The seed of the data order in one slot. It does not depend on which solver has the slot. */
+    public long seedOf(int slot) {
+        return ByteBuffer.wrap(Commitment.tagged("autonet/slot-seed/1")
+                        .with(seed)
+                        .with(slot)
+                        .hash()
+                        .toArray())
+                .getLong();
+    }
+}

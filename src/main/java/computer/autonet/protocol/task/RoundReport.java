@@ -1,0 +1,56 @@
+package computer.autonet.protocol.task;
+
+import computer.autonet.base.Commitment;
+import computer.autonet.base.Hash;
+import computer.autonet.base.Identity;
+import computer.autonet.protocol.law.Law;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/**
+ * A committee's measurement of a round's model (OWNED-07).
+ *
+ * @param metric its name, such as {@code accuracy} or {@code rmse}
+ * @param valueMicros the metric in millionths
+ * @param lossMicros the mean loss in millionths
+ * @param diverged solvers whose training diverges when it is replayed, ascending (OWNED-10)
+ */
+public record RoundReport(String metric, long valueMicros, long lossMicros, List<Identity> diverged) {
+    private static final Pattern METRIC = Pattern.compile("[a-z][a-z0-9-]{0,31}");
+
+    public RoundReport {
+        diverged = List.copyOf(diverged);
+    }
+
+    /** Rounds both figures to millionths. */
+    public static RoundReport of(String metric, double value, double loss, List<Identity> diverged) {
+        return new RoundReport(metric, Math.round(value * Law.WHOLE), Math.round(loss * Law.WHOLE), diverged);
+    }
+
+    public double value() {
+        return (double) valueMicros / Law.WHOLE;
+    }
+
+    public double loss() {
+        return (double) lossMicros / Law.WHOLE;
+    }
+
+    /** @param unaveraged the solvers that the same vote leaves out of the average, ascending */
+    boolean isWellFormed(List<Identity> unaveraged) {
+        return METRIC.matcher(metric).matches()
+                && valueMicros >= 0
+                && lossMicros >= 0
+                && unaveraged.stream().filter(diverged::contains).toList().equals(diverged);
+    }
+
+    /** Extends a commitment to the rest of a vote by this report. */
+    Hash extend(Hash commitment) {
+        return Commitment.tagged("autonet/report/1")
+                .with(commitment)
+                .with(metric)
+                .with(valueMicros)
+                .with(lossMicros)
+                .withAll(Commitments.addresses(diverged))
+                .hash();
+    }
+}
