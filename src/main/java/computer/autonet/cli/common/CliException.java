@@ -1,5 +1,10 @@
 package computer.autonet.cli.common;
 
+import computer.autonet.base.TerminalText;
+import computer.autonet.port.file.IoFailure;
+import java.io.IOException;
+import java.nio.file.Path;
+
 /** A command's failure, with a stable code, cause, remedy and exit status. */
 public final class CliException extends RuntimeException {
     private static final long serialVersionUID = 1L;
@@ -14,7 +19,7 @@ public final class CliException extends RuntimeException {
     private final boolean unanswered;
 
     private CliException(int exit, boolean unanswered, String message) {
-        super(message);
+        super(TerminalText.escape(message));
         this.exit = exit;
         this.unanswered = unanswered;
     }
@@ -42,7 +47,15 @@ public final class CliException extends RuntimeException {
         return new CliException(USERS, false, code + ": " + told);
     }
 
-    /** Whether nobody has answered. */
+    /** A file that cannot be read or written, with the cause and a remedy that fits it. */
+public static CliException io(String code, Path file, IOException failure) {
+ return users(code, IoFailure.of(failure, file).toString());
+}
+
+/** @param message already of the form {@code CODE: cause; remedy} */
+static CliException worded(int exit, String message) { return new CliException(exit, false, message); }
+
+/** Whether nobody has answered. */
     public boolean isUnanswered() {
         return unanswered;
     }

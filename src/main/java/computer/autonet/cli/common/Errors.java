@@ -2,17 +2,22 @@ package computer.autonet.cli.common;
 
 import computer.autonet.audit.ExportException;
 import computer.autonet.base.Causes;
+import computer.autonet.base.TerminalText;
 import computer.autonet.client.RefusedException;
 import computer.autonet.client.UnreachableException;
 import computer.autonet.codec.UnknownVersionException;
+import computer.autonet.port.file.FileTooLargeException;
+import computer.autonet.port.file.IoFailure;
+import computer.autonet.port.file.UnusableFileException;
 import computer.autonet.port.keys.KeysException;
+import computer.autonet.port.llm.JudgeException;
 import computer.autonet.port.training.TrainingException;
+import java.io.IOException;
 import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.io.UncheckedIOException;
-import java.nio.file.AccessDeniedException;
-import java.nio.file.FileAlreadyExistsException;
-import java.nio.file.FileSystemException;
-import java.nio.file.NoSuchFileException;
+import java.nio.file.InvalidPathException;
+import java.util.Objects;
 import java.util.Optional;
 import picocli.CommandLine;
 import picocli.CommandLine.IExecutionExceptionHandler;
@@ -30,68 +35,54 @@ public final class Errors implements IExecutionExceptionHandler, IParameterExcep
         }
         Throwable cause = Causes.of(failure);
         PrintWriter err = command.getErr();
-        if (cause instanceof CliException ended) {
-            err.println(ended.getMessage());
-            return ended.exit();
-        }
-        if (cause instanceof RefusedException refused && refused.code().equals("UNKNOWN_METHOD")) {
-            err.println(
-                    "NO_GATEWAY: what answers there is no gateway; name one with --gateway HOST:PORT, which a node tells"
-                            + " when it starts");
-            return CliException.USERS;
-        }
-        if (cause instanceof RefusedException || cause instanceof KeysException || cause instanceof TrainingException) {
-            err.println(cause.getMessage());
-            return CliException.USERS;
-        }
-        if (cause instanceof ExportException) {
-            err.println("EXPORT_UNUSABLE: " + cause.getMessage());
-            return CliException.USERS;
-        }
-        Optional<UnknownVersionException> newer = UnknownVersionException.behind(cause);
-        if (newer.isPresent()) {
-            err.println("VERSION_UNKNOWN: the network goes on by a later version: "
-                    + newer.get().found() + "; " + newer.get().remedy());
-            return CliException.USERS;
-        }
-        if (cause instanceof UnreachableException) {
-            err.println("UNAVAILABLE: " + cause.getMessage() + "; try again, or ask another node with --gateway");
-            return CliException.OURS;
-        }
-        Throwable fault = cause instanceof UncheckedIOException ? cause.getCause() : cause;
-        if (fault instanceof TextFile.NoTextException text) {
-            err.println("FILE_UNREADABLE: " + text.getMessage());
-            return CliException.USERS;
-        }
-        if (fault instanceof FileSystemException file) {
-            err.println("FILE_UNUSABLE: " + what(file)
-                    + "; see that the folder is there, may be written and has room, or name another");
-            return CliException.USERS;
-        }
-        err.println("INTERNAL: " + cause + "; this is a fault of the program, please report it with this trace");
-        cause.printStackTrace(err);
-        return CliException.OURS;
-    }
+Optional<CliException> expected = explain(cause instanceof UncheckedIOException io ? Objects.requireNonNull(io.getCause()) : cause);
+if (expected.isPresent()) {
+ err.println(expected.get().getMessage());
+ return expected.get().exit();
+}
+err.println(TerminalText.escape("INTERNAL: " + cause + "; this is a fault of the program, please report it with this trace"));
+var trace = new StringWriter();
+cause.printStackTrace(new PrintWriter(trace));
+trace.toString().lines().map(TerminalText::escape).forEach(err::println);
+return CliException.OURS;
+}
 
-    /** Java gives some of these as nothing but the file's name. */
-    private static String what(FileSystemException failure) {
-        if (failure instanceof AccessDeniedException) {
-            return "access to " + failure.getFile() + " is denied";
-        }
-        if (failure instanceof NoSuchFileException) {
-            return "there is no " + failure.getFile();
-        }
-        if (failure instanceof FileAlreadyExistsException) {
-            return failure.getFile() + " is in the way";
-        }
-        return String.valueOf(failure.getMessage());
-    }
+/** Empty for a bug. */
+private static Optional<CliException> explain(Throwable cause) {
+ String message = String.valueOf(cause.getMessage());
+ if (cause instanceof CliException ended) { return Optional.of(ended); }
+ if (cause instanceof RefusedException refused && refused.code().equals("UNKNOWN_METHOD")) {
+  return Optional.of(CliException.users("NO_GATEWAY", "what answers there is no gateway", "name one with --gateway HOST:PORT, which a node tells when it starts"));
+ }
+ if (cause instanceof RefusedException || cause instanceof KeysException || cause instanceof TrainingException) {
+  return Optional.of(CliException.worded(CliException.USERS, message));
+ }
+ if (cause instanceof JudgeException) { return Optional.of(CliException.worded(CliException.OURS, message)); }
+ if (cause instanceof ExportException) { return Optional.of(CliException.users("EXPORT_UNUSABLE", message)); }
+ return UnknownVersionException.behind(cause)
+   .map(newer -> CliException.users("VERSION_UNKNOWN", "the network goes on by a later version: " + newer.found(), newer.remedy()))
+   .or(() -> explainIo(cause));
+}
 
-    @Override
+private static Optional<CliException> explainIo(Throwable cause) {
+ if (cause instanceof UnreachableException) {
+  return Optional.of(CliException.ours("UNAVAILABLE", IoFailure.withoutJavaNames(String.valueOf(cause.getMessage())), "try again, or ask another node with --gateway"));
+ }
+ if (cause instanceof InvalidPathException path) {
+  return Optional.of(CliException.users("FILE_UNUSABLE", "'" + path.getInput() + "' is not a valid path", "correct it"));
+ }
+ if (cause instanceof IOException io) {
+  String code = io instanceof FileTooLargeException ? "TOO_LARGE" : io instanceof UnusableFileException ? "FILE_UNREADABLE" : "FILE_UNUSABLE";
+  return Optional.of(CliException.users(code, IoFailure.of(io).toString()));
+ }
+ return Optional.empty();
+}
+
+@Override
     public int handleParseException(ParameterException misuse, String[] arguments) {
         CommandLine command = misuse.getCommandLine();
         String what = String.valueOf(misuse.getMessage())
-                .replaceAll("is not an? (int|long|Integer|Long)$", "is no whole number");
+                .replaceAll("is not an? (int|long|Integer|Long)$", "is no whole number").replaceAll("is not a (double|float)$", "is not a number").replaceAll("(?s)cannot convert ('.*') to [\\w. ]+ \\(java\\..*", "$1 is not valid here");
         if (misuse instanceof UnmatchedArgumentException unmatched
                 && !unmatched.isUnknownOption()
                 && !command.getSubcommands().isEmpty()) {
@@ -101,7 +92,7 @@ public final class Errors implements IExecutionExceptionHandler, IParameterExcep
                             .map(like -> ", but " + like)
                             .orElse("");
         }
-        command.getErr().println("USAGE: " + what + "; see " + called(command) + " --help");
+        command.getErr().println("USAGE: " + TerminalText.escape(what) + "; see " + called(command) + " --help");
         return CliException.USERS;
     }
 

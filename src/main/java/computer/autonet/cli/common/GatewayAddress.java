@@ -1,9 +1,12 @@
 package computer.autonet.cli.common;
 
 import computer.autonet.base.HostPort;
+import computer.autonet.base.Kind;
+import computer.autonet.base.ProcessId;
 import computer.autonet.client.Trust;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -118,4 +121,10 @@ public final class GatewayAddress {
                 from + "no node listens at port 0",
                 "write the port that the node printed at its start");
     }
+
+/** The process with this id. Only a short id needs a connection, to look it up (CLI-12). */
+public ProcessId process(Kind kind, String text) {
+ if (!Session.isShort(text)) { return Parse.process(kind, text); }
+ try (Session session = new GrpcConnector().connect(this, Duration.ofMinutes(1))) { return session.process(kind, text); }
+}
 }

@@ -1,8 +1,10 @@
 package computer.autonet.cli.common;
 
+import computer.autonet.base.TerminalText;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
+import java.util.List;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
@@ -32,7 +34,7 @@ public final class OutputOptions {
     /** The same after a file was written. If that is stdout, it has the content only. */
     public void print(Report report, Path written) throws IOException {
         if (OutputFile.isStdout(written)) {
-            progress(report.text());
+            report.text().lines().forEach(this::progress);
         } else {
             print(report);
         }
@@ -45,14 +47,20 @@ public final class OutputOptions {
 
     /** One line of a stream: a report per line in JSON. */
     public void line(String text, Report report) {
-        PrintWriter out = command.commandLine().getOut();
-        out.println(json ? report.json() : text);
+        lines(List.of(text), report);
+}
+
+/** One event of a stream that takes several lines of text. */
+public void lines(List<String> text, Report report) {
+PrintWriter out = command.commandLine().getOut();
+(json ? List.of(report.json()) : text).forEach(line -> out.println(TerminalText.escape(line)));
         out.flush();
     }
 
     /** The reader of the output has ended, as with {@code | head}. */
     public boolean unread() {
-        return command.commandLine().getOut().checkError();
+        // System.out hides its errors from the writer that wraps it.
+return command.commandLine().getOut().checkError() || System.out.checkError();
     }
 
     /** What has a form of its own, such as a script. */
@@ -64,7 +72,7 @@ public final class OutputOptions {
 
     public void progress(String line) {
         PrintWriter err = command.commandLine().getErr();
-        err.println(line);
+        err.println(TerminalText.escape(line));
         err.flush();
     }
 }

@@ -4,6 +4,7 @@ import computer.autonet.base.Amount;
 import computer.autonet.base.Asset;
 import computer.autonet.base.BlobId;
 import computer.autonet.base.Cid;
+import computer.autonet.base.Durations;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
@@ -11,9 +12,11 @@ import computer.autonet.protocol.law.Unit;
 import computer.autonet.protocol.program.ProgramRules;
 import computer.autonet.protocol.program.ProgramState;
 import computer.autonet.protocol.storage.Policy;
+import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.time.Duration;
 import java.util.Map;
 import java.util.regex.Matcher;
@@ -22,13 +25,8 @@ import java.util.regex.Pattern;
 /** Parses ids, amounts and durations from the command line. */
 public final class Parse {
     private static final Pattern HEX = Pattern.compile("[0-9a-fA-F]{64}");
-    private static final Pattern TIME = Pattern.compile("(\\d{1,6})([hdy])");
-    private static final Map<String, Duration> UNITS =
-            Map.of("h", Duration.ofHours(1), "d", Duration.ofDays(1), "y", Duration.ofDays(365));
-
     private static final Pattern PACE = Pattern.compile("(\\d+)([smhdw])");
-    private static final Map<String, String> PACES =
-            Map.of("s", "seconds", "m", "minutes", "h", "hours", "d", "days", "w", "weeks");
+private static final Map<String, String> PACES = Map.of("s", "seconds", "m", "minutes", "h", "hours", "d", "days", "w", "weeks");
 
     private Parse() {}
 
@@ -157,24 +155,20 @@ public final class Parse {
 
     /** Before anything else is done, since it is named by its path then. */
     public static void readable(Path file) {
-        if (!Files.isRegularFile(file) || !Files.isReadable(file)) {
-            throw CliException.users("FILE_UNREADABLE", file + " is no file that can be read", "name another file");
-        }
+        try {
+ if (!Files.readAttributes(file, BasicFileAttributes.class).isRegularFile()) {
+  throw CliException.users("FILE_UNREADABLE", file + (Files.isDirectory(file) ? " is a folder" : " is a pipe or a device"), "name a regular file");
+ }
+ Files.newInputStream(file).close();
+} catch (IOException e) { throw CliException.io("FILE_UNREADABLE", file, e); }
     }
 
     /** @param flag whose value it is */
     public static Duration time(String flag, String text) {
-        Matcher parts = TIME.matcher(text);
-        if (!parts.matches()) {
-            throw CliException.users(
-                    "DURATION_INVALID",
-                    flag + " is '" + text + "'",
-                    "write hours, days or years, such as 12h, 30d or 2y");
-        }
-        return UNITS.getOrDefault(parts.group(2), Duration.ZERO).multipliedBy(Long.parseLong(parts.group(1)));
+        return Durations.parse(text).orElseThrow(() -> CliException.users("DURATION_INVALID", flag + " is '" + text + "'", "write a number with a unit, such as " + Durations.EXAMPLES));
     }
 
-    /** How often a program's clock is to tick, as its tag is written: {@code 5s} is {@code 5-seconds}. All else stays as it is. */
+    /** How often a program's clock is to tick, as its tag is written: {@code 5s} is {@code 5-seconds}. The node refuses what is no duration. */
     public static String pace(String text) {
         if (text.matches("[0-9]+")) {
             throw CliException.users(
@@ -183,6 +177,8 @@ public final class Parse {
                     "write seconds, minutes or hours: " + text + "s, " + text + "m or " + text + "h");
         }
         Matcher parts = PACE.matcher(text);
-        return parts.matches() ? parts.group(1) + "-" + PACES.get(parts.group(2)) : text;
+        if (parts.matches()) { return parts.group(1) + "-" + PACES.get(parts.group(2)); }
+if (text.matches("[0-9]+-?(second|minute|hour|day|week)s?")) { return text; }
+return Durations.parse(text).filter(time -> time.toMillisPart() == 0).map(time -> time.toSeconds() + "-seconds").orElse(text);
     }
 }

@@ -7,6 +7,7 @@ import computer.autonet.base.BlobId;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
 import computer.autonet.base.ProcessId;
+import computer.autonet.base.TerminalText;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -51,7 +52,7 @@ public final class Report {
 
     public String json() {
         try {
-            return new ObjectMapper().writeValueAsString(plain());
+            return TerminalText.escape(new ObjectMapper().writeValueAsString(plain()));
         } catch (JsonProcessingException e) {
             throw new IllegalStateException("a report has a JSON form", e);
         }
@@ -101,7 +102,7 @@ public final class Report {
             if (!isTable(value)) {
                 text.append(padded(name, width))
                         .append("  ")
-                        .append(whole(value))
+                        .append(TerminalText.escape(whole(value)))
                         .append('\n');
             }
         });
@@ -132,8 +133,7 @@ public final class Report {
         for (Object row : rows) {
             cells.add(columns.stream()
                     .map(c -> Optional.ofNullable(((Report) row).values.get(c))
-                            .map(Report::brief)
-                            .orElse(""))
+                            .map(Report::brief).map(TerminalText::escape).orElse(""))
                     .toList());
         }
         text.append(name).append('\n');

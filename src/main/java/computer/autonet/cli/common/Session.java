@@ -16,6 +16,7 @@ import computer.autonet.codec.EntryCodec;
 import computer.autonet.codec.Ids;
 import computer.autonet.codec.KindCodec;
 import computer.autonet.codec.SealedEntry;
+import computer.autonet.port.file.IoFailure;
 import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.process.Code;
 import computer.autonet.protocol.process.Command;
@@ -27,6 +28,7 @@ import computer.autonet.v1.ReadEntriesRequest;
 import io.grpc.StatusRuntimeException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -34,13 +36,14 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Flow.Publisher;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
 /** A command's blocking connection to a gateway. A request that gets no answer fails the command. */
 public final class Session implements AutoCloseable {
     /** An id that is not whole, with at least as many digits as tables show. */
-    private static final Pattern SHORT = Pattern.compile("[a-z0-9]+:[0-9a-f]{8,63}");
+    private static final Pattern SHORT = Pattern.compile("([a-z0-9-]+:)?[0-9a-fA-F]{8,63}");
 
     /** CLI-05: the pauses between questions for a process that is not there, three seconds in all. */
     private static final List<Integer> PAUSES_MILLIS = List.of(25, 50, 100, 200, 400, 800, 1_500);
@@ -103,7 +106,7 @@ public final class Session implements AutoCloseable {
         if (insecure.isPresent()) {
             return CliException.users(
                     "CONNECTION_INSECURE",
-                    "no secure connection to " + address + " (" + insecure.get() + ")",
+                    "no secure connection to " + address + " (" + IoFailure.withoutJavaNames(insecure.get()) + ")",
                     "name the authority that signed its certificate with --ca");
         }
         if (cause instanceof StatusRuntimeException) {
@@ -180,12 +183,19 @@ public final class Session implements AutoCloseable {
         return id;
     }
 
-    /** {@code KIND:HEX} with all digits, or with the first ones as tables show them. */
+    /** Whether the text is the start of a process id, with or without its kind. */
+static boolean isShort(String text) { return SHORT.matcher(text).matches(); }
+
+/** {@code KIND:HEX} with all digits, or with the first ones as tables show them. */
     public ProcessId process(String text) {
-        if (!SHORT.matcher(text).matches()) {
-            return awaited(Parse.process(text));
-        }
-        List<ProcessId> found = soon(() -> Optional.of(beginningWith(text)).filter(ids -> !ids.isEmpty()))
+        if (!isShort(text)) { return awaited(Parse.process(text)); }
+String prefix = text.toLowerCase(Locale.ROOT);
+return only(text, id -> id.toString().startsWith(prefix) || id.hash().toHex().startsWith(prefix));
+}
+
+/** The one process that a short id matches. */
+ProcessId only(String text, Predicate<ProcessId> matches) {
+List<ProcessId> found = soon(() -> Optional.of(matching(matches)).filter(ids -> !ids.isEmpty()))
                 .orElse(List.of());
         if (found.size() == 1) {
             return found.get(0);
@@ -200,17 +210,17 @@ public final class Session implements AutoCloseable {
                         : "write more digits of it, or all 64; --json prints whole ids");
     }
 
-    private List<ProcessId> beginningWith(String text) {
+    private List<ProcessId> matching(Predicate<ProcessId> matches) {
         return all(gateway.listProcesses(ListProcessesRequest.getDefaultInstance())).stream()
                 .map(response -> Ids.fromProto(response.getProcess()))
-                .filter(id -> id.toString().startsWith(text))
+                .filter(matches)
                 .toList();
     }
 
     /** {@code KIND:HEX} or the digits alone, all or the first ones. */
     public ProcessId process(Kind kind, String text) {
         String named = text.contains(":") ? text : kind.label() + ":" + text;
-        if (!SHORT.matcher(named).matches()) {
+        if (!isShort(named)) {
             return awaited(Parse.process(kind, text));
         }
         if (!named.startsWith(kind.label() + ":")) {

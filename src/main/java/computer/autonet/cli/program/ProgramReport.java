@@ -312,12 +312,11 @@ public final class ProgramReport {
     }
 
     private static void answered(OutputOptions output, long number, Instant at, JsonNode reply) {
-        var text = new StringBuilder(line(number, at, "said", said(reply)));
+        List<String> text = new ArrayList<>(List.of(line(number, at, "said", said(reply))));
         for (JsonNode message : reply.path("Messages")) {
             String payment =
                     message.has("Payment") ? " with " + message.get("Payment").asText() : "";
-            text.append(System.lineSeparator())
-                    .append(line(
+            text.add(line(
                             number,
                             at,
                             "sent",
@@ -325,7 +324,7 @@ public final class ProgramReport {
                                     + message.path("Target").asText()
                                     + brief(message.path("Data").asText())));
         }
-        output.line(text.toString(), told(new Report().with("number", number).with("at", at), reply));
+        output.lines(text, told(new Report().with("number", number).with("at", at), reply));
     }
 
     private static String text(Bytes data) {

@@ -8,6 +8,7 @@ import computer.autonet.cli.common.CliException;
 import computer.autonet.cli.common.Connector;
 import computer.autonet.cli.common.FileIds;
 import computer.autonet.cli.common.GatewayOptions;
+import computer.autonet.cli.common.OutputFile;
 import computer.autonet.cli.common.OutputOptions;
 import computer.autonet.cli.common.Session;
 import computer.autonet.client.Folded;
@@ -154,7 +155,7 @@ public final class FileTransfer {
 
     /** Goes on where a broken transfer ended; the file has its name only when it is whole and right. */
     long get(BlobId id, Path file) throws IOException {
-        Path part = file.resolveSibling(file.getFileName() + ".part");
+        Path part = OutputFile.resumable(file);
         long there = Files.exists(part) ? Files.size(part) : 0;
         if (there > 0) {
             output.progress("going on after " + mebi(there) + " MiB in " + part);
@@ -228,7 +229,7 @@ public final class FileTransfer {
     int layer(BlobId id, String name, Path file) throws IOException {
         byte[] header = part(id, TensorFile.LENGTH_BYTES, TensorFile.headerSize(part(id, 0, TensorFile.LENGTH_BYTES)));
         List<TensorFile.Tensor> tensors = TensorFile.read(header).layer(name);
-        Path part = file.resolveSibling(file.getFileName() + ".part");
+        Path part = OutputFile.resumable(file);
         try (OutputStream out = Files.newOutputStream(part)) {
             out.write(TensorFile.head(tensors));
             for (TensorFile.Tensor tensor : tensors) {
@@ -290,7 +291,7 @@ public final class FileTransfer {
             output.progress("the node cannot say where the blob differs (" + e.code() + "); fetching all of it");
             return get(id, file);
         }
-        Path part = file.resolveSibling(file.getFileName() + ".part");
+        Path part = OutputFile.resumable(file);
         try (InputStream own = new BufferedInputStream(Files.newInputStream(base));
                 OutputStream out = Files.newOutputStream(part, StandardOpenOption.CREATE, StandardOpenOption.APPEND)) {
             // What an earlier attempt has left is the beginning.
