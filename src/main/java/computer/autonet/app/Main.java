@@ -25,6 +25,7 @@ import computer.autonet.app.command.TestCommand;
 import computer.autonet.app.command.WorkerCommand;
 import computer.autonet.app.demo.DemoCommand;
 import computer.autonet.app.settings.UserError;
+import computer.autonet.base.TerminalText;
 import computer.autonet.cli.ClientCommands;
 import computer.autonet.cli.common.CliContext;
 import computer.autonet.codec.UnfitKindException;
@@ -168,7 +169,7 @@ public final class Main implements Runnable {
         CommandLine.IExecutionExceptionHandler others = line.getExecutionExceptionHandler();
         line.setExecutionExceptionHandler((failure, command, parsed) -> {
             if (failure instanceof UserError || failure instanceof DataException) {
-                command.getErr().println(failure.getMessage());
+                command.getErr().println(TerminalText.escape(String.valueOf(failure.getMessage())));
                 return THEIR_FAULT;
             }
             return others.handleExecutionException(failure, command, parsed);

@@ -13,7 +13,10 @@ import computer.autonet.cli.audit.VerifyCommand;
 import computer.autonet.cli.audit.VerifyProofCommand;
 import computer.autonet.cli.common.CliContext;
 import computer.autonet.cli.common.Errors;
+import computer.autonet.cli.common.GivenFlags;
 import computer.autonet.cli.common.HelpLayout;
+import computer.autonet.cli.common.HyphenatedIds;
+import computer.autonet.cli.common.StandardOutput;
 import computer.autonet.cli.governance.CharterCommands;
 import computer.autonet.cli.governance.CircleCommands;
 import computer.autonet.cli.governance.CourtCommands;
@@ -32,12 +35,9 @@ import computer.autonet.cli.training.InferCommand;
 import computer.autonet.cli.training.ModelCommands;
 import computer.autonet.cli.training.ProjectCommands;
 import computer.autonet.cli.training.TaskCommands;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
-import java.util.regex.Pattern;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ParseResult;
@@ -46,8 +46,6 @@ import picocli.CommandLine.UnmatchedArgumentException;
 
 /** All commands of a client, for the program that adds them to its own. */
 public final class ClientCommands {
-    /** 32 bytes in base64url; no option is so long. */
-    private static final Pattern HYPHENED_ID = Pattern.compile("-[A-Za-z0-9_-]{42}");
 
     private ClientCommands() {}
 
@@ -124,6 +122,7 @@ public final class ClientCommands {
         if (!last.getUnmatchedArguments().isEmpty()) {
             throw new UnmatchedArgumentException(last, last.getUnmatchedArguments());
         }
+        new GivenFlags(last.getCommandSpec()).requireNoConflicts();
         return new RunLast().execute(parsed);
     }
 
@@ -138,20 +137,14 @@ public final class ClientCommands {
         return root.setExecutionStrategy(ClientCommands::run)
                 .setExecutionExceptionHandler(errors)
                 .setParameterExceptionHandler(errors)
+
+                // CLI-07: picocli would read @FILE as further arguments.
+                .setExpandAtFiles(false)
                 .setCaseInsensitiveEnumValuesAllowed(true);
     }
 
-    /** Runs a line that somebody has typed. An id of ao's may begin with a hyphen, and would be taken for options: it goes behind the others. */
+    /** Runs a line that a user has typed. */
     public static int execute(CommandLine command, String... arguments) {
-        List<String> others = new ArrayList<>();
-        List<String> ids = new ArrayList<>();
-        for (String argument : arguments) {
-            (HYPHENED_ID.matcher(argument).matches() ? ids : others).add(argument);
-        }
-        if (!ids.isEmpty() && !others.contains("--")) {
-            others.add("--");
-        }
-        others.addAll(ids);
-        return command.execute(others.toArray(String[]::new));
+        return StandardOutput.checked(command, command.execute(HyphenatedIds.protect(command, arguments)));
     }
 }

@@ -48,14 +48,16 @@ public final class CliException extends RuntimeException {
     }
 
     /** A file that cannot be read or written, with the cause and a remedy that fits it. */
-public static CliException io(String code, Path file, IOException failure) {
- return users(code, IoFailure.of(failure, file).toString());
-}
+    public static CliException io(String code, Path file, IOException failure) {
+        return users(code, IoFailure.of(failure, file).toString());
+    }
 
-/** @param message already of the form {@code CODE: cause; remedy} */
-static CliException worded(int exit, String message) { return new CliException(exit, false, message); }
+    /** @param message already of the form {@code CODE: cause; remedy} */
+    static CliException worded(int exit, String message) {
+        return new CliException(exit, false, message);
+    }
 
-/** Whether nobody has answered. */
+    /** Whether nobody has answered. */
     public boolean isUnanswered() {
         return unanswered;
     }

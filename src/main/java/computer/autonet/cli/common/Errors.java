@@ -35,54 +35,74 @@ public final class Errors implements IExecutionExceptionHandler, IParameterExcep
         }
         Throwable cause = Causes.of(failure);
         PrintWriter err = command.getErr();
-Optional<CliException> expected = explain(cause instanceof UncheckedIOException io ? Objects.requireNonNull(io.getCause()) : cause);
-if (expected.isPresent()) {
- err.println(expected.get().getMessage());
- return expected.get().exit();
-}
-err.println(TerminalText.escape("INTERNAL: " + cause + "; this is a fault of the program, please report it with this trace"));
-var trace = new StringWriter();
-cause.printStackTrace(new PrintWriter(trace));
-trace.toString().lines().map(TerminalText::escape).forEach(err::println);
-return CliException.OURS;
-}
+        Optional<CliException> expected =
+                explain(cause instanceof UncheckedIOException io ? Objects.requireNonNull(io.getCause()) : cause);
+        if (expected.isPresent()) {
+            err.println(expected.get().getMessage());
+            return expected.get().exit();
+        }
+        err.println(TerminalText.escape(
+                "INTERNAL: " + cause + "; this is a fault of the program, please report it with this trace"));
+        var trace = new StringWriter();
+        cause.printStackTrace(new PrintWriter(trace));
+        trace.toString().lines().map(TerminalText::escape).forEach(err::println);
+        return CliException.OURS;
+    }
 
-/** Empty for a bug. */
-private static Optional<CliException> explain(Throwable cause) {
- String message = String.valueOf(cause.getMessage());
- if (cause instanceof CliException ended) { return Optional.of(ended); }
- if (cause instanceof RefusedException refused && refused.code().equals("UNKNOWN_METHOD")) {
-  return Optional.of(CliException.users("NO_GATEWAY", "what answers there is no gateway", "name one with --gateway HOST:PORT, which a node tells when it starts"));
- }
- if (cause instanceof RefusedException || cause instanceof KeysException || cause instanceof TrainingException) {
-  return Optional.of(CliException.worded(CliException.USERS, message));
- }
- if (cause instanceof JudgeException) { return Optional.of(CliException.worded(CliException.OURS, message)); }
- if (cause instanceof ExportException) { return Optional.of(CliException.users("EXPORT_UNUSABLE", message)); }
- return UnknownVersionException.behind(cause)
-   .map(newer -> CliException.users("VERSION_UNKNOWN", "the network goes on by a later version: " + newer.found(), newer.remedy()))
-   .or(() -> explainIo(cause));
-}
+    /** Empty for a bug. */
+    private static Optional<CliException> explain(Throwable cause) {
+        String message = String.valueOf(cause.getMessage());
+        if (cause instanceof CliException ended) {
+            return Optional.of(ended);
+        }
+        if (cause instanceof RefusedException refused && refused.code().equals("UNKNOWN_METHOD")) {
+            return Optional.of(CliException.users(
+                    "NO_GATEWAY",
+                    "what answers there is no gateway",
+                    "name one with --gateway HOST:PORT, which a node tells when it starts"));
+        }
+        if (cause instanceof RefusedException || cause instanceof KeysException || cause instanceof TrainingException) {
+            return Optional.of(CliException.worded(CliException.USERS, message));
+        }
+        if (cause instanceof JudgeException) {
+            return Optional.of(CliException.worded(CliException.OURS, message));
+        }
+        if (cause instanceof ExportException) {
+            return Optional.of(CliException.users("EXPORT_UNUSABLE", message));
+        }
+        return UnknownVersionException.behind(cause)
+                .map(newer -> CliException.users(
+                        "VERSION_UNKNOWN", "the network goes on by a later version: " + newer.found(), newer.remedy()))
+                .or(() -> explainIo(cause));
+    }
 
-private static Optional<CliException> explainIo(Throwable cause) {
- if (cause instanceof UnreachableException) {
-  return Optional.of(CliException.ours("UNAVAILABLE", IoFailure.withoutJavaNames(String.valueOf(cause.getMessage())), "try again, or ask another node with --gateway"));
- }
- if (cause instanceof InvalidPathException path) {
-  return Optional.of(CliException.users("FILE_UNUSABLE", "'" + path.getInput() + "' is not a valid path", "correct it"));
- }
- if (cause instanceof IOException io) {
-  String code = io instanceof FileTooLargeException ? "TOO_LARGE" : io instanceof UnusableFileException ? "FILE_UNREADABLE" : "FILE_UNUSABLE";
-  return Optional.of(CliException.users(code, IoFailure.of(io).toString()));
- }
- return Optional.empty();
-}
+    private static Optional<CliException> explainIo(Throwable cause) {
+        if (cause instanceof UnreachableException) {
+            return Optional.of(CliException.ours(
+                    "UNAVAILABLE",
+                    IoFailure.withoutJavaNames(String.valueOf(cause.getMessage())),
+                    "try again, or ask another node with --gateway"));
+        }
+        if (cause instanceof InvalidPathException path) {
+            return Optional.of(
+                    CliException.users("FILE_UNUSABLE", "'" + path.getInput() + "' is not a valid path", "correct it"));
+        }
+        if (cause instanceof IOException io) {
+            String code = io instanceof FileTooLargeException
+                    ? "TOO_LARGE"
+                    : io instanceof UnusableFileException ? "FILE_UNREADABLE" : "FILE_UNUSABLE";
+            return Optional.of(CliException.users(code, IoFailure.of(io).toString()));
+        }
+        return Optional.empty();
+    }
 
-@Override
+    @Override
     public int handleParseException(ParameterException misuse, String[] arguments) {
         CommandLine command = misuse.getCommandLine();
         String what = String.valueOf(misuse.getMessage())
-                .replaceAll("is not an? (int|long|Integer|Long)$", "is no whole number").replaceAll("is not a (double|float)$", "is not a number").replaceAll("(?s)cannot convert ('.*') to [\\w. ]+ \\(java\\..*", "$1 is not valid here");
+                .replaceAll("is not an? (int|long|Integer|Long)$", "is no whole number")
+                .replaceAll("is not a (double|float)$", "is not a number")
+                .replaceAll("(?s)cannot convert ('.*') to [\\w. ]+ \\(java\\..*", "$1 is not valid here");
         if (misuse instanceof UnmatchedArgumentException unmatched
                 && !unmatched.isUnknownOption()
                 && !command.getSubcommands().isEmpty()) {

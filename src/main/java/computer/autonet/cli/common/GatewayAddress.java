@@ -122,9 +122,13 @@ public final class GatewayAddress {
                 "write the port that the node printed at its start");
     }
 
-/** The process with this id. Only a short id needs a connection, to look it up (CLI-12). */
-public ProcessId process(Kind kind, String text) {
- if (!Session.isShort(text)) { return Parse.process(kind, text); }
- try (Session session = new GrpcConnector().connect(this, Duration.ofMinutes(1))) { return session.process(kind, text); }
-}
+    /** The process with this id. Only a short id needs a connection, to look it up (CLI-12). */
+    public ProcessId process(Kind kind, String text) {
+        if (!Session.isShort(text)) {
+            return Parse.process(kind, text);
+        }
+        try (Session session = new GrpcConnector().connect(this, Duration.ofMinutes(1))) {
+            return session.process(kind, text);
+        }
+    }
 }

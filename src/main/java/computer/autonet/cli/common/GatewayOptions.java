@@ -15,7 +15,8 @@ public final class GatewayOptions {
 
     @Option(
             names = "--timeout",
-            paramLabel = "SECONDS", converter = TimeConverters.Seconds.class,
+            paramLabel = "SECONDS",
+            converter = TimeConverters.Seconds.class,
             defaultValue = "60",
             description = "How long one answer may take (default: ${DEFAULT-VALUE}).")
     long timeoutSeconds = 60;

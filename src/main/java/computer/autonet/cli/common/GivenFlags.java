@@ -16,7 +16,9 @@ public final class GivenFlags {
     /** @param command the running command, or a group above it */
     public GivenFlags(CommandSpec command) {
         ParseResult last = command.commandLine().getParseResult();
-        while (last.hasSubcommand()) { last = last.subcommand(); }
+        while (last.hasSubcommand()) {
+            last = last.subcommand();
+        }
         this.parsed = last;
     }
 
@@ -24,7 +26,8 @@ public final class GivenFlags {
     public GivenFlags onlyWith(String needed, String... dependent) {
         for (String flag : dependent) {
             OptionSpec given = parsed.matchedOption(flag);
-            if (given != null && !parsed.hasMatchedOption(needed)
+            if (given != null
+                    && !parsed.hasMatchedOption(needed)
                     && !given.stringValues().stream().allMatch(value -> value.equals(given.defaultValue()))) {
                 throw misuse(flag + " has no effect without " + needed);
             }
@@ -44,7 +47,8 @@ public final class GivenFlags {
     public void requireNoConflicts() {
         for (ArgSpec argument : parsed.commandSpec().args()) {
             if (argument.typeInfo().isMap()) {
-                requireDistinctNames(argument instanceof OptionSpec option ? option.longestName() : "the command",
+                requireDistinctNames(
+                        argument instanceof OptionSpec option ? option.longestName() : "the command",
                         argument.originalStringValues().stream().distinct().toList());
             }
         }

@@ -100,23 +100,27 @@ public final class OutputFile {
     }
 
     private static void copyAccess(Path target, Path draft) throws IOException {
- var view = Files.getFileAttributeView(draft, PosixFileAttributeView.class);
- if (view == null || !Files.exists(target)) { return; }
- PosixFileAttributes old = Files.readAttributes(target, PosixFileAttributes.class);
- Set<PosixFilePermission> mode = new HashSet<>(old.permissions());
- try {
-   view.setGroup(old.group());
-   view.setOwner(old.owner());
- } catch (FileSystemException e) {
-   // Only root can give a file away. The old group's rights must not pass to another group.
-   if (!view.readAttributes().group().equals(old.group())) {
-     mode.removeAll(PosixFilePermissions.fromString("---rwx---"));
-   }
- }
- if (!view.readAttributes().permissions().equals(mode)) { view.setPermissions(mode); }
-}
+        var view = Files.getFileAttributeView(draft, PosixFileAttributeView.class);
+        if (view == null || !Files.exists(target)) {
+            return;
+        }
+        PosixFileAttributes old = Files.readAttributes(target, PosixFileAttributes.class);
+        Set<PosixFilePermission> mode = new HashSet<>(old.permissions());
+        try {
+            view.setGroup(old.group());
+            view.setOwner(old.owner());
+        } catch (FileSystemException e) {
+            // Only root can give a file away. The old group's rights must not pass to another group.
+            if (!view.readAttributes().group().equals(old.group())) {
+                mode.removeAll(PosixFilePermissions.fromString("---rwx---"));
+            }
+        }
+        if (!view.readAttributes().permissions().equals(mode)) {
+            view.setPermissions(mode);
+        }
+    }
 
-private static void copy(Path draft, Path target, StandardOpenOption mode) throws IOException {
+    private static void copy(Path draft, Path target, StandardOpenOption mode) throws IOException {
         try (OutputStream out = Files.newOutputStream(target, StandardOpenOption.WRITE, mode)) {
             Files.copy(draft, out);
         }

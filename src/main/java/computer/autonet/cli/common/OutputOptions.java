@@ -48,19 +48,19 @@ public final class OutputOptions {
     /** One line of a stream: a report per line in JSON. */
     public void line(String text, Report report) {
         lines(List.of(text), report);
-}
+    }
 
-/** One event of a stream that takes several lines of text. */
-public void lines(List<String> text, Report report) {
-PrintWriter out = command.commandLine().getOut();
-(json ? List.of(report.json()) : text).forEach(line -> out.println(TerminalText.escape(line)));
+    /** One event of a stream that takes several lines of text. */
+    public void lines(List<String> text, Report report) {
+        PrintWriter out = command.commandLine().getOut();
+        (json ? List.of(report.json()) : text).forEach(line -> out.println(TerminalText.escape(line)));
         out.flush();
     }
 
     /** The reader of the output has ended, as with {@code | head}. */
     public boolean unread() {
         // System.out hides its errors from the writer that wraps it.
-return command.commandLine().getOut().checkError() || System.out.checkError();
+        return command.commandLine().getOut().checkError() || System.out.checkError();
     }
 
     /** What has a form of its own, such as a script. */

@@ -26,7 +26,8 @@ import java.util.regex.Pattern;
 public final class Parse {
     private static final Pattern HEX = Pattern.compile("[0-9a-fA-F]{64}");
     private static final Pattern PACE = Pattern.compile("(\\d+)([smhdw])");
-private static final Map<String, String> PACES = Map.of("s", "seconds", "m", "minutes", "h", "hours", "d", "days", "w", "weeks");
+    private static final Map<String, String> PACES =
+            Map.of("s", "seconds", "m", "minutes", "h", "hours", "d", "days", "w", "weeks");
 
     private Parse() {}
 
@@ -156,16 +157,25 @@ private static final Map<String, String> PACES = Map.of("s", "seconds", "m", "mi
     /** Before anything else is done, since it is named by its path then. */
     public static void readable(Path file) {
         try {
- if (!Files.readAttributes(file, BasicFileAttributes.class).isRegularFile()) {
-  throw CliException.users("FILE_UNREADABLE", file + (Files.isDirectory(file) ? " is a folder" : " is a pipe or a device"), "name a regular file");
- }
- Files.newInputStream(file).close();
-} catch (IOException e) { throw CliException.io("FILE_UNREADABLE", file, e); }
+            if (!Files.readAttributes(file, BasicFileAttributes.class).isRegularFile()) {
+                throw CliException.users(
+                        "FILE_UNREADABLE",
+                        file + (Files.isDirectory(file) ? " is a folder" : " is a pipe or a device"),
+                        "name a regular file");
+            }
+            Files.newInputStream(file).close();
+        } catch (IOException e) {
+            throw CliException.io("FILE_UNREADABLE", file, e);
+        }
     }
 
     /** @param flag whose value it is */
     public static Duration time(String flag, String text) {
-        return Durations.parse(text).orElseThrow(() -> CliException.users("DURATION_INVALID", flag + " is '" + text + "'", "write a number with a unit, such as " + Durations.EXAMPLES));
+        return Durations.parse(text)
+                .orElseThrow(() -> CliException.users(
+                        "DURATION_INVALID",
+                        flag + " is '" + text + "'",
+                        "write a number with a unit, such as " + Durations.EXAMPLES));
     }
 
     /** How often a program's clock is to tick, as its tag is written: {@code 5s} is {@code 5-seconds}. The node refuses what is no duration. */
@@ -177,8 +187,15 @@ private static final Map<String, String> PACES = Map.of("s", "seconds", "m", "mi
                     "write seconds, minutes or hours: " + text + "s, " + text + "m or " + text + "h");
         }
         Matcher parts = PACE.matcher(text);
-        if (parts.matches()) { return parts.group(1) + "-" + PACES.get(parts.group(2)); }
-if (text.matches("[0-9]+-?(second|minute|hour|day|week)s?")) { return text; }
-return Durations.parse(text).filter(time -> time.toMillisPart() == 0).map(time -> time.toSeconds() + "-seconds").orElse(text);
+        if (parts.matches()) {
+            return parts.group(1) + "-" + PACES.get(parts.group(2));
+        }
+        if (text.matches("[0-9]+-?(second|minute|hour|day|week)s?")) {
+            return text;
+        }
+        return Durations.parse(text)
+                .filter(time -> time.toMillisPart() == 0)
+                .map(time -> time.toSeconds() + "-seconds")
+                .orElse(text);
     }
 }

@@ -133,7 +133,9 @@ public final class Report {
         for (Object row : rows) {
             cells.add(columns.stream()
                     .map(c -> Optional.ofNullable(((Report) row).values.get(c))
-                            .map(Report::brief).map(TerminalText::escape).orElse(""))
+                            .map(Report::brief)
+                            .map(TerminalText::escape)
+                            .orElse(""))
                     .toList());
         }
         text.append(name).append('\n');

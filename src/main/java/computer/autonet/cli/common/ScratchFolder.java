@@ -27,7 +27,9 @@ public final class ScratchFolder implements AutoCloseable {
         return new ScratchFolder(Files.createTempDirectory(parent, prefix));
     }
 
-    public Path path() { return path; }
+    public Path path() {
+        return path;
+    }
 
     private void deleteOnExit() {
         try {

@@ -184,18 +184,24 @@ public final class Session implements AutoCloseable {
     }
 
     /** Whether the text is the start of a process id, with or without its kind. */
-static boolean isShort(String text) { return SHORT.matcher(text).matches(); }
+    static boolean isShort(String text) {
+        return SHORT.matcher(text).matches();
+    }
 
-/** {@code KIND:HEX} with all digits, or with the first ones as tables show them. */
+    /** {@code KIND:HEX} with all digits, or with the first ones as tables show them. */
     public ProcessId process(String text) {
-        if (!isShort(text)) { return awaited(Parse.process(text)); }
-String prefix = text.toLowerCase(Locale.ROOT);
-return only(text, id -> id.toString().startsWith(prefix) || id.hash().toHex().startsWith(prefix));
-}
+        if (!isShort(text)) {
+            return awaited(Parse.process(text));
+        }
+        String prefix = text.toLowerCase(Locale.ROOT);
+        return only(
+                text,
+                id -> id.toString().startsWith(prefix) || id.hash().toHex().startsWith(prefix));
+    }
 
-/** The one process that a short id matches. */
-ProcessId only(String text, Predicate<ProcessId> matches) {
-List<ProcessId> found = soon(() -> Optional.of(matching(matches)).filter(ids -> !ids.isEmpty()))
+    /** The one process that a short id matches. */
+    ProcessId only(String text, Predicate<ProcessId> matches) {
+        List<ProcessId> found = soon(() -> Optional.of(matching(matches)).filter(ids -> !ids.isEmpty()))
                 .orElse(List.of());
         if (found.size() == 1) {
             return found.get(0);

@@ -16,9 +16,9 @@ public final class TextFile {
     private static final int MAX_TOKEN_BYTES = 1 << 20;
 
     /** The limit for a file that has none of its own. */
-public static final int MAX_BYTES = 16 << 20;
+    public static final int MAX_BYTES = 16 << 20;
 
-private static final int HEAP_PER_JSON_VALUE = 500;
+    private static final int HEAP_PER_JSON_VALUE = 500;
     private static final char MARK = '\uFEFF';
 
     private TextFile() {}
@@ -43,20 +43,26 @@ private static final int HEAP_PER_JSON_VALUE = 500;
     }
 
     /** Also refuses a file with more JSON values than the heap can hold as a tree. */
-public static String readJson(Path file, long limit, String what) throws IOException {
- String text = read(file, limit, what);
- Optional<FileFormat> other = FileFormat.of(file).filter(format -> format != FileFormat.JSON);
- if (other.isPresent()) { throw new NoTextException(file + " is " + other.get().description(), "name " + what + " in JSON"); }
- long maxValues = Runtime.getRuntime().maxMemory() / HEAP_PER_JSON_VALUE;
- if (text.chars().filter(c -> c == ',' || c == '[' || c == '{').count() > maxValues) {
-  throw new NoTextException(file + " has more than " + maxValues + " values, the limit with this heap", "check that it is " + what + ", or raise AUTONET_HEAP");
- }
- return text;
-}
+    public static String readJson(Path file, long limit, String what) throws IOException {
+        String text = read(file, limit, what);
+        Optional<FileFormat> other = FileFormat.of(file).filter(format -> format != FileFormat.JSON);
+        if (other.isPresent()) {
+            throw new NoTextException(file + " is " + other.get().description(), "name " + what + " in JSON");
+        }
+        long maxValues = Runtime.getRuntime().maxMemory() / HEAP_PER_JSON_VALUE;
+        if (text.chars().filter(c -> c == ',' || c == '[' || c == '{').count() > maxValues) {
+            throw new NoTextException(
+                    file + " has more than " + maxValues + " values, the limit with this heap",
+                    "check that it is " + what + ", or raise AUTONET_HEAP");
+        }
+        return text;
+    }
 
-/** The one word in a file, if one is named. */
+    /** The one word in a file, if one is named. */
     public static Optional<String> token(@Nullable Path file) throws IOException {
-        return file == null ? Optional.empty() : Optional.of(read(file, MAX_TOKEN_BYTES, "a key file").strip());
+        return file == null
+                ? Optional.empty()
+                : Optional.of(read(file, MAX_TOKEN_BYTES, "a key file").strip());
     }
 
     /**
@@ -70,11 +76,15 @@ public static String readJson(Path file, long limit, String what) throws IOExcep
             throw new NoTextException(name + " is in UTF-16", "save it as UTF-8");
         }
         try {
-            String text = StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(content)).toString();
+            String text = StandardCharsets.UTF_8
+                    .newDecoder()
+                    .decode(ByteBuffer.wrap(content))
+                    .toString();
             return !text.isEmpty() && text.charAt(0) == MARK ? text.substring(1) : text;
         } catch (CharacterCodingException e) {
             throw format.filter(known -> known != FileFormat.JSON)
-                    .map(known -> new NoTextException(name + " is " + known.description(), "name a plain text file in UTF-8"))
+                    .map(known ->
+                            new NoTextException(name + " is " + known.description(), "name a plain text file in UTF-8"))
                     .orElseGet(() -> new NoTextException(name + " is not in UTF-8", "save it as UTF-8"));
         }
     }

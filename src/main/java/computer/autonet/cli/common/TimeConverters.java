@@ -13,19 +13,25 @@ public final class TimeConverters {
     /** Whole milliseconds. */
     public static final class Millis implements ITypeConverter<Long> {
         @Override
-        public Long convert(String text) { return whole(text, Duration.ofMillis(1), "milliseconds"); }
+        public Long convert(String text) {
+            return whole(text, Duration.ofMillis(1), "milliseconds");
+        }
     }
 
     /** Whole seconds. */
     public static final class Seconds implements ITypeConverter<Long> {
         @Override
-        public Long convert(String text) { return whole(text, Duration.ofSeconds(1), "seconds"); }
+        public Long convert(String text) {
+            return whole(text, Duration.ofSeconds(1), "seconds");
+        }
     }
 
     /** Whole days. */
     public static final class Days implements ITypeConverter<Long> {
         @Override
-        public Long convert(String text) { return whole(text, Duration.ofDays(1), "days"); }
+        public Long convert(String text) {
+            return whole(text, Duration.ofDays(1), "days");
+        }
     }
 
     /** Seconds, possibly with a fraction. */
@@ -42,7 +48,9 @@ public final class TimeConverters {
     }
 
     private static long whole(String text, Duration unit, String units) {
-        if (text.matches("[+-]?[0-9]{1,10}")) { return Long.parseLong(text); }
+        if (text.matches("[+-]?[0-9]{1,10}")) {
+            return Long.parseLong(text);
+        }
         long millis = millis(text, "whole number of " + units);
         if (millis % unit.toMillis() != 0) {
             throw new TypeConversionException("'" + text + "' is not a whole number of " + units);
@@ -51,7 +59,9 @@ public final class TimeConverters {
     }
 
     private static long millis(String text, String number) {
-        return Durations.parse(text).orElseThrow(() -> new TypeConversionException(
-            "'" + text + "' is neither a " + number + " nor a duration such as " + Durations.EXAMPLES)).toMillis();
+        return Durations.parse(text)
+                .orElseThrow(() -> new TypeConversionException(
+                        "'" + text + "' is neither a " + number + " nor a duration such as " + Durations.EXAMPLES))
+                .toMillis();
     }
 }

@@ -317,12 +317,12 @@ public final class ProgramReport {
             String payment =
                     message.has("Payment") ? " with " + message.get("Payment").asText() : "";
             text.add(line(
-                            number,
-                            at,
-                            "sent",
-                            tags(message) + payment + " to "
-                                    + message.path("Target").asText()
-                                    + brief(message.path("Data").asText())));
+                    number,
+                    at,
+                    "sent",
+                    tags(message) + payment + " to "
+                            + message.path("Target").asText()
+                            + brief(message.path("Data").asText())));
         }
         output.lines(text, told(new Report().with("number", number).with("at", at), reply));
     }

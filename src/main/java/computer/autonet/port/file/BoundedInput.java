@@ -19,9 +19,10 @@ public final class BoundedInput {
     public static byte[] read(Path file, long limit, String what) throws IOException {
         requireSize(file, limit, what);
         if (Files.isRegularFile(file) && Files.size(file) > 0) {
-// A known size takes half the memory.
-return Files.readAllBytes(file); }
-try (InputStream in = Files.newInputStream(file)) {
+            // A known size takes half the memory.
+            return Files.readAllBytes(file);
+        }
+        try (InputStream in = Files.newInputStream(file)) {
             return read(in, file.toString(), limit, what);
         }
     }

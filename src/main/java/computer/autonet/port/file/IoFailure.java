@@ -35,21 +35,57 @@ public record IoFailure(String cause, String remedy) {
     private enum Known {
         DISK_FULL(null, "no space left", "the disk is full", "free some space, or use another disk"),
         QUOTA(null, "quota exceeded", "your disk quota is used up", "free some space, or use another disk"),
-        READ_ONLY(null, "read-only file system", "the file system is read-only", "mount it writable, or use another path"),
-        BUSY(null, "resource busy", "it is a mount point and cannot be replaced", "mount the folder that holds it instead of the single file"),
-        FILE_LIMIT(null, "file too large", "it exceeds the system's file size limit", "raise ulimit -f, or use another file system"),
+        READ_ONLY(
+                null,
+                "read-only file system",
+                "the file system is read-only",
+                "mount it writable, or use another path"),
+        BUSY(
+                null,
+                "resource busy",
+                "it is a mount point and cannot be replaced",
+                "mount the folder that holds it instead of the single file"),
+        FILE_LIMIT(
+                null,
+                "file too large",
+                "it exceeds the system's file size limit",
+                "raise ulimit -f, or use another file system"),
         OPEN_FILES(null, "too many open files", "too many files are open", "raise ulimit -n"),
         LONG_NAME(null, "name too long", "the name is too long", "use a shorter name"),
         FOLDER(null, "is a directory", "it is a folder", "name a file"),
         DEVICE(null, "input/output error", "the device reports an I/O error", "check the disk and the system log"),
         PIPE(null, "broken pipe", "the reader has closed the pipe", "let the reader take all of the output"),
-        FORBIDDEN(null, "operation not permitted", "the operation is not permitted", "check its owner and whether it is immutable (lsattr)"),
-        DENIED(AccessDeniedException.class, "permission denied", "access is denied", "check the owner and the permissions of the file and its folder"),
+        FORBIDDEN(
+                null,
+                "operation not permitted",
+                "the operation is not permitted",
+                "check its owner and whether it is immutable (lsattr)"),
+        DENIED(
+                AccessDeniedException.class,
+                "permission denied",
+                "access is denied",
+                "check the owner and the permissions of the file and its folder"),
         MISSING(NoSuchFileException.class, "no such file", "there is no such file or folder", "correct the path"),
-        NOT_FOLDER(NotDirectoryException.class, "not a directory", "a part of the path is a file, not a folder", "correct the path"),
-        EXISTS(FileAlreadyExistsException.class, "file exists", "an existing file is in the way", "move it away, or use another path"),
-        NOT_EMPTY(DirectoryNotEmptyException.class, "directory not empty", "the folder is not empty", "name a new folder"),
-        LOOP(FileSystemLoopException.class, "levels of symbolic links", "its symbolic links form a loop", "correct the links"),
+        NOT_FOLDER(
+                NotDirectoryException.class,
+                "not a directory",
+                "a part of the path is a file, not a folder",
+                "correct the path"),
+        EXISTS(
+                FileAlreadyExistsException.class,
+                "file exists",
+                "an existing file is in the way",
+                "move it away, or use another path"),
+        NOT_EMPTY(
+                DirectoryNotEmptyException.class,
+                "directory not empty",
+                "the folder is not empty",
+                "name a new folder"),
+        LOOP(
+                FileSystemLoopException.class,
+                "levels of symbolic links",
+                "its symbolic links form a loop",
+                "correct the links"),
         TRUNCATED(EOFException.class, "unexpected end of", "it ends too early", "get a complete copy"),
         ENCODING(CharacterCodingException.class, "malformed input", "it is not in UTF-8", "save it as UTF-8");
 
@@ -68,7 +104,8 @@ public record IoFailure(String cause, String remedy) {
         static Optional<Known> of(Throwable failure) {
             String text = message(failure).toLowerCase(Locale.ROOT);
             return Arrays.stream(values())
-                    .filter(known -> (known.type != null && known.type.isInstance(failure)) || text.contains(known.systemText))
+                    .filter(known ->
+                            (known.type != null && known.type.isInstance(failure)) || text.contains(known.systemText))
                     .findFirst();
         }
     }
@@ -126,9 +163,11 @@ public record IoFailure(String cause, String remedy) {
     }
 
     /** Whether a rename failed because its target is a mounted file. */
-public static boolean isMountPoint(IOException failure) { return Known.of(failure).equals(Optional.of(Known.BUSY)); }
+    public static boolean isMountPoint(IOException failure) {
+        return Known.of(failure).equals(Optional.of(Known.BUSY));
+    }
 
-/** Removes the names of exception classes that libraries put into their messages. */
+    /** Removes the names of exception classes that libraries put into their messages. */
     public static String withoutJavaNames(String message) {
         return JAVA_NAME.matcher(message).replaceAll("").strip();
     }

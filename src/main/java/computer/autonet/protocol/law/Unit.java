@@ -1,10 +1,10 @@
 package computer.autonet.protocol.law;
 
 import computer.autonet.base.Amount;
+import computer.autonet.base.Durations;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.util.List;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** What a parameter's number counts, and how people write it. */
@@ -30,7 +30,7 @@ public enum Unit {
             new Span("m", 60_000),
             new Span("s", 1_000),
             new Span("ms", 1));
-    private static final Pattern WRITTEN_TIME = Pattern.compile("([0-9]{1,15})(d|h|m|s|ms)");
+
     private static final Pattern DECIMAL = Pattern.compile("[0-9]{1,12}(\\.[0-9]{1,6})?");
     private static final long UNITS_PER_MILLIONTH = 1_000_000_000_000L;
 
@@ -75,6 +75,22 @@ public enum Unit {
         }
     }
 
+    /**
+     * Like {@link #parse}, but refuses a share such as {@code 0.4}, which may mean 40% or 0.4% (CLI-13). For new input only:
+     * an existing genesis file keeps its meaning.
+     */
+    public long parseUnambiguous(String text) {
+        String written = text.trim();
+        if (this == SHARE && DECIMAL.matcher(written).matches()) {
+            var bare = new BigDecimal(written);
+            if (bare.signum() > 0 && bare.compareTo(BigDecimal.ONE) <= 0) {
+                throw new IllegalArgumentException("'" + text + "' is ambiguous: write " + plain(bare.movePointRight(2))
+                        + "% or " + plain(bare) + "%");
+            }
+        }
+        return parse(text);
+    }
+
     private long decimal(String written, int decimals) {
         String number = bare(written);
         if (!DECIMAL.matcher(number).matches()) {
@@ -92,16 +108,9 @@ public enum Unit {
     }
 
     private static long time(String written) {
-        Matcher matcher = WRITTEN_TIME.matcher(written);
-        if (!matcher.matches()) {
-            throw new NumberFormatException(written);
-        }
-        long unit = SPANS.stream()
-                .filter(span -> span.suffix().equals(matcher.group(2)))
-                .findFirst()
-                .orElseThrow()
-                .millis();
-        return Math.multiplyExact(Long.parseLong(matcher.group(1)), unit);
+        return Durations.parse(written)
+                .orElseThrow(() -> new NumberFormatException(written))
+                .toMillis();
     }
 
     private String example() {

@@ -6,22 +6,20 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What stands where a command shall write stays what it is: a link, a pipe or device, a folder. */
 class OutputFileTest {
     @TempDir
     Path temp;
 
-    /** As all commands do it: a file beside, then a move. */
     private static void write(Path named) throws IOException {
-        OutputFile.write(named, file -> {
-            Path beside = Files.writeString(file.resolveSibling(file.getFileName() + ".part"), "new");
-            return Files.move(beside, file, StandardCopyOption.REPLACE_EXISTING);
-        });
+        OutputFile.write(named, draft -> Files.writeString(draft, "new"));
     }
 
     @Test
@@ -61,5 +59,28 @@ class OutputFileTest {
         Path empty = Files.createDirectory(temp.resolve("empty"));
         assertThatThrownBy(() -> write(empty)).hasMessageContaining("is a folder; name a file in it");
         assertThat(empty).isDirectory();
+    }
+
+    @Test
+    void cli08AFailureLeavesTheOldFileAndNothingElse() throws IOException {
+        Path file = Files.writeString(temp.resolve("file"), "old");
+        assertThatThrownBy(() -> OutputFile.write(file, draft -> {
+                    Files.writeString(draft, "half");
+                    throw new IOException("cut");
+                }))
+                .hasMessage("cut");
+        assertThat(file).hasContent("old");
+        assertThat(temp.toFile().list()).containsExactly("file");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"rw-------", "rwxrwxr-x", "r--r-----"})
+    void cli08AReplacedFileKeepsItsMode(String mode) throws IOException {
+        Path file = Files.setPosixFilePermissions(
+                Files.createFile(temp.resolve("file")), PosixFilePermissions.fromString(mode));
+        write(file);
+        assertThat(file).hasContent("new");
+        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
+                .isEqualTo(mode);
     }
 }
