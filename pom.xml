@@ -683,6 +683,7 @@
             <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
             <!-- By default the JVM generates classes for each + of strings at its first use, which short commands pay for. -->
             <arg>-XDstringConcat=inline</arg>
+            <arg>--add-modules=jdk.incubator.vector</arg>
             <arg>${compiler.findings}</arg>
           </compilerArgs>
           <annotationProcessorPaths>
@@ -768,7 +769,7 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <version>3.6.1</version>
         <configuration>
-          <argLine>@{argLine} ${surefire.argLine}</argLine>
+          <argLine>@{argLine} --add-exports=java.base/jdk.internal.module=ALL-UNNAMED ${surefire.argLine}</argLine>
           <groups>${tests.with}</groups>
           <excludedGroups>${tests.without}</excludedGroups>
           <reportsDirectory>${tests.reports}</reportsDirectory>

@@ -353,6 +353,35 @@ class ArchitectureTest {
     static final ArchRule training = only("adapter.training", "port", "base", "ai.djl");
 
     @ArchTest
+    static final ArchRule tensor = only("adapter.tensor", "jdk.incubator.vector", "com.sun.management");
+
+    @ArchTest
+    static final ArchRule weights = only("adapter.weights", "port", "com.fasterxml.jackson", "com.google.protobuf");
+
+    @ArchTest
+    static final ArchRule model = only(
+            "adapter.model",
+            "port",
+            "base",
+            ROOT + "adapter.tensor",
+            ROOT + "adapter.weights",
+            "com.fasterxml.jackson");
+
+    @ArchTest
+    static final ArchRule kernelsArePortable = noClasses()
+            .that()
+            .resideInAnyPackage(ROOT + "adapter.tensor..", ROOT + "adapter.model..")
+            .should()
+            .accessTargetWhere(
+                    methodsOf(Math.class, name -> name.matches("exp.*|log.*|pow|cbrt|hypot|a?(sin|cos|tan).*")))
+            .orShould()
+            .accessTargetWhere(methodsOf(java.util.stream.DoubleStream.class, name -> name.matches("sum.*|average")))
+            .orShould()
+            .accessTargetWhere(DescribedPredicate.describe(
+                    "lanes are reduced", access -> access.getName().startsWith("reduceLanes")))
+            .because("their results differ between machines: use StrictMath, Kernels or Reductions");
+
+    @ArchTest
     static final ArchRule wasm = only(
             "adapter.wasm",
             "port",
@@ -433,6 +462,9 @@ class ArchitectureTest {
                             "data",
                             "work",
                             "training",
+                            "tensor",
+                            "weights",
+                            "model",
                             "wasm",
                             "llm",
                             "kubernetes",

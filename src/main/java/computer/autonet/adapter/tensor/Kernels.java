@@ -1,0 +1,23 @@
+package computer.autonet.adapter.tensor;
+
+/** The inner loops that have a SIMD form. Every implementation gives the bits of {@link ScalarKernels}. */
+interface Kernels {
+    /** The longest inner dimension of a tile, and the row stride of its left operand. */
+    int DEPTH = 192;
+
+    /** The width of a vector register in bits, or 0 for scalar code. */
+    int vectorBits();
+
+    int tileRows();
+
+    int tileColumns();
+
+    /** {@code c += a b} for one tile, where {@code b} is a panel of a {@link PackedMatrix}. */
+    void tile(int depth, float[] a, int aOffset, float[] b, float[] c, int cOffset, int cStride);
+
+    /** Replaces each value in the range, which must be at most 88, by its exponential. */
+    void exp(float[] values, int from, int to);
+
+    /** Writes GELU of {@code x} to {@code y} and its derivative to {@code slope}; if they are one array, only GELU. */
+    void gelu(float[] x, float[] y, float[] slope, int from, int to);
+}

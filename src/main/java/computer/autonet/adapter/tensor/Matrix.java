@@ -1,0 +1,69 @@
+package computer.autonet.adapter.tensor;
+
+import java.util.SplittableRandom;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A row-major matrix whose values do not change once an operator has read them. It caches its packed forms, so a
+ * frozen weight is packed for multiplication only once.
+ */
+public final class Matrix {
+    private final int rows;
+    private final int columns;
+    private final float[] values;
+    private @Nullable PackedMatrix packed;
+    private @Nullable PackedMatrix packedTranspose;
+
+    /** Wraps {@code values} without copying. */
+    public Matrix(int rows, int columns, float[] values) {
+        if (rows < 1 || columns < 1 || (long) rows * columns != values.length) {
+            throw new IllegalArgumentException(values.length + " values for shape " + rows + " x " + columns);
+        }
+        this.rows = rows;
+        this.columns = columns;
+        this.values = values;
+    }
+
+    public static Matrix zeros(int rows, int columns) {
+        return new Matrix(rows, columns, new float[Math.multiplyExact(rows, columns)]);
+    }
+
+    /** Values drawn uniformly from [-bound, bound), row by row. */
+    public static Matrix uniform(int rows, int columns, double bound, SplittableRandom random) {
+        Matrix matrix = zeros(rows, columns);
+        for (int i = 0; i < matrix.values.length; i++) {
+            matrix.values[i] = (float) ((2 * random.nextDouble() - 1) * bound);
+        }
+        return matrix;
+    }
+
+    public int rows() {
+        return rows;
+    }
+
+    public int columns() {
+        return columns;
+    }
+
+    public float[] values() {
+        return values;
+    }
+
+    MatrixView view() {
+        return new MatrixView(values, 0, rows, columns, columns, 1);
+    }
+
+    synchronized PackedMatrix packed(Kernels kernels) {
+        if (packed == null || !packed.kernels().equals(kernels)) {
+            packed = PackedMatrix.of(view(), kernels);
+        }
+        return packed;
+    }
+
+    synchronized PackedMatrix packedTranspose(Kernels kernels) {
+        if (packedTranspose == null || !packedTranspose.kernels().equals(kernels)) {
+            packedTranspose = PackedMatrix.of(view().transpose(), kernels);
+        }
+        return packedTranspose;
+    }
+}

@@ -1,0 +1,155 @@
+package computer.autonet.adapter.tensor;
+
+import static computer.autonet.adapter.tensor.ScalarKernels.B1;
+import static computer.autonet.adapter.tensor.ScalarKernels.B2;
+import static computer.autonet.adapter.tensor.ScalarKernels.B3;
+import static computer.autonet.adapter.tensor.ScalarKernels.B4;
+import static computer.autonet.adapter.tensor.ScalarKernels.B5;
+import static computer.autonet.adapter.tensor.ScalarKernels.DENSITY;
+import static computer.autonet.adapter.tensor.ScalarKernels.EXP_MIN;
+import static computer.autonet.adapter.tensor.ScalarKernels.LN2_HIGH;
+import static computer.autonet.adapter.tensor.ScalarKernels.LN2_LOW;
+import static computer.autonet.adapter.tensor.ScalarKernels.LOG2_E;
+import static computer.autonet.adapter.tensor.ScalarKernels.P;
+import static computer.autonet.adapter.tensor.ScalarKernels.ROUNDER;
+
+import jdk.incubator.vector.FloatVector;
+import jdk.incubator.vector.VectorOperators;
+import jdk.incubator.vector.VectorSpecies;
+
+/**
+ * The kernels on the Vector API. Each lane does exactly what {@link ScalarKernels} does for one element, and no
+ * operation combines lanes (KERNEL-02).
+ *
+ * <p>Vectors are never passed to or returned from a method here: where C2 does not inline one, it allocates them.
+ */
+final class VectorKernels implements Kernels {
+    private static final VectorSpecies<Float> SPECIES = FloatVector.SPECIES_PREFERRED;
+    private static final int LANES = SPECIES.length();
+    private static final int TILE_COLUMNS = 3 * LANES;
+
+    /** Values per pass of a function with several passes, so that they stay in the L1 cache. */
+    private static final int CHUNK = 1024;
+
+    @Override
+    public int vectorBits() {
+        return SPECIES.vectorBitSize();
+    }
+
+    @Override
+    public int tileRows() {
+        return 3;
+    }
+
+    @Override
+    public int tileColumns() {
+        return TILE_COLUMNS;
+    }
+
+    /** Nine accumulators: with twelve, C2 spills registers on AVX2. */
+    @Override
+    public void tile(int depth, float[] a, int aOffset, float[] b, float[] c, int cOffset, int cStride) {
+        int row1 = cOffset + cStride;
+        int row2 = row1 + cStride;
+        var c00 = FloatVector.fromArray(SPECIES, c, cOffset);
+        var c01 = FloatVector.fromArray(SPECIES, c, cOffset + LANES);
+        var c02 = FloatVector.fromArray(SPECIES, c, cOffset + 2 * LANES);
+        var c10 = FloatVector.fromArray(SPECIES, c, row1);
+        var c11 = FloatVector.fromArray(SPECIES, c, row1 + LANES);
+        var c12 = FloatVector.fromArray(SPECIES, c, row1 + 2 * LANES);
+        var c20 = FloatVector.fromArray(SPECIES, c, row2);
+        var c21 = FloatVector.fromArray(SPECIES, c, row2 + LANES);
+        var c22 = FloatVector.fromArray(SPECIES, c, row2 + 2 * LANES);
+        for (int p = 0; p < depth; p++) {
+            var b0 = FloatVector.fromArray(SPECIES, b, p * TILE_COLUMNS);
+            var b1 = FloatVector.fromArray(SPECIES, b, p * TILE_COLUMNS + LANES);
+            var b2 = FloatVector.fromArray(SPECIES, b, p * TILE_COLUMNS + 2 * LANES);
+            var a0 = FloatVector.broadcast(SPECIES, a[aOffset + p]);
+            c00 = a0.fma(b0, c00);
+            c01 = a0.fma(b1, c01);
+            c02 = a0.fma(b2, c02);
+            var a1 = FloatVector.broadcast(SPECIES, a[aOffset + DEPTH + p]);
+            c10 = a1.fma(b0, c10);
+            c11 = a1.fma(b1, c11);
+            c12 = a1.fma(b2, c12);
+            var a2 = FloatVector.broadcast(SPECIES, a[aOffset + 2 * DEPTH + p]);
+            c20 = a2.fma(b0, c20);
+            c21 = a2.fma(b1, c21);
+            c22 = a2.fma(b2, c22);
+        }
+        c00.intoArray(c, cOffset);
+        c01.intoArray(c, cOffset + LANES);
+        c02.intoArray(c, cOffset + 2 * LANES);
+        c10.intoArray(c, row1);
+        c11.intoArray(c, row1 + LANES);
+        c12.intoArray(c, row1 + 2 * LANES);
+        c20.intoArray(c, row2);
+        c21.intoArray(c, row2 + LANES);
+        c22.intoArray(c, row2 + 2 * LANES);
+    }
+
+    @Override
+    public void exp(float[] values, int from, int to) {
+        int end = from + SPECIES.loopBound(to - from);
+        expVectors(values, from, end);
+        ScalarKernels.INSTANCE.exp(values, end, to);
+    }
+
+    private static void expVectors(float[] values, int from, int to) {
+        var min = FloatVector.broadcast(SPECIES, EXP_MIN);
+        var one = FloatVector.broadcast(SPECIES, 1f);
+        for (int i = from; i < to; i += LANES) {
+            var x = FloatVector.fromArray(SPECIES, values, i);
+            x = x.blend(min, x.lt(min));
+            var rounded = x.fma(LOG2_E, ROUNDER);
+            var n = rounded.sub(ROUNDER);
+            var r = n.fma(
+                    FloatVector.broadcast(SPECIES, -LN2_LOW), n.fma(FloatVector.broadcast(SPECIES, -LN2_HIGH), x));
+            var power = rounded.reinterpretAsInts()
+                    .add(127)
+                    .lanewise(VectorOperators.LSHL, 23)
+                    .reinterpretAsFloats();
+            r.fma(1f / 720, 1f / 120)
+                    .fma(r, FloatVector.broadcast(SPECIES, 1f / 24))
+                    .fma(r, FloatVector.broadcast(SPECIES, 1f / 6))
+                    .fma(r, FloatVector.broadcast(SPECIES, 0.5f))
+                    .fma(r, one)
+                    .fma(r, one)
+                    .mul(power)
+                    .intoArray(values, i);
+        }
+    }
+
+    @Override
+    public void gelu(float[] x, float[] y, float[] slope, int from, int to) {
+        int end = from + SPECIES.loopBound(to - from);
+        for (int start = from; start < end; start += CHUNK) {
+            int stop = Math.min(end, start + CHUNK);
+            for (int i = start; i < stop; i++) {
+                y[i] = x[i] * x[i] * -0.5f;
+            }
+            expVectors(y, start, stop);
+            finishGelu(x, y, slope, start, stop);
+        }
+        ScalarKernels.INSTANCE.gelu(x, y, slope, end, to);
+    }
+
+    /** On entry {@code y} holds exp(-x²/2). */
+    private static void finishGelu(float[] x, float[] y, float[] slope, int from, int to) {
+        var one = FloatVector.broadcast(SPECIES, 1f);
+        for (int i = from; i < to; i += LANES) {
+            var value = FloatVector.fromArray(SPECIES, x, i);
+            var density = FloatVector.fromArray(SPECIES, y, i).mul(DENSITY);
+            var t = one.div(value.abs().fma(P, 1f));
+            var tail = t.fma(B5, B4)
+                    .fma(t, FloatVector.broadcast(SPECIES, B3))
+                    .fma(t, FloatVector.broadcast(SPECIES, B2))
+                    .fma(t, FloatVector.broadcast(SPECIES, B1))
+                    .mul(t)
+                    .mul(density);
+            var probability = one.sub(tail).blend(tail, value.lt(0f));
+            value.fma(density, probability).intoArray(slope, i);
+            value.mul(probability).intoArray(y, i);
+        }
+    }
+}
