@@ -1,0 +1,98 @@
+package computer.autonet.adapter.model;
+
+import computer.autonet.port.training.BlobRef;
+import computer.autonet.port.training.ExampleSchema;
+import computer.autonet.port.training.ModelFamily;
+import computer.autonet.port.training.ModelManifest;
+import computer.autonet.port.training.TrainableModel;
+import computer.autonet.port.training.TrainingException;
+import computer.autonet.port.training.TrainingException.Reason;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** What the families of class {@code cpu-2} share: manifests, their validation and the known-answer test. */
+abstract class CpuFamily implements ModelFamily {
+    private static final String PENALTY = "l2";
+    private static final int SEGMENTS = 24;
+
+    /** Builds the architecture, without yet reading {@code frozen}. */
+    abstract NeuralNetwork network(ExampleSchema schema, ModelSettings settings, FrozenWeights frozen);
+
+    abstract KnownAnswer knownAnswer();
+
+    @Override
+    public final TrainableModel open(ModelManifest manifest, Map<String, byte[]> frozen, int threads) {
+        KnownAnswer.requireOnce(this);
+        return build(manifest, frozen, threads);
+    }
+
+    final CpuModel build(ModelManifest manifest, Map<String, byte[]> blobs, int threads) {
+        requireSupported(manifest.schema());
+        var settings = new ModelSettings(manifest.settings());
+        var frozen = new FrozenWeights();
+        NeuralNetwork network = network(manifest.schema(), settings, frozen);
+        float penalty = settings.fraction(PENALTY);
+        settings.requireAllRead();
+        if (network.layout().size() != manifest.parameterCount()
+                || network.costPerExample() != manifest.costPerExample()) {
+            throw ModelSettings.invalid("manifest must declare "
+                    + network.layout().size() + " parameters and a cost of " + network.costPerExample());
+        }
+        frozen.load(blobs);
+        return new CpuModel(network, Objective.of(manifest.schema()), penalty, threads);
+    }
+
+    final void requireSupported(ExampleSchema schema) {
+        if (!supports(schema)) {
+            throw new TrainingException(
+                    Reason.RECIPE_INVALID,
+                    "model " + name() + " cannot read " + schema.input(),
+                    "use mlp for tables, cnn for images or a pretrained BERT model for text");
+        }
+    }
+
+    /** Checks a request for a family that trains from scratch. */
+    final void requireFromScratch(Request request) {
+        requireSupported(request.sample().schema());
+        if (request.pretrained().isPresent() || request.loraRank() != 0) {
+            throw new TrainingException(
+                    Reason.RECIPE_INVALID,
+                    "pretrained models and LoRA are for text, and this data has "
+                            + request.sample().schema().input(),
+                    "leave out --model and --lora, or name a text column with --text");
+        }
+    }
+
+    /**
+     * Completes a design.
+     *
+     * @param priorPrecision the L2 penalty on the total loss, so that it weighs less the more examples there are
+     */
+    final Design assemble(
+            Request request, Map<String, ?> architecture, double priorPrecision, Map<String, byte[]> frozen) {
+        Map<String, String> settings = new TreeMap<>();
+        architecture.forEach((name, value) -> settings.put(name, String.valueOf(value)));
+        ExampleSchema schema = request.sample().schema();
+        NeuralNetwork network = network(schema, new ModelSettings(settings), new FrozenWeights());
+        settings.put(PENALTY, Float.toHexString((float) Math.min(0.05, priorPrecision / request.exampleCount())));
+        Map<String, BlobRef> blobs = new TreeMap<>();
+        frozen.forEach((name, content) -> blobs.put(name, BlobRef.of(content)));
+        return new Design(
+                new ModelManifest(
+                        name(),
+                        schema,
+                        settings,
+                        blobs,
+                        request.preprocessing(),
+                        network.layout().size(),
+                        network.costPerExample()),
+                frozen);
+    }
+
+    /** Hyperparameters with which a solver sees about {@code examplesPerRound} examples, within limits on its steps. */
+    static Hyperparameters schedule(
+            int rounds, long examplesPerRound, int batch, int minSteps, int maxSteps, int learningRateMicros) {
+        int steps = (int) Math.max(minSteps, Math.min(maxSteps, examplesPerRound / batch));
+        return new Hyperparameters(rounds, steps, batch, learningRateMicros, (steps + SEGMENTS - 1) / SEGMENTS);
+    }
+}

@@ -1,0 +1,129 @@
+package computer.autonet.adapter.model;
+
+import computer.autonet.adapter.model.ParameterLayout.Slot;
+import computer.autonet.adapter.tensor.CpuOps;
+import computer.autonet.adapter.tensor.CpuTensor;
+import computer.autonet.adapter.tensor.Ops;
+import computer.autonet.adapter.weights.NamedTensor;
+import computer.autonet.port.training.EncodedExamples;
+import computer.autonet.port.training.TrainableModel;
+import computer.autonet.port.training.TrainedSegment;
+import computer.autonet.port.training.Trainer;
+import computer.autonet.port.training.TrainingPlan;
+import computer.autonet.port.training.TrainingPoint;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+
+/**
+ * Trains and evaluates a network on the {@code cpu-2} kernels (KERNEL-05, KERNEL-06).
+ *
+ * @param penalty the coefficient of the L2 penalty
+ */
+record CpuModel(NeuralNetwork network, Objective objective, float penalty, int threads) implements TrainableModel {
+    private interface OutputVisitor {
+        void visit(int index, float[] output, float loss);
+    }
+
+    @Override
+    public List<TensorShape> tensors() {
+        return network.layout().shapes();
+    }
+
+    @Override
+    public float[] initial(long seed) {
+        return network.layout().initial(seed);
+    }
+
+    @Override
+    public TrainedSegment advance(TrainingPlan plan, TrainingPoint from, EncodedExamples examples) {
+        var sampler = new BatchSampler(plan.seed(), examples.count());
+        float[] losses = new float[plan.nextPoint(from.step()) - from.step()];
+        TrainingPoint point = from.copy();
+        for (int i = 0; i < losses.length; i++) {
+            float[] gradient = penaltyGradient(point.parameters());
+            double loss = 0;
+            for (int[] part : network.microBatches(examples, sampler.batch(point.step(), plan.batch()))) {
+                loss += addGradient(
+                        new CpuOps(threads), point.parameters(), examples, part, 1f / plan.batch(), gradient);
+            }
+            // Processors differ in the bits of a NaN that they compute.
+            losses[i] = Double.isNaN(loss) ? Float.NaN : (float) (loss / plan.batch());
+            point = ClippedAdam.step(plan, point, gradient);
+        }
+        return new TrainedSegment(point, losses);
+    }
+
+    private float[] penaltyGradient(float[] parameters) {
+        float[] gradient = new float[parameters.length];
+        for (Slot slot : network.layout().slots()) {
+            int end = slot.offset() + (slot.penalized() ? slot.size() : 0);
+            for (int i = slot.offset(); i < end; i++) {
+                gradient[i] = penalty * parameters[i];
+            }
+        }
+        return gradient;
+    }
+
+    /** Adds {@code share} times the gradient of these examples' total loss to {@code sum}, and returns that loss. */
+    <T> double addGradient(
+            Ops<T> ops, float[] parameters, EncodedExamples examples, int[] indices, float share, float[] sum) {
+        Function<String, T> weights = network.layout().bind(slot -> ops.parameter(slot.read(parameters)));
+        T losses = objective.losses(ops, network.forward(ops, weights, examples, indices), examples, indices);
+        float[] shares = new float[indices.length];
+        Arrays.fill(shares, share);
+        ops.backward(losses, shares);
+        for (Slot slot : network.layout().slots()) {
+            float[] gradient = ops.gradient(weights.apply(slot.name()));
+            for (int i = 0; i < gradient.length; i++) {
+                sum[slot.offset() + i] += gradient[i];
+            }
+        }
+        double total = 0;
+        for (float loss : ops.values(losses)) {
+            total += loss;
+        }
+        return total;
+    }
+
+    @Override
+    public Trainer.Measured evaluate(float[] parameters, EncodedExamples examples) {
+        double[] losses = new double[examples.count()];
+        int[] outcomes = new int[examples.count()];
+        infer(parameters, examples, (index, output, loss) -> {
+            losses[index] = loss < objective.maxLoss() ? loss : objective.maxLoss();
+            outcomes[index] = objective.outcome(output);
+        });
+        return objective.summarize(losses, outcomes, examples);
+    }
+
+    @Override
+    public float[][] predict(float[] parameters, EncodedExamples inputs) {
+        float[][] predictions = new float[inputs.count()][];
+        infer(parameters, inputs, (index, output, loss) -> predictions[index] = objective.prediction(output));
+        return predictions;
+    }
+
+    private void infer(float[] parameters, EncodedExamples examples, OutputVisitor visitor) {
+        var ops = new CpuOps(threads);
+        Function<String, CpuTensor> weights = network.layout().bind(slot -> ops.constant(slot.read(parameters)));
+        int width = objective.outputs();
+        for (int[] part : network.microBatches(
+                examples, IntStream.range(0, examples.count()).toArray())) {
+            CpuTensor outputs = network.forward(ops, weights, examples, part);
+            float[] losses = ops.values(objective.losses(ops, outputs, examples, part));
+            for (int i = 0; i < part.length; i++) {
+                visitor.visit(part[i], Arrays.copyOfRange(ops.values(outputs), i * width, (i + 1) * width), losses[i]);
+            }
+        }
+    }
+
+    @Override
+    public Optional<byte[]> toOnnx(float[] parameters) {
+        return network.toOnnx(network.layout()
+                .bind(slot -> new NamedTensor(
+                        slot.name(), slot.shape(), slot.read(parameters).values())));
+    }
+}

@@ -1,0 +1,102 @@
+package computer.autonet.adapter.model;
+
+import computer.autonet.adapter.tensor.Matrix;
+import computer.autonet.adapter.tensor.Ops;
+import computer.autonet.adapter.weights.NamedTensor;
+import computer.autonet.adapter.weights.OnnxWriter;
+import computer.autonet.port.training.EncodedExamples;
+import computer.autonet.port.training.ExampleSchema;
+import computer.autonet.port.training.TrainingException;
+import computer.autonet.port.training.TrainingException.Reason;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+
+/**
+ * A multilayer perceptron beside a linear model (KERNEL-07). The L2 penalty spares the linear part, so with few
+ * examples the network falls back to linear or logistic regression.
+ */
+final class MlpNetwork implements NeuralNetwork {
+    private static final int MICRO_BATCH = 128;
+    private static final int MAX_INPUTS = 1 << 16;
+
+    private final ExampleSchema.Features features;
+    private final int inputs;
+    private final int layers;
+    private final int outputs;
+    private final ParameterLayout layout = new ParameterLayout();
+
+    MlpNetwork(ExampleSchema.Features features, int layers, int width, int outputs) {
+        this.features = features;
+        this.inputs = features.categories().stream().reduce(features.numeric(), Integer::sum);
+        this.layers = layers;
+        this.outputs = outputs;
+        if (inputs > MAX_INPUTS) {
+            throw new TrainingException(
+                    Reason.RECIPE_INVALID,
+                    "the table has " + inputs + " inputs after one-hot encoding, and the limit is " + MAX_INPUTS,
+                    "leave out columns with many categories");
+        }
+        for (int i = 0; i < layers; i++) {
+            layout.addLayer("hidden." + i, 1, width, i == 0 ? inputs : width);
+        }
+        layout.addLayer("head", 0.1, outputs, width);
+        layout.addUnpenalized("skip.weight", 0, outputs, inputs);
+    }
+
+    @Override
+    public ParameterLayout layout() {
+        return layout;
+    }
+
+    @Override
+    public long costPerExample() {
+        return layout.size();
+    }
+
+    @Override
+    public List<int[]> microBatches(EncodedExamples examples, int[] indices) {
+        return NeuralNetwork.split(indices, index -> 1, MICRO_BATCH);
+    }
+
+    @Override
+    public <T> T forward(Ops<T> ops, Function<String, T> parameters, EncodedExamples examples, int[] indices) {
+        T input = ops.constant(encode(examples, indices));
+        T x = input;
+        for (int i = 0; i < layers; i++) {
+            x = ops.relu(NeuralNetwork.linear(ops, parameters, "hidden." + i, x));
+        }
+        return ops.add(
+                NeuralNetwork.linear(ops, parameters, "head", x),
+                ops.linear(input, parameters.apply("skip.weight"), null),
+                1);
+    }
+
+    /** The numeric features, then each categorical column one-hot. */
+    private Matrix encode(EncodedExamples examples, int[] indices) {
+        Matrix rows = Matrix.zeros(indices.length, inputs);
+        int position = 0;
+        for (int index : indices) {
+            for (int feature = 0; feature < features.numeric(); feature++) {
+                rows.values()[position++] = examples.numeric(index, feature);
+            }
+            for (int column = 0; column < features.categories().size(); column++) {
+                rows.values()[position + examples.category(index, column)] = 1;
+                position += features.categories().get(column);
+            }
+        }
+        return rows;
+    }
+
+    @Override
+    public Optional<byte[]> toOnnx(Function<String, NamedTensor> parameters) {
+        var graph = new OnnxWriter(inputs);
+        for (int i = 0; i < layers; i++) {
+            graph.linear(parameters.apply("hidden." + i + ".weight"), parameters.apply("hidden." + i + ".bias"))
+                    .node("Relu");
+        }
+        return Optional.of(graph.linear(parameters.apply("head.weight"), parameters.apply("head.bias"))
+                .skipConnection(parameters.apply("skip.weight"))
+                .finish(outputs));
+    }
+}
