@@ -42,6 +42,7 @@
     <pytorch.platform>linux-x86_64</pytorch.platform>
     <rocksdb.version>10.10.1.1</rocksdb.version>
     <jackson.version>2.21.8</jackson.version>
+    <commons-csv.version>1.14.1</commons-csv.version>
     <netty.version>4.1.140.Final</netty.version>
     <micrometer.version>1.15.5</micrometer.version>
     <picocli.version>4.7.7</picocli.version>
@@ -324,6 +325,11 @@
       <version>${djl.version}</version>
     </dependency>
     <dependency>
+      <groupId>ai.djl.huggingface</groupId>
+      <artifactId>tokenizers</artifactId>
+      <version>${djl.version}</version>
+    </dependency>
+    <dependency>
       <groupId>ai.djl.pytorch</groupId>
       <artifactId>pytorch-engine</artifactId>
       <version>${djl.version}</version>
@@ -393,6 +399,11 @@
     <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.commons</groupId>
+      <artifactId>commons-csv</artifactId>
+      <version>${commons-csv.version}</version>
     </dependency>
     <dependency>
       <groupId>org.slf4j</groupId>
