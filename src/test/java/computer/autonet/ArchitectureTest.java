@@ -344,7 +344,20 @@ class ArchitectureTest {
     static final ArchRule blob = only("adapter.blob", "port", "base", DISK, "com.github.luben.zstd");
 
     @ArchTest
-    static final ArchRule data = only("adapter.data", "port", "base", DISK);
+    static final ArchRule data = only(
+            "adapter.data",
+            "port",
+            "base",
+            DISK,
+            ROOT + "protocol.learning",
+            ROOT + "protocol.project",
+            ROOT + "adapter.model",
+            ROOT + "adapter.training",
+            ROOT + "adapter.weights",
+            "ai.djl",
+            "com.fasterxml.jackson",
+            "javax.imageio",
+            "org.apache.commons.csv");
 
     @ArchTest
     static final ArchRule work = only("adapter.work", "port", "base", DISK);
@@ -497,7 +510,7 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule djlStaysInItsAdapter = noClasses()
             .that()
-            .resideOutsideOfPackage(ROOT + "adapter.training..")
+            .resideOutsideOfPackages(ROOT + "adapter.training..", ROOT + "adapter.data.text..")
             .should()
             .dependOnClassesThat()
             .resideInAPackage("ai.djl..");

@@ -23,6 +23,8 @@ import computer.autonet.app.command.ResurrectCommand;
 import computer.autonet.app.command.SoakCommand;
 import computer.autonet.app.command.TestCommand;
 import computer.autonet.app.command.WorkerCommand;
+import computer.autonet.app.data.DataCommand;
+import computer.autonet.app.data.PredictCommand;
 import computer.autonet.app.demo.DemoCommand;
 import computer.autonet.app.settings.UserError;
 import computer.autonet.base.TerminalText;
@@ -120,6 +122,8 @@ public final class Main implements Runnable {
     private static Map<String, Supplier<Object>> commands() {
         Map<String, Supplier<Object>> commands = new LinkedHashMap<>();
         commands.put("demo", DemoCommand::new);
+        commands.put("predict", PredictCommand::new);
+        commands.put("data", DataCommand::new);
         commands.put("test", TestCommand::new);
         commands.put("soak", SoakCommand::new);
         commands.put("bench", BenchCommand::new);

@@ -7,6 +7,7 @@ import computer.autonet.port.training.TrainingException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.Set;
@@ -32,6 +33,16 @@ public final class DataSets {
             case "fashion" -> fashion();
             default -> IdxFolder.read(Path.of(name));
         };
+    }
+
+    /** Whether a path is a folder of IDX files, or names a built-in set and no file. */
+    public static boolean isIdx(Path path) {
+        return Files.exists(path) ? IdxFolder.isOne(path) : INSIDE.contains(path.toString());
+    }
+
+    /** The set at a path for which {@link #isIdx} holds. A folder takes precedence over a built-in set of the same name. */
+    public static DataSet at(Path path) {
+        return Files.exists(path) ? IdxFolder.read(path) : named(path.toString());
     }
 
     /** A name that no other images have: that of a set inside the program, or that of a folder with a hash of what it holds. */

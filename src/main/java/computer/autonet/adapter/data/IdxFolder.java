@@ -2,6 +2,7 @@ package computer.autonet.adapter.data;
 
 import computer.autonet.adapter.data.DataException.Reason;
 import computer.autonet.port.training.GreyImages;
+import computer.autonet.port.training.ModelSpec;
 import computer.autonet.port.training.TrainingException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -9,6 +10,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 
 /**
@@ -18,10 +20,15 @@ import java.util.zip.GZIPInputStream;
 final class IdxFolder {
     private static final int IMAGES_MAGIC = 0x803;
     private static final int LABELS_MAGIC = 0x801;
-    /** The largest image file that {@link GreyImages} could hold, so that a hostile archive cannot fill the memory. */
-    private static final int MOST_BYTES = 256 << 20;
 
     private IdxFolder() {}
+
+    static boolean isOne(Path folder) {
+        return Stream.of("train", "t10k")
+                .flatMap(part -> Stream.of(part + "-images-idx3-ubyte", part + "-images-idx3-ubyte.gz"))
+                .map(folder::resolve)
+                .anyMatch(Files::exists);
+    }
 
     static DataSet read(Path folder) {
         if (!Files.isDirectory(folder)) {
@@ -98,19 +105,42 @@ final class IdxFolder {
         }
         try (InputStream stored = Files.newInputStream(isPlain ? plain : packed);
                 InputStream in = isPlain ? stored : new GZIPInputStream(stored)) {
-            byte[] bytes = in.readNBytes(MOST_BYTES);
-            if (bytes.length == MOST_BYTES) {
-                throw malformed(folder, name + " is larger than " + MOST_BYTES + " bytes");
-            }
+            byte[] bytes = in.readNBytes(4 * (1 + dimensions));
             ByteBuffer buffer = ByteBuffer.wrap(bytes);
             if (bytes.length < 4 * (1 + dimensions) || buffer.getInt() != magic) {
                 throw malformed(folder, name + " is no IDX file of unsigned bytes in " + dimensions + " dimensions");
             }
-            return buffer;
+            int size = declaredSize(folder.resolve(name), buffer);
+            byte[] body = in.readNBytes(size);
+            if (in.read() >= 0) {
+                throw malformed(folder, name + " is longer than its header says");
+            }
+            return ByteBuffer.allocate(bytes.length + body.length)
+                    .put(bytes)
+                    .put(body)
+                    .position(4);
         } catch (IOException e) {
             throw new DataException(
                     Reason.DATASET_MALFORMED, name + " cannot be read: " + e.getMessage(), "fetch it again", e);
         }
+    }
+
+    /** The size of the body, checked against the limits before any of it is read (DATA-06). */
+    private static int declaredSize(Path file, ByteBuffer dimensions) {
+        int count = dimensions.getInt();
+        boolean images = dimensions.hasRemaining();
+        int rows = images ? dimensions.getInt() : 1;
+        int cols = images ? dimensions.getInt() : 1;
+        if (Math.min(rows, cols) < 1
+                || Math.max(rows, cols) > ModelSpec.MAX_SIDE
+                || count < 1
+                || count > GreyImages.most(rows, cols)) {
+            throw DataException.malformed(
+                    file + " declares " + Integer.toUnsignedString(count)
+                            + (images ? " images of " + rows + "x" + cols : " labels"),
+                    "give 1 to 65,536 images of at most 64x64 pixels, and at most 64 MiB");
+        }
+        return count * rows * cols;
     }
 
     private static DataException malformed(Path folder, String problem) {

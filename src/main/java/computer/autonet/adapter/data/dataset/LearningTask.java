@@ -1,0 +1,14 @@
+package computer.autonet.adapter.data.dataset;
+
+import java.util.Locale;
+
+/** What a model predicts. */
+public enum LearningTask {
+    CLASSIFICATION,
+    REGRESSION;
+
+    @Override
+    public String toString() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+}

@@ -1,0 +1,147 @@
+package computer.autonet.adapter.data.dataset;
+
+import computer.autonet.adapter.data.DataException;
+import computer.autonet.adapter.data.DataException.Reason;
+import computer.autonet.adapter.data.ScratchFolder;
+import computer.autonet.adapter.data.dataset.Preprocessing.ClassTarget;
+import computer.autonet.adapter.data.dataset.Preprocessing.ImageInput;
+import computer.autonet.adapter.data.dataset.Preprocessing.TextInput;
+import computer.autonet.adapter.data.hub.ModelHub;
+import computer.autonet.adapter.data.hub.PretrainedModel;
+import computer.autonet.adapter.data.table.Cells;
+import computer.autonet.adapter.data.table.TableFile;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/** Tells tables from images, and opens either with a new or an existing preprocessing. */
+final class SourceOpener {
+    private static final int DEFAULT_MAX_TOKENS = 128;
+
+    /** Why data is opened for an existing model. */
+    enum Purpose {
+        TRAINING,
+        TESTING,
+        PREDICTION
+    }
+
+    private final ScratchFolder scratch;
+    private final ReadOptions options;
+    private final Consumer<String> progress;
+
+    SourceOpener(ScratchFolder scratch, ReadOptions options, Consumer<String> progress) {
+        this.scratch = scratch;
+        this.options = options;
+        this.progress = progress;
+    }
+
+    DataSummary inspect(Path path) {
+        DataPath data = DataPath.of(path, scratch);
+        if (data.hasImages()) {
+            DataAnalysis images = inferImages(data.file());
+            var counter = new ProgressCounter("checking " + path, progress);
+            images.source.forEach(image -> counter.increment());
+            return images.summary();
+        }
+        return new SchemaInference(openTable(data), options, progress).summary();
+    }
+
+    DataAnalysis infer(Path path, Supplier<Path> pretrained) {
+        DataPath data = DataPath.of(path, scratch);
+        if (data.hasImages()) {
+            return inferImages(data.file());
+        }
+        TableFile table = openTable(data);
+        refuseIf(
+                options.label().isEmpty(),
+                "no column of " + data.name() + " is named as the one to predict",
+                "give --label with one of " + Cells.list(table.columns()));
+        var inference = new SchemaInference(table, options, progress);
+        Map<String, byte[]> files = new HashMap<>();
+        Preprocessing.InputEncoding input;
+        if (options.text().isPresent()) {
+            var model = new PretrainedModel(pretrained.get());
+            files.put(ModelHub.TOKENIZER, model.tokenizer());
+            int maxTokens = options.maxTokens().orElse(Math.min(DEFAULT_MAX_TOKENS, model.maxTokens()));
+            refuseIf(
+                    maxTokens > model.maxTokens(),
+                    "the model reads at most " + model.maxTokens() + " tokens",
+                    "lower --max-tokens");
+            input = new TextInput(Cells.columnKey(options.text().get()), model.vocabulary(), maxTokens);
+        } else {
+            input = inference.features();
+        }
+        files.put(
+                Preprocessing.FILE, new Preprocessing(input, inference.target().orElseThrow()).toBytes());
+        return new DataAnalysis(
+                path, new TableSource(inference.profile(), files, options, true), files, inference.summary());
+    }
+
+    private TableFile openTable(DataPath data) {
+        refuseIf(options.imageSize().isPresent(), data.name() + " is a table", "leave out --image-size");
+        return TableFile.open(data.file(), data.name(), options.columns());
+    }
+
+    private DataAnalysis inferImages(Path path) {
+        ImageCollection images = ImageCollection.training(path);
+        refuseIf(
+                !options.columns().isEmpty()
+                        || options.decimal().isPresent()
+                        || options.task().equals(Optional.of(LearningTask.REGRESSION)),
+                path + " holds images, which have classes and no columns",
+                "leave out --label, --text, --ignore, --categorical, --decimal and --task");
+        ClassTarget target = ClassTarget.of("class", images.classes(), path.toString());
+        var input = new ImageInput(images.grid(options.imageSize()));
+        return new DataAnalysis(
+                path,
+                images.scaledTo(input.size()),
+                Map.of(Preprocessing.FILE, new Preprocessing(input, target).toBytes()),
+                new DataSummary(
+                        images.summary() + ", read as " + input.schema(),
+                        List.of(DataSummary.classes("class", target.labels()))));
+    }
+
+    DataAnalysis open(Path path, Map<String, byte[]> files, Purpose purpose) {
+        DataPath data = DataPath.of(path, scratch);
+        Preprocessing.InputEncoding input = Preprocessing.from(files).input();
+        if (input instanceof ImageInput image) {
+            if (!data.hasImages()) {
+                throw mismatch(data.name() + " is not an image", "PNG or JPEG images, or a folder of IDX files");
+            }
+            ImageCollection images = purpose == Purpose.TRAINING
+                    ? ImageCollection.training(data.file())
+                    : ImageCollection.forTesting(data.file());
+            return new DataAnalysis(
+                    path, images.scaledTo(image.size()), files, new DataSummary(images.summary(), List.of()));
+        }
+        if (data.hasImages()) {
+            throw mismatch(data.name() + " is not a table", "a table with the columns " + Cells.list(input.columns()));
+        }
+        TableSource table =
+                TableSource.open(data.file(), data.name(), files, options, purpose != Purpose.PREDICTION, progress);
+        table.unknownCategories().forEach(progress);
+        return new DataAnalysis(path, table, files, new DataSummary(table.summary(), List.of()));
+    }
+
+    /** The named test data, or else the test part of a training folder. */
+    Optional<ExampleSource> test(DataAnalysis training, Optional<Path> named) {
+        if (named.isEmpty() && training.preprocessing().input() instanceof ImageInput image) {
+            return ImageCollection.test(training.path).map(images -> images.scaledTo(image.size()));
+        }
+        return named.map(path -> open(path, training.files(), Purpose.TESTING).source);
+    }
+
+    private static DataException mismatch(String problem, String expected) {
+        return new DataException(Reason.DATA_MISMATCH, problem, "the model reads " + expected);
+    }
+
+    private static void refuseIf(boolean wrong, String problem, String remedy) {
+        if (wrong) {
+            throw new DataException(Reason.OPTIONS_INVALID, problem, remedy);
+        }
+    }
+}

@@ -1,0 +1,57 @@
+package computer.autonet.app.data;
+
+import computer.autonet.adapter.data.folder.ModelFolder;
+import computer.autonet.cli.common.OutputOptions;
+import computer.autonet.cli.common.Report;
+import computer.autonet.cli.training.PredictionOptions;
+import computer.autonet.cli.training.Predictor;
+import computer.autonet.port.training.SavedModel;
+import computer.autonet.port.training.TrainableModel;
+import java.nio.file.Path;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+
+/** {@code autonet predict}: runs a saved model on this machine. */
+@Command(
+        name = "predict",
+        mixinStandardHelpOptions = true,
+        description = "Run a trained model on new data, without a node.",
+        footer = {
+            "Example: autonet predict model new.csv",
+            "         autonet predict photos-model photos/ --out predictions.csv"
+        })
+public final class PredictCommand implements Callable<Integer> {
+    /** A batch is too small to keep more threads busy. */
+    private static final int MAX_THREADS = 8;
+
+    @Mixin
+    OutputOptions output = new OutputOptions();
+
+    @Mixin
+    PredictionOptions prediction = new PredictionOptions();
+
+    @Parameters(index = "0", paramLabel = "MODEL", description = "The folder that train wrote.")
+    Path folder = Path.of("");
+
+    @Parameters(
+            index = "1",
+            paramLabel = "INPUT",
+            description = "A table with the model's columns, an image, a folder of images, or - for standard input.")
+    Path input = Path.of("");
+
+    @Override
+    public Integer call() {
+        SavedModel saved = ModelFolder.read(folder);
+        TrainableModel model =
+                saved.open(Math.min(MAX_THREADS, Runtime.getRuntime().availableProcessors()));
+        float[] parameters = saved.parameters().toArray();
+        prediction.run(
+                new Predictor(saved.manifest(), saved.preprocessing(), inputs -> model.predict(parameters, inputs)),
+                input,
+                new Report().with("model", saved.id()).with("shape", saved.manifest()),
+                output);
+        return 0;
+    }
+}

@@ -1,0 +1,91 @@
+package computer.autonet.app.data;
+
+import computer.autonet.adapter.data.DataException;
+import computer.autonet.adapter.data.DataException.Reason;
+import computer.autonet.adapter.data.dataset.LearningTask;
+import computer.autonet.adapter.data.dataset.ReadOptions;
+import computer.autonet.adapter.data.image.PixelGrid;
+import computer.autonet.adapter.data.table.DecimalMark;
+import computer.autonet.adapter.data.text.TextTokenizer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** The flags that say how training data is read. */
+public final class ReadingFlags {
+    @Option(names = "--label", paramLabel = "COLUMN", description = "The column of a table to predict.")
+    @Nullable
+    String label;
+
+    @Option(
+            names = "--text",
+            paramLabel = "COLUMN",
+            description = "Learn from this column of free text, and from no other.")
+    @Nullable
+    String text;
+
+    @Option(
+            names = "--task",
+            paramLabel = "TASK",
+            description = "Either classification or regression. Default: inferred from the label's values.")
+    @Nullable
+    LearningTask task;
+
+    @Option(names = "--ignore", paramLabel = "COLUMN", split = ",", description = "Columns to leave out.")
+    List<String> ignored = new ArrayList<>();
+
+    @Option(
+            names = "--categorical",
+            paramLabel = "COLUMN",
+            split = ",",
+            description = "Columns to read as categories, such as postal codes.")
+    List<String> categorical = new ArrayList<>();
+
+    @Option(
+            names = "--decimal",
+            paramLabel = "MARK",
+            description = "The decimal mark: point or comma. Default: inferred from the numbers.")
+    @Nullable
+    DecimalMark decimal;
+
+    @Option(
+            names = "--image-size",
+            paramLabel = "PIXELS",
+            description =
+                    "The side to which images are scaled, from 8 to 256. Default: 32, or less if all are smaller.")
+    @Nullable
+    Integer imageSize;
+
+    @Option(
+            names = "--max-tokens",
+            paramLabel = "N",
+            description = "Truncate each text to this many tokens, from 8 to 512. Default: 128.")
+    @Nullable
+    Integer maxTokens;
+
+    public ReadOptions options() {
+        if (maxTokens != null && text == null) {
+            throw new DataException(
+                    Reason.OPTIONS_INVALID, "--max-tokens has no effect without --text", "name the text column");
+        }
+        return new ReadOptions(
+                Optional.ofNullable(label),
+                Optional.ofNullable(text),
+                Optional.ofNullable(task),
+                List.copyOf(ignored),
+                List.copyOf(categorical),
+                Optional.ofNullable(decimal),
+                inRange("--image-size", imageSize, PixelGrid.MIN_TRAINING_SIDE, PixelGrid.MAX_SIDE),
+                inRange("--max-tokens", maxTokens, TextTokenizer.MIN_TOKENS, TextTokenizer.MAX_TOKENS));
+    }
+
+    private static Optional<Integer> inRange(String flag, @Nullable Integer value, int min, int max) {
+        if (value != null && (value < min || value > max)) {
+            throw new DataException(
+                    Reason.OPTIONS_INVALID, flag + " " + value + " is out of range", "give " + min + " to " + max);
+        }
+        return Optional.ofNullable(value);
+    }
+}

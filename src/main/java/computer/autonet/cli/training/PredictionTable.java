@@ -1,0 +1,92 @@
+package computer.autonet.cli.training;
+
+import computer.autonet.cli.common.Report;
+import computer.autonet.port.training.ExampleSchema;
+import computer.autonet.port.training.Metric;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/** Turns a model's outputs into result rows, and scores them against the labels that the input has. */
+final class PredictionTable {
+    /** A spreadsheet would run such a class name as a formula. */
+    private static final Pattern FORMULA = Pattern.compile("(?s)\\s*[=+@-].*[(|!].*");
+
+    private final List<String> labels;
+    private final String originColumn;
+    private long count;
+    private long labelled;
+    private long right;
+    private double squaredError;
+
+    /** Takes the class names, which are empty for regression. */
+    PredictionTable(ExampleSchema schema, List<String> labels) {
+        this.labels = labels;
+        this.originColumn = schema.input() instanceof ExampleSchema.Pixels ? "file" : "line";
+    }
+
+    static int mostProbable(float[] probabilities) {
+        int best = 0;
+        for (int i = 1; i < probabilities.length; i++) {
+            best = probabilities[i] > probabilities[best] ? i : best;
+        }
+        return best;
+    }
+
+    /** Scores the next prediction and returns its cells by column. Every row has the same columns. */
+    Map<String, Object> add(String origin, String truth, float[] output) {
+        Map<String, Object> row = new LinkedHashMap<>();
+        row.put("input", count++);
+        row.put(originColumn, originColumn.equals("line") ? Long.valueOf(origin) : origin);
+        if (labels.isEmpty()) {
+            row.put("value", output[0]);
+            row.put("truth", truth.isEmpty() ? "" : Float.valueOf(truth));
+            labelled += truth.isEmpty() ? 0 : 1;
+            squaredError += truth.isEmpty() ? 0 : Math.pow(Double.parseDouble(truth) - output[0], 2);
+        } else {
+            int best = mostProbable(output);
+            // A folder of new images need not be named after a class.
+            String known = originColumn.equals("file") && !labels.contains(truth) ? "" : truth;
+            row.put("class", labels.get(best));
+            row.put("probability", String.format(Locale.ROOT, "%.4f", output[best]));
+            row.put("truth", known);
+            labelled += known.isEmpty() ? 0 : 1;
+            right += labels.get(best).equals(known) ? 1 : 0;
+        }
+        return row;
+    }
+
+    long count() {
+        return count;
+    }
+
+    /** Adds the number of inputs and, if any had a label, the metric. */
+    void summarize(Report report, boolean json) {
+        report.with("inputs", count);
+        if (json && !labels.isEmpty()) {
+            report.with("labels", (Object) labels);
+        }
+        if (labelled > 0) {
+            Metric metric = labels.isEmpty() ? Metric.RMSE : Metric.ACCURACY;
+            double value = labels.isEmpty() ? Math.sqrt(squaredError / labelled) : (double) right / labelled;
+            report.with("right", Optional.of(right + " of " + labelled).filter(text -> !labels.isEmpty()));
+            report.with(metric.label(), json ? (Object) value : metric.format(value));
+        }
+    }
+
+    /** One line of RFC 4180 CSV. */
+    static String csvLine(Collection<?> cells) {
+        return cells.stream()
+                .map(Object::toString)
+                .map(cell -> FORMULA.matcher(cell).matches() ? "'" + cell : cell)
+                .map(cell -> cell.chars().anyMatch(c -> c == ',' || c == '"' || c < ' ')
+                        ? '"' + cell.replace("\"", "\"\"") + '"'
+                        : cell)
+                .collect(Collectors.joining(",", "", "\n"));
+    }
+}

@@ -1,0 +1,28 @@
+package computer.autonet.port.training;
+
+import java.util.List;
+
+/**
+ * Inputs to predict, in the order of their file.
+ *
+ * @param origins the line of each row, or the path of each image
+ * @param truths the class name or number that the file gives for each input; empty where it gives none
+ */
+public record InputBatch(EncodedExamples inputs, List<String> origins, List<String> truths) {
+    /** The most inputs in one inference request (GATE-11). */
+    public static final int MAX_INPUTS = 1_024;
+
+    /** The most tokens in one inference request, which shares a node's training thread (GATE-11). */
+    public static final int MAX_TOKENS = 4_096;
+
+    /** Pixels travel as floats, so this is half of a gRPC message. */
+    private static final int MAX_ENCODED_BYTES = 1 << 20;
+
+    /** How many inputs of this shape always fit in one inference request. */
+    public static int capacity(ExampleSchema.Input shape) {
+        int fitting = shape instanceof ExampleSchema.Tokens tokens
+                ? MAX_TOKENS / tokens.maxLength()
+                : MAX_ENCODED_BYTES / shape.maxBytes();
+        return Math.max(1, Math.min(MAX_INPUTS, fitting));
+    }
+}

@@ -1,0 +1,43 @@
+package computer.autonet.port.training;
+
+import computer.autonet.protocol.learning.Parameters;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.ServiceLoader;
+import java.util.function.Consumer;
+
+/** The file formats that client commands need: users' inputs for a model, and weights for other programs. */
+public interface ModelFiles {
+    /**
+     * A file or folder of inputs; {@code -} is standard input.
+     *
+     * @param text the text column, if it is not named as in the training data
+     * @param decimalComma the decimal mark, if it is not to be inferred
+     */
+    record InputFile(Path path, Optional<String> text, Optional<Boolean> decimalComma) {}
+
+    /** The class names of a model; empty for regression. Throws if the preprocessing files do not match the manifest. */
+    List<String> labels(ModelManifest manifest, Map<String, byte[]> preprocessing);
+
+    /** Streams inputs, encoded as the model's training data was, in batches of {@link InputBatch#capacity}. */
+    void readInputs(
+            InputFile file, Map<String, byte[]> preprocessing, Consumer<String> progress, Consumer<InputBatch> batches);
+
+    /** Streams inputs for a built-in network: rows of numbers as they are, or images as grey values from 0 to 1. */
+    void readPixels(Path path, ModelSpec model, Consumer<float[]> rows);
+
+    /** The trainable tensors in the safetensors format. */
+    byte[] safetensors(SavedModel model);
+
+    /** Some or all layers of a built-in network in the safetensors format. */
+    byte[] safetensors(ModelSpec model, List<ModelSpec.Layer> layers, Parameters parameters);
+
+    /** The implementation on the class path, loaded on demand like the {@link ModelFamily model families} that it uses. */
+    static ModelFiles installed() {
+        return ServiceLoader.load(ModelFiles.class, ModelFiles.class.getClassLoader())
+                .findFirst()
+                .orElseThrow();
+    }
+}

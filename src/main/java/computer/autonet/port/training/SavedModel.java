@@ -1,0 +1,18 @@
+package computer.autonet.port.training;
+
+import computer.autonet.base.BlobId;
+import computer.autonet.protocol.learning.Parameters;
+import java.util.Map;
+
+/** A trained model with everything needed to run it: the contents of its manifest's blobs, by name, and its parameters. */
+public record SavedModel(
+        ModelManifest manifest, Map<String, byte[]> frozen, Map<String, byte[]> preprocessing, Parameters parameters) {
+    /** The hash under which the network published the parameters. */
+    public BlobId id() {
+        return BlobId.of(parameters.encode());
+    }
+
+    public TrainableModel open(int threads) {
+        return ModelFamily.named(manifest.family()).open(manifest, frozen, threads);
+    }
+}
