@@ -9,12 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.concurrent.Callable;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -112,23 +107,20 @@ class HelpTest {
     /** The page is for readers without the program; it shows what the program prints. */
     @Test
     void helpInTheDocumentationIsWhatIsPrinted() throws IOException {
-        String page = Files.readString(Path.of("docs", "cli.md"));
-        Matcher block = Pattern.compile("(?m)^### autonet (.+)\n```\n((?:(?!```).*\n)+)```$")
-                .matcher(page);
-        Set<String> shown = new TreeSet<>();
-        while (block.find()) {
-            CommandLine command = LINE;
-            for (String word : block.group(1).split(" ", -1)) {
-                command = Objects.requireNonNull(command.getSubcommands().get(word), word);
-            }
-            assertThat(block.group(2)).as("docs/cli.md, %s", block.group(1)).isEqualTo(command.getUsageMessage());
-            shown.add("autonet " + block.group(1));
-        }
-        // Those that are nothing but the name of a group have nothing to explain.
-        Set<String> there = all(LINE)
+        Path file = Path.of("docs", "cli.md");
+        String page = Files.readString(file);
+        // A command that only names a group has nothing to explain.
+        String reference = CliReference.of(all(LINE)
                 .filter(command -> command.getSubcommands().isEmpty() || command.getCommand() instanceof Callable)
-                .map(command -> command.getCommandSpec().qualifiedName())
-                .collect(Collectors.toCollection(TreeSet::new));
-        assertThat(shown).as("commands in docs/cli.md").isEqualTo(there);
+                .distinct()
+                .toList());
+        String expected = page.substring(0, page.indexOf(CliReference.HEADING)) + reference;
+        if (Boolean.getBoolean("autonet.write-docs")) {
+            Files.writeString(file, expected);
+        }
+        assertThat(file)
+                .as("regenerate it: ./autonet test -Dtest=HelpTest -Dautonet.write-docs=true")
+                .usingCharset(StandardCharsets.UTF_8)
+                .hasContent(expected);
     }
 }
