@@ -27,9 +27,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * What was decided in these exports is decided again, or the build fails. From the first release on whoever changes a decision
- * gives it a new version of the rules, and the exports of a version are never written again; until then {@link RecordedActs}
- * writes them anew where a decision of docs/adr says so. {@code round} is a demo of one round with a silent solver;
+ * What was decided in these exports is decided again, or the build fails. A changed decision needs a new version of the rules,
+ * and the exports of a released version are never written again.
+ * {@code round} is a demo of one round with a silent solver;
  * {@code acts} is what accounts, mandates, keys and the constitution do, and a project whose rounds come to nothing while its
  * host is away for a time.
  */

@@ -33,8 +33,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Writes the exports that {@link CommittedLogsTest} replays. Until the first release a change that means to decide otherwise
- * writes them anew and says so in a decision of docs/adr; from then on nobody does.
+ * Writes the exports that {@link CommittedLogsTest} replays. Use it only for a new version of the rules: the exports of a
+ * released version are never written again (PROC-15).
  *
  * <p>Run it with the folder of the committed logs and the export of {@code ./autonet demo --rounds 1 --adversary
  * solver:silent}, and put the hashes that it prints into that test.
