@@ -26,6 +26,7 @@ import computer.autonet.app.command.WorkerCommand;
 import computer.autonet.app.data.DataCommand;
 import computer.autonet.app.data.PredictCommand;
 import computer.autonet.app.demo.DemoCommand;
+import computer.autonet.app.migrate.MigrateCommand;
 import computer.autonet.app.settings.UserError;
 import computer.autonet.base.TerminalText;
 import computer.autonet.cli.ClientCommands;
@@ -135,6 +136,7 @@ public final class Main implements Runnable {
         commands.put("cluster", ClusterCommand::new);
         commands.put("operator", OperatorCommand::new);
         commands.put("restore", RestoreCommand::new);
+        commands.put("migrate", MigrateCommand::new);
         commands.put("completion", CompletionCommand::new);
         commands.putAll(ClientCommands.commands(CliContext.of(
                 new Pkcs12KeyFiles(),

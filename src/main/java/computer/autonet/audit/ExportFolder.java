@@ -7,6 +7,8 @@ import computer.autonet.base.Bytes;
 import computer.autonet.base.Hash;
 import computer.autonet.base.ProcessId;
 import computer.autonet.codec.CodecException;
+import computer.autonet.codec.EarlierReleaseException;
+import computer.autonet.codec.GenesisCodec;
 import computer.autonet.v1.ExportManifest;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
@@ -66,8 +68,13 @@ public final class ExportFolder {
         writeText("genesis.json", json);
     }
 
+    /** @throws EarlierReleaseException if the export has to be migrated */
     String genesis() {
-        return readText("genesis.json");
+        String json = readText("genesis.json");
+        if (GenesisCodec.isOfEarlierRelease(json)) {
+            throw new EarlierReleaseException(root.toString());
+        }
+        return json;
     }
 
     void writeManifest(ExportManifest manifest) {
@@ -209,6 +216,10 @@ public final class ExportFolder {
 
     /** @throws NotALog if a file is called otherwise than a log is */
     List<ProcessId> processes() throws NotALog {
+        if (Files.exists(root.resolve("genesis.json"))) {
+            // The logs of the earlier release have the same names, but would be misread.
+            var unused = genesis();
+        }
         List<ProcessId> processes = new ArrayList<>();
         for (String name : names("log")) {
             try {

@@ -45,9 +45,20 @@ public final class GenesisCodec {
         }
     }
 
+    /** Whether the text is a genesis file of commit d170c4c, which named versions where there is now a law (MIGRATE-01). */
+    public static boolean isOfEarlierRelease(String json) {
+        try {
+            Set<String> fields = StrictJson.read(json).object().fields().keySet();
+            return !fields.contains("law") && (fields.contains("rulesVersion") || fields.contains("rules_version"));
+        } catch (IllegalArgumentException e) {
+            return false;
+        }
+    }
+
     /**
      * Reads a genesis file.
      *
+     * @throws EarlierReleaseException if the file has to be migrated
      * @throws UnknownVersionException if the network is under versions that this program does not have
      * @throws CodecException if the text is no genesis file; the message says what to mend
      */
@@ -87,6 +98,9 @@ public final class GenesisCodec {
                     Identity.ofHex(file.getTreasury()),
                     file.getGuardiansList().stream().map(Identity::ofHex).toList());
         } catch (InvalidProtocolBufferException | IllegalArgumentException e) {
+            if (isOfEarlierRelease(json)) {
+                throw new EarlierReleaseException("the network's genesis");
+            }
             throw new CodecException("the genesis file cannot be read: " + reason(e), e);
         }
     }

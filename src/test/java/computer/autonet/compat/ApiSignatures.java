@@ -1,23 +1,22 @@
 package computer.autonet.compat;
 
+import java.lang.reflect.Executable;
+import java.lang.reflect.Member;
+import java.lang.reflect.Modifier;
+import java.lang.reflect.Type;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.stream.Collectors;
 import java.util.Deque;
 import java.util.List;
-import java.util.regex.Pattern;
-import java.util.function.Predicate;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
-import java.util.stream.Stream;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.lang.reflect.Executable;
-import java.lang.reflect.Member;
-import java.lang.reflect.Method;
-import java.lang.reflect.Modifier;
-import java.lang.reflect.Type;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Lists public signatures as text. To record a release, run it with that release's jars on the class path and the root types of
@@ -41,7 +40,9 @@ final class ApiSignatures {
                 SortedSet<String> signatures = of(type, false);
                 api.put(name, signatures);
                 OWN_TYPE.matcher(String.join(" ", signatures)).results().forEach(used -> reached.add(used.group(1)));
-                Stream.concat(Stream.of(type.getClasses()), type.isSealed() ? Stream.of(type.getPermittedSubclasses()) : Stream.empty())
+                Stream.concat(
+                                Stream.of(type.getClasses()),
+                                type.isSealed() ? Stream.of(type.getPermittedSubclasses()) : Stream.empty())
                         .map(Class::getName)
                         .filter(part -> part.startsWith(ROOT))
                         .forEach(part -> reached.add(part.substring(ROOT.length())));
@@ -57,7 +58,8 @@ final class ApiSignatures {
     /** One line for the type, each supertype and each public member. A tilde stands for the project's root package. */
     static SortedSet<String> of(Class<?> type, boolean inherited) {
         List<String> lines = new ArrayList<>();
-        lines.add((Modifier.isPublic(type.getModifiers()) ? "public " : "") + (type.isInterface() ? "interface" : "class"));
+        lines.add((Modifier.isPublic(type.getModifiers()) ? "public " : "")
+                + (type.isInterface() ? "interface" : "class"));
         if (!type.isSealed() && !Modifier.isFinal(type.getModifiers())) {
             lines.add("extensible");
         }
@@ -65,9 +67,13 @@ final class ApiSignatures {
                 .filter(parent -> !parent.equals(Object.class) && !parent.equals(Record.class))
                 .forEach(parent -> lines.add("extends " + parent.getTypeName()));
         Stream.of(type.getConstructors()).forEach(constructor -> lines.add("new" + parameters(constructor)));
-        Predicate<Member> listed = member -> !member.isSynthetic() && (inherited || member.getDeclaringClass().equals(type));
-        Stream.of(type.getFields()).filter(listed).forEach(field -> lines.add(declaration(field, field.getGenericType())));
-        Stream.of(type.getMethods()).filter(listed)
+        Predicate<Member> listed = member -> !member.isSynthetic()
+                && (inherited || member.getDeclaringClass().equals(type));
+        Stream.of(type.getFields())
+                .filter(listed)
+                .forEach(field -> lines.add(declaration(field, field.getGenericType())));
+        Stream.of(type.getMethods())
+                .filter(listed)
                 .filter(method -> !Set.of("equals", "hashCode", "toString").contains(method.getName()))
                 .forEach(method -> lines.add(declaration(method, method.getGenericReturnType()) + parameters(method)));
         return lines.stream()
@@ -82,7 +88,8 @@ final class ApiSignatures {
 
     private static String parameters(Executable executable) {
         Type[] thrown = executable.getGenericExceptionTypes();
-        return "(" + names(executable.getGenericParameterTypes()) + (executable.isVarArgs() ? "...)" : ")") + (thrown.length == 0 ? "" : " throws " + names(thrown));
+        return "(" + names(executable.getGenericParameterTypes()) + (executable.isVarArgs() ? "...)" : ")")
+                + (thrown.length == 0 ? "" : " throws " + names(thrown));
     }
 
     private static String names(Type[] types) {

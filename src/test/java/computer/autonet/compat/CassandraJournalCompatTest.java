@@ -1,43 +1,44 @@
 package computer.autonet.compat;
 
-import computer.autonet.protocol.account.AccountCommand;
-import computer.autonet.base.Amount;
-import computer.autonet.base.Asset;
-import computer.autonet.adapter.cassandra.CassandraServer;
-import com.typesafe.config.Config;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import com.datastax.oss.driver.api.core.CqlSession;
-import java.time.Duration;
-import computer.autonet.protocol.crypto.Ed25519Key;
+import com.datastax.oss.driver.api.core.cql.SimpleStatement;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.typesafe.config.Config;
+import computer.autonet.adapter.cassandra.CassandraServer;
+import computer.autonet.adapter.training.PyTorchTrainer;
+import computer.autonet.app.node.Node;
+import computer.autonet.app.settings.Settings;
 import computer.autonet.audit.ExportFolder;
 import computer.autonet.audit.Exporter;
-import java.nio.file.Files;
-import computer.autonet.cli.common.GatewayLogSource;
-import computer.autonet.protocol.genesis.Genesis;
-import computer.autonet.codec.GenesisCodec;
-import computer.autonet.base.Hash;
-import java.io.IOException;
-import com.fasterxml.jackson.databind.JsonNode;
-import computer.autonet.base.Kind;
-import java.util.List;
-import computer.autonet.testkit.Local;
-import java.util.Map;
-import computer.autonet.app.node.Node;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import java.nio.file.Path;
-import computer.autonet.base.ProcessId;
-import computer.autonet.adapter.training.PyTorchTrainer;
-import computer.autonet.app.settings.Settings;
-import computer.autonet.protocol.crypto.SigningKey;
-import com.datastax.oss.driver.api.core.cql.SimpleStatement;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
-import computer.autonet.testkit.TestCassandra;
-import org.junit.jupiter.api.Timeout;
 import computer.autonet.audit.Verifier;
-import static org.assertj.core.api.Assertions.assertThat;
-import static java.nio.charset.StandardCharsets.UTF_8;
+import computer.autonet.base.Amount;
+import computer.autonet.base.Asset;
+import computer.autonet.base.Hash;
+import computer.autonet.base.Kind;
+import computer.autonet.base.ProcessId;
+import computer.autonet.cli.common.GatewayLogSource;
+import computer.autonet.codec.GenesisCodec;
+import computer.autonet.protocol.account.AccountCommand;
+import computer.autonet.protocol.crypto.Ed25519Key;
+import computer.autonet.protocol.crypto.SigningKey;
+import computer.autonet.protocol.genesis.Genesis;
+import computer.autonet.testkit.Local;
+import computer.autonet.testkit.TestCassandra;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
 import java.util.zip.GZIPInputStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 
 /**
  * A node continues from a keyspace that the release wrote. The dump has the schema and every row, including snapshots, leases and
@@ -48,8 +49,10 @@ import java.util.zip.GZIPInputStream;
 @Timeout(900)
 class CassandraJournalCompatTest {
     private static final Path RECORDED = Released.FOLDER.resolve("cassandra");
-    private static final SigningKey ALICE = Ed25519Key.ofSeed(Hash.digest("alice").toArray());
-    private static final SigningKey CAROL = Ed25519Key.ofSeed(Hash.digest("carol").toArray());
+    private static final SigningKey ALICE =
+            Ed25519Key.ofSeed(Hash.digest("alice").toArray());
+    private static final SigningKey CAROL =
+            Ed25519Key.ofSeed(Hash.digest("carol").toArray());
 
     @TempDir
     private Path folder;
@@ -59,7 +62,8 @@ class CassandraJournalCompatTest {
         CassandraServer database = TestCassandra.shared();
         load(database);
         Genesis genesis = GenesisCodec.fromJson(Files.readString(RECORDED.resolve("genesis.json")));
-        Path settings = Files.writeString(folder.resolve("node.conf"), """
+        Path settings =
+                Files.writeString(folder.resolve("node.conf"), """
                 autonet {
                   data-dir = "%s"
                   journal = cassandra
@@ -77,18 +81,25 @@ class CassandraJournalCompatTest {
             Released.runClientExample(folder, node.gateway().orElseThrow().getPort());
             Hash alice = ALICE.identity().address();
             var rest = new AccountCommand.TransferUnder(1, CAROL.identity().address(), Amount.ofTokens(70), Asset.ATN);
-            Local.await(node.client().submit(CAROL, ProcessId.owned(Kind.ACCOUNT, genesis.networkId(), alice), rest), 120);
+            Local.await(
+                    node.client().submit(CAROL, ProcessId.owned(Kind.ACCOUNT, genesis.networkId(), alice), rest), 120);
 
-            assertThat(Local.await(node.client().account(alice), 120).state().balance()).isEqualTo(Amount.ofTokens(10_000 - 100 - 500 - 22));
-            assertThat(new Verifier(new ExportFolder(export(node, "after"))).verify().problem()).isEmpty();
+            assertThat(Local.await(node.client().account(alice), 120).state().balance())
+                    .isEqualTo(Amount.ofTokens(10_000 - 100 - 500 - 22));
+            assertThat(new Verifier(new ExportFolder(export(node, "after")))
+                            .verify()
+                            .problem())
+                    .isEmpty();
         }
     }
 
     private static void load(CassandraServer database) throws IOException {
         try (CqlSession session = database.session();
                 var dump = new GZIPInputStream(Files.newInputStream(RECORDED.resolve("keyspace.cql.gz")))) {
-            new String(dump.readAllBytes(), UTF_8).lines()
-                    .forEach(statement -> session.execute(SimpleStatement.newInstance(statement).setTimeout(Duration.ofMinutes(2))));
+            new String(dump.readAllBytes(), UTF_8)
+                    .lines()
+                    .forEach(statement -> session.execute(
+                            SimpleStatement.newInstance(statement).setTimeout(Duration.ofMinutes(2))));
         }
     }
 
@@ -100,6 +111,10 @@ class CassandraJournalCompatTest {
 
     /** The length, last hash and state root of each log. */
     private static List<JsonNode> logs(Path export) throws IOException {
-        return new ObjectMapper().readTree(export.resolve("manifest.json").toFile()).path("processes").valueStream().toList();
+        return new ObjectMapper()
+                .readTree(export.resolve("manifest.json").toFile())
+                .path("processes")
+                .valueStream()
+                .toList();
     }
 }

@@ -1,18 +1,20 @@
 package computer.autonet.compat;
 
-import java.util.ArrayList;
-import java.nio.file.Files;
-import java.util.HashSet;
-import java.io.IOException;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import com.fasterxml.jackson.databind.JsonNode;
-import java.util.List;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
+
 /** Callers of the released contracts can still encode their calls and decode results, events and errors. */
 @Tag("compat")
 class ContractAbiCompatTest {
@@ -22,7 +24,9 @@ class ContractAbiCompatTest {
         try (Stream<Path> artifacts = Files.list(Path.of("contracts/artifacts"))) {
             for (Path file : artifacts.toList()) {
                 JsonNode artifact = new ObjectMapper().readTree(file.toFile());
-                artifact.path("abi").forEach(entry -> current.add(artifact.path("contractName").asText() + " " + signature(entry)));
+                artifact.path("abi")
+                        .forEach(entry ->
+                                current.add(artifact.path("contractName").asText() + " " + signature(entry)));
             }
         }
         List<String> released = Files.readAllLines(Released.FOLDER.resolve("contract-abis.txt"));
@@ -35,7 +39,9 @@ class ContractAbiCompatTest {
 
     private static String signature(JsonNode entry) {
         return entry.path("type").asText() + " " + entry.path("name").asText() + tuple(entry.path("inputs"))
-                + (entry.has("stateMutability") ? " " + entry.path("stateMutability").asText() : "")
+                + (entry.has("stateMutability")
+                        ? " " + entry.path("stateMutability").asText()
+                        : "")
                 + (entry.path("anonymous").asBoolean() ? " anonymous" : "")
                 + (entry.path("outputs").isEmpty() ? "" : " returns " + tuple(entry.path("outputs")));
     }
@@ -45,7 +51,10 @@ class ContractAbiCompatTest {
         List<String> parts = new ArrayList<>();
         for (JsonNode parameter : parameters) {
             String type = parameter.path("type").asText().replace("tuple", tuple(parameter.path("components")));
-            parts.add((type + (parameter.path("indexed").asBoolean() ? " indexed " : " ") + parameter.path("name").asText()).strip());
+            parts.add((type
+                            + (parameter.path("indexed").asBoolean() ? " indexed " : " ")
+                            + parameter.path("name").asText())
+                    .strip());
         }
         return "(" + String.join(", ", parts) + ")";
     }

@@ -1,15 +1,16 @@
 package computer.autonet.compat;
 
-import java.util.ArrayList;
-import java.io.IOException;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
-import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 
 /** A values file for the released chart is still accepted, and values that it leaves out keep their defaults. */
 @Tag("compat")
@@ -29,7 +30,9 @@ class HelmValuesCompatTest {
 
     private static void assertSameDefaults(String path, JsonNode released, JsonNode current) {
         if (released.isObject() && !released.isEmpty()) {
-            released.properties().forEach(value -> assertSameDefaults(path + "." + value.getKey(), value.getValue(), current.path(value.getKey())));
+            released.properties()
+                    .forEach(value -> assertSameDefaults(
+                            path + "." + value.getKey(), value.getValue(), current.path(value.getKey())));
         } else {
             assertThat(current.toString()).as("the default of %s", path).isEqualTo(released.toString());
         }
@@ -37,15 +40,20 @@ class HelmValuesCompatTest {
 
     @Test
     void theSchemaAcceptsEverythingThatTheReleasedOneAccepted() throws IOException {
-        assertThat(restrictions("", read(RELEASED.resolve("values.schema.json")), read(CHART.resolve("values.schema.json")))).isEmpty();
+        assertThat(restrictions(
+                        "", read(RELEASED.resolve("values.schema.json")), read(CHART.resolve("values.schema.json"))))
+                .isEmpty();
     }
 
     @Test
     void aRemovedValueOrATighterConstraintIsReportedAndALooserOneIsNot() throws IOException {
-        JsonNode released = YAML.readTree("properties: {a: {}, b: {minimum: 1, maximum: 5}, c: {enum: [x, z]}, d: {type: string}}");
-        JsonNode current = YAML.readTree("properties: {b: {minimum: 2, maximum: 9}, c: {enum: [x]}, d: {type: [string, number]}, e: {}}");
+        JsonNode released =
+                YAML.readTree("properties: {a: {}, b: {minimum: 1, maximum: 5}, c: {enum: [x, z]}, d: {type: string}}");
+        JsonNode current = YAML.readTree(
+                "properties: {b: {minimum: 2, maximum: 9}, c: {enum: [x]}, d: {type: [string, number]}, e: {}}");
 
-        assertThat(restrictions("", released, current)).containsExactly(".a was removed", ".b has minimum 2", ".c has enum [\"x\"]");
+        assertThat(restrictions("", released, current))
+                .containsExactly(".a was removed", ".b has minimum 2", ".c has enum [\"x\"]");
     }
 
     private static List<String> restrictions(String path, JsonNode released, JsonNode current) {
@@ -53,11 +61,16 @@ class HelmValuesCompatTest {
             return List.of(path + " was removed");
         }
         List<String> found = new ArrayList<>();
-        released.path("properties").properties().forEach(value -> found.addAll(
-                restrictions(path + "." + value.getKey(), value.getValue(), current.path("properties").path(value.getKey()))));
+        released.path("properties")
+                .properties()
+                .forEach(value -> found.addAll(restrictions(
+                        path + "." + value.getKey(),
+                        value.getValue(),
+                        current.path("properties").path(value.getKey()))));
         for (Map.Entry<String, JsonNode> constraint : current.properties()) {
             JsonNode before = released.path(constraint.getKey());
-            if (!before.equals(constraint.getValue()) && !isNoTighter(constraint.getKey(), before, constraint.getValue())) {
+            if (!before.equals(constraint.getValue())
+                    && !isNoTighter(constraint.getKey(), before, constraint.getValue())) {
                 found.add(path + " has " + constraint.getKey() + " " + constraint.getValue());
             }
         }
@@ -71,7 +84,9 @@ class HelmValuesCompatTest {
             case "minimum", "minLength" -> before.isNumber() && now.asLong() <= before.asLong();
             case "maximum", "maxProperties" -> before.isNumber() && now.asLong() >= before.asLong();
             case "enum", "type" -> choices(now).containsAll(choices(before));
-            case "items", "additionalProperties" -> now.asBoolean() || (now.isObject() && restrictions("", before, now).isEmpty());
+            case "items", "additionalProperties" ->
+                now.asBoolean()
+                        || (now.isObject() && restrictions("", before, now).isEmpty());
             default -> false;
         };
     }

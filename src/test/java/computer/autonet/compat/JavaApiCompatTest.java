@@ -1,36 +1,43 @@
 package computer.autonet.compat;
 
-import java.util.ArrayList;
-import java.util.stream.Collectors;
-import java.nio.file.Files;
-import java.io.IOException;
-import java.util.List;
-import java.nio.file.Path;
-import java.util.Set;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
 /** The Java API of docs/java-api.md only grows. */
 @Tag("compat")
 class JavaApiCompatTest {
     @Test
     void everyReleasedSignatureIsStillThere() throws IOException {
-        String[] types = Files.readString(Released.FOLDER.resolve("java-api.txt")).split("\n(?=\\S)", -1);
+        String[] types =
+                Files.readString(Released.FOLDER.resolve("java-api.txt")).split("\n(?=\\S)", -1);
         List<String> breaks = new ArrayList<>();
         for (String type : types) {
             List<String> lines = type.lines().map(String::strip).toList();
             breaks.addAll(breaks(lines.get(0), lines.subList(1, lines.size())));
         }
         assertThat(types).hasSizeGreaterThan(100);
-        assertThat(breaks).as("keep the old signature beside the new one, and give a new interface method a default").isEmpty();
+        assertThat(breaks)
+                .as("keep the old signature beside the new one, and give a new interface method a default")
+                .isEmpty();
     }
 
     @Test
     void aRemovedTypeOrMethodAndANewAbstractMethodAreReported() {
         assertThat(breaks("client.Gone", List.of())).containsExactly("client.Gone was removed or moved");
-        assertThat(breaks("base.Hash", List.of("String toHex()", "int toHex()"))).containsExactly("base.Hash lacks: int toHex()");
-        assertThat(breaks("base.DeclaredKind", List.of("extensible"))).contains("base.DeclaredKind now requires: abstract ~base.Kind kind()");
+        assertThat(breaks("base.Hash", List.of("String toHex()", "int toHex()")))
+                .containsExactly("base.Hash lacks: int toHex()");
+        assertThat(breaks("base.DeclaredKind", List.of("extensible")))
+                .contains("base.DeclaredKind now requires: abstract ~base.Kind kind()");
     }
 
     private static List<String> breaks(String name, List<String> released) {
@@ -40,9 +47,13 @@ class JavaApiCompatTest {
         } catch (ClassNotFoundException e) {
             return List.of(name + " was removed or moved");
         }
-        Set<String> callable = ApiSignatures.of(type, true).stream().map(line -> line.replace("abstract ", "")).collect(Collectors.toSet());
+        Set<String> callable = ApiSignatures.of(type, true).stream()
+                .map(line -> line.replace("abstract ", ""))
+                .collect(Collectors.toSet());
         List<String> breaks = new ArrayList<>();
-        released.stream().filter(line -> !callable.contains(line.replace("abstract ", ""))).forEach(line -> breaks.add(name + " lacks: " + line));
+        released.stream()
+                .filter(line -> !callable.contains(line.replace("abstract ", "")))
+                .forEach(line -> breaks.add(name + " lacks: " + line));
         // A visitor has one method for each command of its kind, and only that kind's rules implement it.
         if (released.contains("extensible") && !name.endsWith("$Visitor")) {
             ApiSignatures.of(type, false).stream()
@@ -57,6 +68,7 @@ class JavaApiCompatTest {
         Released.compile("", classes);
 
         assertThat(classes.resolve("ClientExample.class")).exists();
-        assertThat(classes.resolve("computer/autonet/toy/notebook/NotebookKind.class")).exists();
+        assertThat(classes.resolve("computer/autonet/toy/notebook/NotebookKind.class"))
+                .exists();
     }
 }

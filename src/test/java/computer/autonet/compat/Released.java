@@ -1,17 +1,18 @@
 package computer.autonet.compat;
 
-import java.util.ArrayList;
-import java.io.ByteArrayOutputStream;
-import java.nio.file.Files;
-import java.io.IOException;
-import java.util.List;
-import java.nio.file.Path;
-import java.util.stream.Stream;
-import static org.assertj.core.api.Assertions.assertThat;
 import static java.nio.charset.StandardCharsets.UTF_8;
-import javax.tools.ToolProvider;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.net.URL;
 import java.net.URLClassLoader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import javax.tools.ToolProvider;
 
 /** The files recorded from the released commit. They never change: if a test of them fails, change the program. */
 final class Released {
@@ -21,13 +22,22 @@ final class Released {
 
     /** Compiles a frozen source file, or a folder of them, against the current classes. */
     static void compile(String source, Path classes) throws IOException {
-        List<String> arguments = new ArrayList<>(List.of("-proc:none", "-encoding", "UTF-8", "-cp", System.getProperty("java.class.path"), "-d", classes.toString()));
+        List<String> arguments = new ArrayList<>(List.of(
+                "-proc:none",
+                "-encoding",
+                "UTF-8",
+                "-cp",
+                System.getProperty("java.class.path"),
+                "-d",
+                classes.toString()));
         try (Stream<Path> files = Files.walk(FOLDER.resolve("java").resolve(source))) {
             files.filter(Files::isRegularFile).forEach(file -> arguments.add(file.toString()));
         }
         var errors = new ByteArrayOutputStream();
         int status = ToolProvider.getSystemJavaCompiler().run(null, errors, errors, arguments.toArray(String[]::new));
-        assertThat(status).as("code written against the release compiles unchanged:%n%s", errors.toString(UTF_8)).isZero();
+        assertThat(status)
+                .as("code written against the release compiles unchanged:%n%s", errors.toString(UTF_8))
+                .isZero();
     }
 
     /** Runs the frozen client example, which pays 1 ATN from alice to bob. */

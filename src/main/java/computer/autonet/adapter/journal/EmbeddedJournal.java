@@ -54,6 +54,15 @@ public final class EmbeddedJournal implements Extension {
         NetworkMark.claim(directory(system.classicSystem().settings().config().getConfig(PLUGIN)), networkId);
     }
 
+    /**
+     * Compares the network without opening the journal, because RocksDB rewrites its files when it opens them (JRN-13).
+     *
+     * @throws JournalException if the journal is another network's
+     */
+    public static void checkNetwork(Config config, String networkId) throws IOException {
+        NetworkMark.check(directory(config.getConfig(PLUGIN)), networkId);
+    }
+
     /** What this journal says of a restore: a file in its directory. */
     public static RestoreMark restoreMark(ClassicActorSystemProvider system) throws IOException {
         open(system);

@@ -22,6 +22,14 @@ final class NetworkMark {
         Path mark = directory.resolve(FILE);
         if (!Files.exists(mark)) {
             WholeFile.replace(mark, US_ASCII.encode(networkId + "\n"));
+        }
+        check(directory, networkId);
+    }
+
+    /** @throws JournalException if the directory is marked for another network */
+    static void check(Path directory, String networkId) throws IOException {
+        Path mark = directory.resolve(FILE);
+        if (!Files.exists(mark)) {
             return;
         }
         String marked = Files.readString(mark, US_ASCII).strip();

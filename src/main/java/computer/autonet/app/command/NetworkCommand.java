@@ -3,6 +3,7 @@ package computer.autonet.app.command;
 import com.typesafe.config.ConfigUtil;
 import computer.autonet.adapter.keystore.Pkcs12Keys;
 import computer.autonet.adapter.keystore.TlsAuthority;
+import computer.autonet.app.migrate.EarlierRelease;
 import computer.autonet.app.node.NodeKeystore;
 import computer.autonet.app.settings.UserError;
 import computer.autonet.base.Amount;
@@ -198,6 +199,7 @@ public final class NetworkCommand {
                     List<String> hosts)
             throws IOException {
         requireNames(List.of(node));
+        EarlierRelease.refuseGenesis(network.resolve("genesis.json"));
         TlsAuthority authority;
         try {
             authority = TlsAuthority.open(network.resolve(AUTHORITY));

@@ -18,6 +18,7 @@ import computer.autonet.cli.common.OutputOptions;
 import computer.autonet.cli.common.Program;
 import computer.autonet.cli.common.TextFile;
 import computer.autonet.codec.CodecException;
+import computer.autonet.codec.EarlierReleaseException;
 import computer.autonet.codec.GenesisCodec;
 import computer.autonet.codec.UnknownVersionException;
 import computer.autonet.protocol.genesis.Genesis;
@@ -181,6 +182,8 @@ public final class NodeCommand implements Callable<Integer> {
                     file + " cannot be read",
                     "make it with " + Program.called() + " network create --out DIR",
                     e);
+        } catch (EarlierReleaseException e) {
+            throw new EarlierReleaseException(file);
         } catch (UnknownVersionException e) {
             throw new UserError("VERSION_UNKNOWN", file + ": " + e.found(), e.remedy(), e);
         } catch (CodecException e) {

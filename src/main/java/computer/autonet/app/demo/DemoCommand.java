@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import computer.autonet.adapter.training.PyTorchTrainer;
+import computer.autonet.app.migrate.EarlierRelease;
 import computer.autonet.cli.common.OutputOptions;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -43,6 +44,9 @@ public final class DemoCommand implements Callable<Integer> {
     @Override
     public Integer call() throws Exception {
         options.check();
+        if (options.dataDir != null) {
+            EarlierRelease.refuseDataFolder(options.dataDir);
+        }
         quieten();
         PrintStream out = output.json() ? System.err : System.out;
         var screen = new Screen(out, Boolean.getBoolean("autonet.terminal"), DemoCommand::unread);

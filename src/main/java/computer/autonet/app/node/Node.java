@@ -221,7 +221,7 @@ public final class Node implements AutoCloseable {
         List<Address> seeds = SeedNodes.of(config);
         Ports.check(config);
         Database.await(config);
-        NodeFiles files = NodeFiles.of(config);
+        NodeFiles files = NodeFiles.of(config, genesis.networkId());
         Pkcs12Keys keys = NodeKeystore.open(files.keystore(), files.password());
         LogFile log = LogFile.open(files.data(), LogOptions.of(config));
         ActorSystem<Void> system = system(config, genesis.networkId(), log);

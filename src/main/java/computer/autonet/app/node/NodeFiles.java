@@ -2,8 +2,12 @@ package computer.autonet.app.node;
 
 import com.typesafe.config.Config;
 import computer.autonet.adapter.disk.OwnedFile;
+import computer.autonet.adapter.journal.EmbeddedJournal;
+import computer.autonet.adapter.journal.JournalException;
 import computer.autonet.adapter.keystore.TlsFolder;
+import computer.autonet.app.migrate.EarlierRelease;
 import computer.autonet.app.settings.UserError;
+import computer.autonet.base.Hash;
 import computer.autonet.cli.common.Program;
 import computer.autonet.gateway.TransportSettings;
 import java.io.IOException;
@@ -33,9 +37,25 @@ record NodeFiles(Path data, Path keystore, Path password, List<TlsFolder> certif
     private static final String GATEWAY_TLS = "autonet.gateway.tls";
     private static final String CLIENT_CA = "autonet.gateway.client-ca";
 
+    /** @throws UserError also if the folder holds the journal of another network */
+    static NodeFiles of(Config config, Hash network) {
+        NodeFiles files = of(config);
+        try {
+            if (config.getString("autonet.journal").equals("embedded")) {
+                EmbeddedJournal.checkNetwork(config, network.toHex());
+            }
+            return files;
+        } catch (JournalException e) {
+            throw new UserError(e);
+        } catch (IOException e) {
+            throw unusable(e.getMessage() + " cannot be read", e);
+        }
+    }
+
     /** @throws UserError if the folder cannot be made */
     static NodeFiles of(Config config) {
         Path data = Path.of(config.getString("autonet.data-dir")).toAbsolutePath();
+        EarlierRelease.refuseDataFolder(data);
         try {
             Files.createDirectories(data);
         } catch (IOException e) {

@@ -76,7 +76,7 @@ public final class Restore {
      */
     public static long run(Config config, Backup backup, Consumer<String> progress) {
         Database.await(config);
-        Path data = NodeFiles.of(config).data();
+        Path data = NodeFiles.of(config, backup.genesis().networkId()).data();
         LogFile log = LogFile.open(data, LogOptions.of(config));
         // It writes as a node does, and is no member of a cluster.
         ActorSystem<SpawnProtocol.Command> system = ActorSystem.create(

@@ -121,6 +121,9 @@ public final class AccountCommands implements Runnable {
                     .with("total", account.total())
                     .with("assets", assets(account))
                     .with("locks", locks(account));
+            if (output.json()) {
+                report.with("stakes", stakes(account));
+            }
             proof.write(session, session.account(hash), report);
             output.print(report);
         }
@@ -147,6 +150,24 @@ public final class AccountCommands implements Runnable {
                         .with("until", until(lock))
                         .with("released", lock.released())));
         return locks;
+    }
+
+    /** The locks that back a role in a project, with the keys that scripts for an earlier release read (MIGRATE-07). */
+    private static List<Report> stakes(AccountState account) {
+        List<Report> stakes = new ArrayList<>();
+        account.locks().forEach((number, lock) -> {
+            if (lock.holder().kind().equals(Kind.PROJECT)
+                    && Role.labelled(lock.purpose()).isPresent()) {
+                stakes.add(new Report()
+                        .with("lock", number)
+                        .with("project", lock.holder())
+                        .with("role", lock.purpose())
+                        .with("amount", lock.amount())
+                        .with("until", until(lock))
+                        .with("released", lock.released()));
+            }
+        });
+        return stakes;
     }
 
     /** A process that holds a lock in its own escrow names no end. */

@@ -5,6 +5,7 @@ import computer.autonet.base.Causes;
 import computer.autonet.base.TerminalText;
 import computer.autonet.client.RefusedException;
 import computer.autonet.client.UnreachableException;
+import computer.autonet.codec.EarlierReleaseException;
 import computer.autonet.codec.UnknownVersionException;
 import computer.autonet.port.file.FileTooLargeException;
 import computer.autonet.port.file.IoFailure;
@@ -66,6 +67,13 @@ public final class Errors implements IExecutionExceptionHandler, IParameterExcep
         }
         if (cause instanceof JudgeException) {
             return Optional.of(CliException.worded(CliException.OURS, message));
+        }
+        if (cause instanceof EarlierReleaseException) {
+            return Optional.of(CliException.users(
+                    "EARLIER_RELEASE",
+                    String.valueOf(cause.getMessage()),
+                    "nothing was changed, convert the data folder or export with " + Program.called()
+                            + " migrate OLD --out NEW (docs/upgrade.md)"));
         }
         if (cause instanceof ExportException) {
             return Optional.of(CliException.users("EXPORT_UNUSABLE", message));
