@@ -85,6 +85,15 @@ public final class WorkFolder implements WorkStore {
         }
     }
 
+    @Override
+    public synchronized void remove(String key) {
+        try {
+            Files.deleteIfExists(file(key));
+        } catch (IOException e) {
+            throw new UncheckedIOException("the work file " + file(key) + " cannot be removed: check its rights", e);
+        }
+    }
+
     private record Aged(Path path, FileTime time) {}
 
     private void removeOldest() throws IOException {

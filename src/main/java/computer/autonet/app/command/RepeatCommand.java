@@ -1,5 +1,6 @@
 package computer.autonet.app.command;
 
+import computer.autonet.adapter.keystore.Pkcs12KeyFiles;
 import computer.autonet.adapter.training.DispatchingTrainer;
 import computer.autonet.app.settings.UserError;
 import computer.autonet.base.Identity;
@@ -7,6 +8,7 @@ import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
 import computer.autonet.cli.common.GatewayOptions;
 import computer.autonet.cli.common.GrpcConnector;
+import computer.autonet.cli.common.KeystoreOptions;
 import computer.autonet.cli.common.OutputOptions;
 import computer.autonet.cli.common.Report;
 import computer.autonet.cli.common.Session;
@@ -14,15 +16,19 @@ import computer.autonet.engine.work.training.IndependentReplay;
 import computer.autonet.engine.work.training.RevealedWork;
 import computer.autonet.engine.work.training.TaskHistory;
 import computer.autonet.port.training.Examples;
+import computer.autonet.port.training.GreyImages;
 import computer.autonet.port.training.Trainer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -34,7 +40,7 @@ import picocli.CommandLine.Parameters;
         mixinStandardHelpOptions = true,
         description = {
             "Repeat a solver's whole training, and compare it with what the solver committed to.",
-            "You need its data: the --data, --seed, --share and --split that it worked with.",
+            "Owner-supplied data is fetched from the network. Otherwise give the --data, --seed, --share and --split of the solver.",
             "Nothing changes in the network: a slash is not undone."
         },
         footer = {
@@ -59,6 +65,16 @@ public final class RepeatCommand implements Callable<Integer> {
     @Mixin
     DataOptions data = new DataOptions();
 
+    @Mixin
+    KeystoreOptions keystore = new KeystoreOptions();
+
+    @Option(
+            names = "--as",
+            paramLabel = "NAME",
+            description = "A member of the project, if the owner's data is encrypted.")
+    @Nullable
+    String member;
+
     @Parameters(paramLabel = "ID", description = "The task, as project show lists it.")
     String task = "";
 
@@ -79,24 +95,32 @@ public final class RepeatCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        Examples examples = data.data()
-                .orElseThrow(() -> new UserError(
-                        "DATA_MISSING", "a training cannot be repeated without its data", "name it with --data"))
-                .examples();
         try (Session session = gateway.open(new GrpcConnector())) {
             ProcessId id = session.process(Kind.TASK, task);
             TaskHistory history = session.await(TaskHistory.read(session.client(), id));
             RevealedWork work = history.workOf(named(history.solvers()));
-            output.progress("repeating " + Report.count(work.terms().recipe().steps(), "step") + " on "
-                    + Report.count(examples.count(), "image"));
             // Not by the session: a training may take longer than an answer.
-            IndependentReplay.Result result = new IndependentReplay(
-                            session.client(), trainer.get(), ForkJoinPool.commonPool())
-                    .of(work, examples, progress())
-                    .toCompletableFuture()
-                    .join();
-            return conclude(work, result);
+            return conclude(work, repeat(session, work).toCompletableFuture().join());
         }
+    }
+
+    private CompletionStage<IndependentReplay.Result> repeat(Session session, RevealedWork work) {
+        var replay = new IndependentReplay(session.client(), trainer.get(), ForkJoinPool.commonPool());
+        String repeating = "repeating " + Report.count(work.terms().recipe().steps(), "step") + " on ";
+        if (work.terms().hasOwnerData()) {
+            output.progress(repeating + "shard " + work.pledge().brief() + " of the owner's data");
+            return replay.onOwnerData(
+                    work,
+                    Optional.ofNullable(member).map(name -> keystore.signer(new Pkcs12KeyFiles(), name)),
+                    progress());
+        }
+        Examples examples = data.data()
+                .orElseThrow(() -> new UserError(
+                        "DATA_MISSING", "a training cannot be repeated without its data", "name it with --data"))
+                .examples();
+        output.progress(
+                repeating + Report.count(examples.count(), examples instanceof GreyImages ? "image" : "example"));
+        return replay.of(work, examples, progress());
     }
 
     private int conclude(RevealedWork work, IndependentReplay.Result result) {

@@ -5,6 +5,7 @@ import computer.autonet.engine.work.training.Duty;
 import computer.autonet.engine.work.training.HoldoutSource;
 import computer.autonet.engine.work.training.ParticipantContext;
 import computer.autonet.engine.work.training.ProposerDuty;
+import computer.autonet.engine.work.training.SolverDuty;
 import computer.autonet.port.training.Examples;
 import computer.autonet.port.training.GreyImages;
 import computer.autonet.protocol.project.ProjectState;
@@ -147,7 +148,8 @@ public enum Behaviour implements Duties {
                 new Duties() {
                     @Override
                     public Duty solver(ParticipantContext context, Examples data) {
-                        return new CancellingSolver(context, data, CancellingSolver.steps(partners)[place]);
+                        return new CancellingSolver(
+                                context, Optional.of(data), CancellingSolver.steps(partners)[place]);
                     }
                 };
             default -> this;
@@ -174,6 +176,15 @@ public enum Behaviour implements Duties {
 
     @Override
     public Duty solver(ParticipantContext context, Examples data) {
+        return solverWith(context, Optional.of(data));
+    }
+
+    @Override
+    public Duty solver(ParticipantContext context) {
+        return solverWith(context, Optional.empty());
+    }
+
+    private Duty solverWith(ParticipantContext context, Optional<Examples> data) {
         requireFits(Role.SOLVER);
         return switch (this) {
             case RANDOM -> new RandomSolver(context, data);
@@ -185,9 +196,9 @@ public enum Behaviour implements Duties {
             case LAZY -> new LazySolver(context, data);
             case SCALED -> new ScaledSolver(context, data, 10);
             case NEAR_COPY -> new NearCopySolver(context, data);
-            case PAIR, TRIO -> partner(0).solver(context, data);
-            case LATE_JOINER -> new LateJoiner(context, OWED.solver(context, data));
-            default -> OWED.solver(context, data);
+            case PAIR, TRIO -> new CancellingSolver(context, data, CancellingSolver.steps(partners)[0]);
+            case LATE_JOINER -> new LateJoiner(context, new SolverDuty(context, data));
+            default -> new SolverDuty(context, data);
         };
     }
 

@@ -10,6 +10,7 @@ import computer.autonet.protocol.learning.Parameters;
 import computer.autonet.protocol.task.TaskTerms;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -24,7 +25,7 @@ final class CancellingSolver extends CheatingSolver {
 
     private final double multiple;
 
-    CancellingSolver(ParticipantContext context, Examples data, double multiple) {
+    CancellingSolver(ParticipantContext context, Optional<Examples> data, double multiple) {
         super(context, data);
         this.multiple = multiple;
     }

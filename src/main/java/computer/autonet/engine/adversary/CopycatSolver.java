@@ -13,7 +13,7 @@ import java.util.concurrent.CompletionStage;
 
 /** {@link Behaviour#COPYCAT}: copies another solver's commitment, which it cannot open. */
 public final class CopycatSolver extends CheatingSolver {
-    public CopycatSolver(ParticipantContext context, Examples data) {
+    public CopycatSolver(ParticipantContext context, Optional<Examples> data) {
         super(context, data);
     }
 

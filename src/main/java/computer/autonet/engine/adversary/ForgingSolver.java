@@ -11,11 +11,12 @@ import computer.autonet.protocol.learning.Parameters;
 import computer.autonet.protocol.task.TaskTerms;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
 /** {@link Behaviour#FORGE}: a true update with one invented point in its trace, as if a part of the steps had been left out. */
 public final class ForgingSolver extends CheatingSolver {
-    public ForgingSolver(ParticipantContext context, Examples data) {
+    public ForgingSolver(ParticipantContext context, Optional<Examples> data) {
         super(context, data);
     }
 

@@ -10,12 +10,13 @@ import computer.autonet.port.training.TrainingPoint;
 import computer.autonet.protocol.learning.Parameters;
 import computer.autonet.protocol.task.TaskTerms;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /** {@link Behaviour#IDLE}: the base as its update, which harms nobody and cost nothing. */
 public final class IdleSolver extends CheatingSolver {
-    public IdleSolver(ParticipantContext context, Examples data) {
+    public IdleSolver(ParticipantContext context, Optional<Examples> data) {
         super(context, data);
     }
 

@@ -7,6 +7,7 @@ import computer.autonet.engine.work.training.CoordinatorDuty;
 import computer.autonet.engine.work.training.ParticipantContext;
 import computer.autonet.engine.work.training.WorkEvent;
 import computer.autonet.protocol.law.Law;
+import computer.autonet.protocol.task.RoundReport;
 import computer.autonet.protocol.task.TaskState;
 import computer.autonet.protocol.task.Vote;
 import java.util.List;
@@ -29,6 +30,8 @@ public final class LazyCoordinator extends CoordinatorDuty {
         var scores = new TreeMap<Identity, Long>();
         evidence.solutions().keySet().forEach(solver -> scores.put(solver, Law.WHOLE));
         Hash madeUp = Hash.digest("lazy " + evidence.terms().reference());
-        return CompletableFuture.completedFuture(new Vote(scores, List.of(), List.of(), List.of(), madeUp));
+        var vote = new Vote(scores, List.of(), List.of(), List.of(), madeUp);
+        return CompletableFuture.completedFuture(
+                evidence.terms().hasOwnerData() ? vote.with(RoundReport.of("accuracy", 1, 0, List.of())) : vote);
     }
 }

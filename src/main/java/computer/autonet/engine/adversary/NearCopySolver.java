@@ -10,6 +10,7 @@ import computer.autonet.protocol.learning.Parameters;
 import computer.autonet.protocol.task.TaskTerms;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletionStage;
 
@@ -20,7 +21,7 @@ import java.util.concurrent.CompletionStage;
 final class NearCopySolver extends CheatingSolver {
     private static final double NOISE = 1e-4;
 
-    NearCopySolver(ParticipantContext context, Examples data) {
+    NearCopySolver(ParticipantContext context, Optional<Examples> data) {
         super(context, data);
     }
 

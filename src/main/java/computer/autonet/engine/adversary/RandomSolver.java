@@ -11,13 +11,14 @@ import computer.autonet.protocol.learning.Parameters;
 import computer.autonet.protocol.task.TaskTerms;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /** {@link Behaviour#RANDOM}: the same random parameters whenever it is asked, from its own salt. */
 public final class RandomSolver extends CheatingSolver {
-    public RandomSolver(ParticipantContext context, Examples data) {
+    public RandomSolver(ParticipantContext context, Optional<Examples> data) {
         super(context, data);
     }
 

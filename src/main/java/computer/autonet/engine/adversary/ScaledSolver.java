@@ -7,6 +7,7 @@ import computer.autonet.port.training.Examples;
 import computer.autonet.port.training.Trainer;
 import computer.autonet.protocol.learning.Parameters;
 import computer.autonet.protocol.task.TaskTerms;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
 /**
@@ -16,7 +17,7 @@ import java.util.concurrent.CompletionStage;
 final class ScaledSolver extends CheatingSolver {
     private final float factor;
 
-    ScaledSolver(ParticipantContext context, Examples data, float factor) {
+    ScaledSolver(ParticipantContext context, Optional<Examples> data, float factor) {
         super(context, data);
         this.factor = factor;
     }

@@ -11,6 +11,7 @@ import computer.autonet.client.NetworkInfo;
 import computer.autonet.client.RefusedException;
 import computer.autonet.engine.work.training.Duty;
 import computer.autonet.engine.work.training.OpenedTrace;
+import computer.autonet.engine.work.training.OwnerDataset;
 import computer.autonet.engine.work.training.ParticipantContext;
 import computer.autonet.engine.work.training.ProjectView;
 import computer.autonet.engine.work.training.Recipes;
@@ -26,13 +27,16 @@ import computer.autonet.protocol.crypto.Sealing;
 import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.law.Parameter;
 import computer.autonet.protocol.process.Code;
+import computer.autonet.protocol.process.Refusal;
 import computer.autonet.protocol.project.Member;
 import computer.autonet.protocol.project.MemberKey;
+import computer.autonet.protocol.project.OwnerData;
 import computer.autonet.protocol.project.ProjectCommand;
 import computer.autonet.protocol.project.ProjectState;
 import computer.autonet.protocol.project.ProjectTerms;
 import computer.autonet.protocol.project.Recipe;
 import computer.autonet.protocol.project.Stage;
+import computer.autonet.protocol.role.Role;
 import computer.autonet.protocol.solver.SolverCommand;
 import computer.autonet.protocol.solver.SolverRules;
 import java.util.ArrayList;
@@ -273,6 +277,27 @@ final class Enrolment {
 
     /** WORK-21: whoever stakes is charged for what it cannot do, so it has the model first that the next round starts from. */
     private CompletionStage<Void> able(ProjectState.Founded project) {
+        ProjectTerms terms = project.terms();
+        if (terms.ownerData().isEmpty()) {
+            refuseUnless(
+                    context.role() != Role.SOLVER || data.isPresent(),
+                    "this project's solvers bring their own data, and this one has none");
+            return able(project, 0);
+        }
+        if (!terms.admits(context.role(), context.me())) {
+            Refusal refusal = OwnerData.notAdmitted(new MemberKey(context.role(), context.me()));
+            throw new RefusedException(refusal.code().name(), refusal.detail(), refusal.remedy());
+        }
+        // OWNED-13, OWNED-15: a seat may measure the base, each update and two averages; a forward pass costs half a
+        // step.
+        return new OwnerDataset(context)
+                .prefetch(project)
+                .thenCompose(examples -> able(
+                        project,
+                        (terms.solvers() + 3L) * examples / terms.recipe().batch() / 2));
+    }
+
+    private CompletionStage<Void> able(ProjectState.Founded project, long validationSteps) {
         Recipe recipe = project.terms().recipe();
         return context.model(project.base(), recipe).thenCompose(base -> {
             int expected = context.trainer().parameterCount(Recipes.model(recipe));
@@ -284,18 +309,22 @@ final class Enrolment {
                     base.isTrainable(),
                     "the project's model " + project.base() + " has parameters so large that a training may overflow");
             refuseUnlessShowable(project.terms(), expected);
-            return fastEnough(project.terms());
+            return fastEnough(project.terms(), validationSteps);
         });
     }
 
     /** WORK-25: the law refuses only terms that no machine meets. */
-    private CompletionStage<Void> fastEnough(ProjectTerms terms) {
+    private CompletionStage<Void> fastEnough(ProjectTerms terms, long validationSteps) {
         return switch (context.role()) {
             case SOLVER ->
                 fastEnough(
                         terms.recipe(), terms.recipe().steps(), terms.phases().commitMillis(), "commit");
             case COORDINATOR ->
-                fastEnough(terms.recipe(), terms.repeatedSteps(), terms.phases().sealMillis(), "seal a vote");
+                fastEnough(
+                        terms.recipe(),
+                        terms.repeatedSteps() + validationSteps,
+                        terms.phases().sealMillis(),
+                        "seal a vote");
             case PROPOSER, AGGREGATOR -> Duty.NOTHING;
         };
     }
@@ -327,7 +356,7 @@ final class Enrolment {
                 "the " + terms.samples() + " samples of a training have " + shown + " bytes, and a blob at most "
                         + LARGEST_BLOB);
         refuseUnless(
-                OpenedTrace.isKept(segments, parameters)
+                OpenedTrace.isKept(segments, parameters, terms.ownerData().isPresent())
                         || terms.phases().revealMillis() >= terms.phases().commitMillis(),
                 "a solver has to train a second time to show its samples, and has less time for that than to commit");
     }

@@ -5,6 +5,7 @@ import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
 import computer.autonet.client.Replica;
 import computer.autonet.engine.work.training.Duty;
+import computer.autonet.engine.work.training.OwnerDataset;
 import computer.autonet.engine.work.training.ParticipantContext;
 import computer.autonet.engine.work.training.ProjectView;
 import computer.autonet.engine.work.training.WorkEvent;
@@ -34,8 +35,7 @@ public final class Participant implements AutoCloseable {
     private final FollowedLog aggregator;
     private final Routine routine;
 
-    /** Of a proposer: without its proposal no round begins. */
-    private final Optional<CheckpointLiveness> pulse;
+    private final CheckpointLiveness pulse;
 
     private boolean finished;
     private final CompletableFuture<Void> finish = new CompletableFuture<>();
@@ -67,10 +67,8 @@ public final class Participant implements AutoCloseable {
         this.project = new FollowedLog(logs, routine::wake, routine::wakeLater);
         this.task = new FollowedLog(logs, routine::wake, routine::wakeLater);
         this.aggregator = new FollowedLog(logs, routine::wake, routine::wakeLater);
-        this.pulse = context.role() == Role.PROPOSER
-                ? Optional.of(new CheckpointLiveness(
-                        context, new FollowedLog(logs, routine::wake, routine::wakeLater), routine::wake))
-                : Optional.empty();
+        this.pulse = new CheckpointLiveness(
+                context, new FollowedLog(logs, routine::wake, routine::wakeLater), routine::wake);
     }
 
     public Identity identity() {
@@ -98,7 +96,7 @@ public final class Participant implements AutoCloseable {
         project.close();
         task.close();
         aggregator.close();
-        pulse.ifPresent(CheckpointLiveness::close);
+        pulse.close();
         finish.complete(null);
     }
 
@@ -144,6 +142,7 @@ public final class Participant implements AutoCloseable {
         }
         if (founded.stage() instanceof Stage.Complete) {
             if (!finished) {
+                new OwnerDataset(context).discard(founded.terms());
                 finished = true;
                 context.tell(new WorkEvent.Finished());
                 finish.complete(null);
@@ -156,8 +155,9 @@ public final class Participant implements AutoCloseable {
                     .isJoining(founded)
                     .thenCompose(joining -> joining ? awaitJoining() : leave(founded, owing));
         }
-        return pulse.map(network -> network.beats(seen))
-                .orElse(CompletableFuture.completedFuture(true))
+        // CERT-13, OWNED-16: no round begins without this role, and the running one can finish.
+        Role halting = founded.terms().ownerData().isPresent() ? Role.SOLVER : Role.PROPOSER;
+        return (context.role() == halting ? pulse.beats(seen) : CompletableFuture.completedFuture(true))
                 .thenCompose(certified -> situation(founded)
                         .thenComposeAsync(
                                 situation -> enrolment

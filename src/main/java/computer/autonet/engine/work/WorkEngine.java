@@ -8,6 +8,7 @@ import computer.autonet.engine.work.training.CachingTrainer;
 import computer.autonet.engine.work.training.Duties;
 import computer.autonet.engine.work.training.Duty;
 import computer.autonet.engine.work.training.HoldoutSource;
+import computer.autonet.engine.work.training.LocalBlobs;
 import computer.autonet.engine.work.training.MissingBlobBudget;
 import computer.autonet.engine.work.training.ParticipantContext;
 import computer.autonet.engine.work.training.SharedResults;
@@ -61,7 +62,7 @@ public final class WorkEngine implements AutoCloseable {
             WorkListener listener) {
         this.network = network;
         this.logs = new SharedLogs(network);
-        this.trainer = new CachingTrainer(trainer.withBlobs(blob -> network.getBlob(blob.id(), blob.size())));
+        this.trainer = new CachingTrainer(trainer.withBlobs(new LocalBlobs(store).orElse(network)));
         this.store = store;
         this.executor = executor;
         this.fresh = fresh;
@@ -91,6 +92,11 @@ public final class WorkEngine implements AutoCloseable {
                 Optional.of(set.root()),
                 duties,
                 context -> duties.solver(context, set));
+    }
+
+    /** Begins to train on the data that the project's owner supplies. */
+    public Participant solver(SigningKey key, ProcessId project, Stake stake, Duties duties) {
+        return start(key, Role.SOLVER, project, stake, Optional.empty(), duties, duties::solver);
     }
 
     /** Begins to sit on committees. */

@@ -16,4 +16,7 @@ public interface WorkStore {
      * @param key letters, digits and dashes, at most 200
      */
     void save(String key, byte[] content);
+
+    /** Frees the space of a key that is no longer needed. A store may ignore this. */
+    default void remove(String key) {}
 }

@@ -99,7 +99,7 @@ public record Recipe(
     }
 
     Recipe withLearningRate(int micros) {
-        return new Recipe(model, rows, cols, classes, seed, steps, batch, micros, segmentSteps);
+        return new Recipe(model, rows, cols, classes, seed, steps, batch, micros, segmentSteps, manifest);
     }
 
     /** Into how many segments its trace divides a training. */

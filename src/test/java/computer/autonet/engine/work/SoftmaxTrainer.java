@@ -6,6 +6,7 @@ import computer.autonet.port.training.GreyImages;
 import computer.autonet.port.training.ModelDefinition;
 import computer.autonet.port.training.ModelSpec;
 import computer.autonet.port.training.Trace;
+import computer.autonet.port.training.TrainedSegment;
 import computer.autonet.port.training.Trainer;
 import computer.autonet.port.training.TrainingException;
 import computer.autonet.port.training.TrainingPlan;
@@ -48,6 +49,12 @@ public final class SoftmaxTrainer implements Trainer {
 
     /** What its points have as each second moment. */
     public volatile float moment;
+
+    /** Whether every training overflows. */
+    public volatile boolean diverges;
+
+    /** Added to the losses that it reports, which are those of each segment's last step. */
+    public volatile float lossError;
 
     /** What it says that a step takes. */
     public volatile Duration stepTime = Duration.ZERO;
@@ -95,22 +102,33 @@ public final class SoftmaxTrainer implements Trainer {
                 () -> {
                     TrainingPoint at = TrainingPoint.start(base);
                     var roots = new ArrayList<Hash>(List.of(at.root()));
+                    float[] losses = new float[recipe.steps()];
                     while (at.step() < recipe.steps()) {
-                        at = next(recipe, at, examples, watcher);
+                        TrainedSegment segment = next(recipe, at, examples, watcher);
+                        at = segment.end();
+                        losses[at.step() - 1] = segment.losses()[0];
                         roots.add(at.root());
                     }
-                    return new Trained(at.parameters(), new Trace(roots));
+                    return new Trained(at.parameters(), new Trace(roots), losses);
                 },
                 executor);
     }
 
     @Override
     public CompletionStage<TrainingPoint> advance(TrainingPlan recipe, TrainingPoint from, Examples examples) {
+        return segment(recipe, from, examples).thenApply(TrainedSegment::end);
+    }
+
+    @Override
+    public CompletionStage<TrainedSegment> segment(TrainingPlan recipe, TrainingPoint from, Examples examples) {
         return CompletableFuture.supplyAsync(() -> next(recipe, from, examples, Watcher.NONE), executor);
     }
 
-    private TrainingPoint next(TrainingPlan recipe, TrainingPoint from, Examples set, Watcher watcher) {
+    private TrainedSegment next(TrainingPlan recipe, TrainingPoint from, Examples set, Watcher watcher) {
         var examples = (GreyImages) set;
+        if (diverges) {
+            throw new TrainingException(TrainingException.Reason.DIVERGED, "overflow", "lower the rate");
+        }
         float[] parameters = from.parameters().clone();
         ModelSpec model = ModelSpec.require(recipe.model());
         var order = new SplittableRandom(recipe.seed());
@@ -148,7 +166,7 @@ public final class SoftmaxTrainer implements Trainer {
         if (!watcher.reached(point, recipe.steps(), loss)) {
             throw new TrainingException(TrainingException.Reason.CANCELLED, "stopped", "start again");
         }
-        return point;
+        return new TrainedSegment(point, new float[] {(float) loss + lossError});
     }
 
     @Override

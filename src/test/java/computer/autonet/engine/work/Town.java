@@ -382,5 +382,10 @@ public final class Town implements AutoCloseable {
         public void save(String key, byte[] content) {
             files.putIfAbsent(key, content.clone());
         }
+
+        @Override
+        public void remove(String key) {
+            files.remove(key);
+        }
     }
 }

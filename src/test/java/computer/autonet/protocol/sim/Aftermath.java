@@ -72,7 +72,8 @@ record Aftermath(World world) {
                         .isEmpty();
             } else if (host.domain() instanceof AggregatorState aggregator) {
                 assertThat(aggregator.job()).as("no aggregation stays open").isEmpty();
-            } else if (host.domain() instanceof TaskState.Decided decided) {
+            } else if (host.domain() instanceof TaskState.Decided decided
+                    && !decided.evidence().terms().hasOwnerData()) {
                 assertThat(decided.result().truths())
                         .as("somebody's truth judged")
                         .isNotEmpty();

@@ -27,7 +27,7 @@ final class Machine {
     private final World world;
     private final Map<Hash, byte[]> blobs;
     private final WorkListener listener;
-    private final Town.Folder folder = new Town.Folder();
+    final Town.Folder folder = new Town.Folder();
     private final MemorySnapshot snapshot = new MemorySnapshot();
     private final long skewMillis;
     private final long trainingMillis;
@@ -53,6 +53,11 @@ final class Machine {
         this.run = new Run();
     }
 
+    /** The trainer of the current run. */
+    SoftmaxTrainer trainer() {
+        return run.trainer;
+    }
+
     NetworkClient client() {
         return run.client;
     }
@@ -75,8 +80,8 @@ final class Machine {
     /** From one start to the next crash: whatever was to happen after that does not. */
     final class Run implements Timer {
         private final NetworkClient client = new NetworkClient(Doorway.of(world, blobs, this), Witness.NONE, this);
-        private final WorkEngine engine = new WorkEngine(
-                client, new SoftmaxTrainer(after(trainingMillis)), folder, after(0), () -> true, listener);
+        private final SoftmaxTrainer trainer = new SoftmaxTrainer(after(trainingMillis));
+        private final WorkEngine engine = new WorkEngine(client, trainer, folder, after(0), () -> true, listener);
         private final Certifier certifier = new Certifier(client, engine::members, () -> true, snapshot);
         private boolean up = true;
         private long entries;

@@ -9,7 +9,6 @@ import computer.autonet.port.training.ModelDefinition;
 import computer.autonet.protocol.aggregator.AggregationTerms;
 import computer.autonet.protocol.aggregator.AggregatorCommand;
 import computer.autonet.protocol.aggregator.AggregatorState;
-import computer.autonet.protocol.learning.AggregationRule;
 import computer.autonet.protocol.learning.FedAvg;
 import computer.autonet.protocol.learning.Parameters;
 import computer.autonet.protocol.process.Receipt;
@@ -94,7 +93,7 @@ class Averages {
         if (!(situation.project().stage() instanceof Stage.Averaging)) {
             throw new IllegalStateException("round " + terms.round() + " is not being averaged");
         }
-        AggregationRule rule = FedAvg.of(situation.project().terms().weight());
+        FedAvg rule = FedAvg.of(situation.project().terms().weight());
         ModelDefinition spec = Recipes.model(terms.recipe());
         int count = context.trainer().parameterCount(spec);
         List<Update> updates = terms.updates();
@@ -112,7 +111,13 @@ class Averages {
                                                                 "the accepted update of " + solver.brief()
                                                                         + " cannot be read now; it is tried again")));
                                     }
-                                    return rule.aggregate(base, accepted).encode();
+                                    return rule.aggregate(
+                                                    base,
+                                                    accepted,
+                                                    updates.stream()
+                                                            .map(Update::solver)
+                                                            .toList())
+                                            .encode();
                                 },
                                 context.executor()));
     }

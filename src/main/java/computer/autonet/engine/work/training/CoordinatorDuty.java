@@ -25,12 +25,14 @@ public class CoordinatorDuty implements Duty {
 
     protected final ParticipantContext context;
     private final Measurement measurement;
+    private final OwnerDataVoter ownerDataVoter;
     private final Averages averages;
     private volatile @Nullable Measured measured;
 
     public CoordinatorDuty(ParticipantContext context) {
         this.context = context;
         this.measurement = new Measurement(context);
+        this.ownerDataVoter = new OwnerDataVoter(context);
         this.averages = new Averages(context);
     }
 
@@ -140,6 +142,6 @@ public class CoordinatorDuty implements Duty {
 
     /** What this coordinator says about the evidence; the same whenever it is asked. */
     protected CompletionStage<Vote> vote(ProcessId task, TaskState.Evidence evidence) {
-        return measurement.vote(task, evidence);
+        return evidence.terms().hasOwnerData() ? ownerDataVoter.vote(task, evidence) : measurement.vote(task, evidence);
     }
 }

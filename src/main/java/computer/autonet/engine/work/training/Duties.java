@@ -1,6 +1,7 @@
 package computer.autonet.engine.work.training;
 
 import computer.autonet.port.training.Examples;
+import java.util.Optional;
 
 /**
  * A factory for the duty of each role. {@link #OWED} makes the honest ones; {@code engine.adversary} has the cheating
@@ -16,6 +17,11 @@ public interface Duties {
     /** @param data what it trains on, in canonical form */
     default Duty solver(ParticipantContext context, Examples data) {
         return new SolverDuty(context, data);
+    }
+
+    /** A solver that brings no data. */
+    default Duty solver(ParticipantContext context) {
+        return new SolverDuty(context, Optional.empty());
     }
 
     default Duty coordinator(ParticipantContext context) {

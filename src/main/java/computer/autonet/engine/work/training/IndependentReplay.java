@@ -6,7 +6,9 @@ import computer.autonet.base.Hash;
 import computer.autonet.client.NetworkClient;
 import computer.autonet.client.RefusedException;
 import computer.autonet.port.training.Examples;
+import computer.autonet.port.training.ModelDefinition;
 import computer.autonet.port.training.Trainer;
+import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.learning.Parameters;
 import computer.autonet.protocol.task.TaskTerms;
 import java.util.Optional;
@@ -47,7 +49,6 @@ public final class IndependentReplay {
      * NOT_REPRODUCIBLE on a machine whose word would be worth nothing (TRAIN-08).
      */
     public CompletionStage<Result> of(RevealedWork work, Examples data, Trainer.Watcher watcher) {
-        TaskTerms terms = work.terms();
         Hash pledged = work.pledge();
         if (!data.root().equals(pledged)) {
             return CompletableFuture.failedFuture(new RefusedException(
@@ -56,6 +57,44 @@ public final class IndependentReplay {
                             + work.update().solver().brief() + " joined with " + pledged.brief(),
                     "ask the solver for the --data, --seed, --share and --split that it worked with"));
         }
+        return replay(work, data, watcher);
+    }
+
+    /**
+     * OWNED-18: the same on the shard that the task assigned, which is fetched from the network. Fails with NO_DATA or DATA_ENCRYPTED.
+     *
+     * @param member needed if the data is encrypted
+     */
+    public CompletionStage<Result> onOwnerData(
+            RevealedWork work, Optional<SigningKey> member, Trainer.Watcher watcher) {
+        BlobId shard = work.terms().shardOf(work.update().solver());
+        ModelDefinition model = Recipes.model(work.terms().recipe());
+        return codec(work.terms().assignment().orElseThrow().keys(), member)
+                .thenCompose(codec -> ownersBlob(shard).thenApplyAsync(bytes -> codec.decode(bytes, model), executor))
+                .thenCompose(
+                        examples -> replay(work, examples.orElseThrow(() -> OwnerDataset.malformed(shard)), watcher));
+    }
+
+    private CompletionStage<ShardCodec> codec(Optional<BlobId> keys, Optional<SigningKey> member) {
+        if (keys.isEmpty()) {
+            return CompletableFuture.completedFuture(ShardCodec.PUBLIC);
+        }
+        CompletionStage<Optional<ShardCodec>> unlocked = member.isEmpty()
+                ? CompletableFuture.completedFuture(Optional.empty())
+                : ownersBlob(keys.get())
+                        .thenCompose(shares -> ShardCodec.unlock(network, member.get(), shares, executor));
+        return unlocked.thenApply(codec -> codec.orElseThrow(() -> new RefusedException(
+                "DATA_ENCRYPTED",
+                "the project's data is encrypted to its members",
+                "name a member's identity with --as")));
+    }
+
+    private CompletionStage<byte[]> ownersBlob(BlobId id) {
+        return network.findBlob(id).thenApply(found -> found.orElseThrow(() -> OwnerDataset.missing(id)));
+    }
+
+    private CompletionStage<Result> replay(RevealedWork work, Examples data, Trainer.Watcher watcher) {
+        TaskTerms terms = work.terms();
         return base(terms)
                 .thenCompose(base -> trainer.warmUp(Recipes.model(terms.recipe()))
                         .thenComposeAsync(

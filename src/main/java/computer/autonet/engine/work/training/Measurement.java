@@ -181,7 +181,8 @@ final class Measurement {
                             unreadable,
                             forged,
                             seen.copied(found.scores().keySet()),
-                            found.evidence());
+                            found.evidence(),
+                            terms.takesReports() ? Optional.of(found.report()) : Optional.empty());
                 });
     }
 }

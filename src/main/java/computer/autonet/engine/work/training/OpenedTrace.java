@@ -26,6 +26,9 @@ public record OpenedTrace(Trace trace, SortedMap<Integer, TrainingPoint> shown) 
     /** Bytes of points that a solver keeps in memory: a node can have dozens of solvers. */
     private static final long MOST_KEPT = 16 << 20;
 
+    /** Sampling is the default there (OWNED-12), and this holds all points of a 200,000-parameter adapter. */
+    private static final long MAX_KEPT_WITH_OWNER_DATA = 64 << 20;
+
     /** From one point of a training to the next. */
     public interface Step {
         CompletionStage<TrainingPoint> from(TrainingPoint point);
@@ -75,8 +78,8 @@ public record OpenedTrace(Trace trace, SortedMap<Integer, TrainingPoint> shown) 
     }
 
     /** Whether a solver keeps all points until it knows which to show; otherwise it trains a second time. */
-    public static boolean isKept(int segments, int parameters) {
-        return size(segments, segments, parameters) <= MOST_KEPT;
+    public static boolean isKept(int segments, int parameters, boolean ownerData) {
+        return size(segments, segments, parameters) <= (ownerData ? MAX_KEPT_WITH_OWNER_DATA : MOST_KEPT);
     }
 
     /** Nothing if these bytes are not as many as such a run has. */

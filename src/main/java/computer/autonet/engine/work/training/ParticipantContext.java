@@ -163,7 +163,11 @@ public record ParticipantContext(
 
     /** A published model; more bytes than its recipe asks for are refused. */
     public CompletionStage<Parameters> model(BlobId id, Recipe recipe) {
-        return model(network, trainer, executor, id, recipe);
+        return new LocalBlobs(store)
+                .load(id)
+                .flatMap(ParticipantContext::parameters)
+                .<CompletionStage<Parameters>>map(CompletableFuture::completedFuture)
+                .orElseGet(() -> model(network, trainer, executor, id, recipe));
     }
 
     /** The same for somebody who takes no part. */
@@ -187,7 +191,7 @@ public record ParticipantContext(
                         .filter(read -> read.count() == parameters));
     }
 
-    private static Optional<Parameters> parameters(byte[] plaintext) {
+    static Optional<Parameters> parameters(byte[] plaintext) {
         try {
             return Optional.of(Parameters.decode(plaintext));
         } catch (MalformedParameters e) {

@@ -39,6 +39,9 @@ public final class Recipes {
 
     /** A solver's own order of its data. Not by the task's id, which depends on what else the project has logged, such as a stall. */
     private static long solverSeed(TaskTerms terms, Identity solver) {
+        if (terms.assignment().isPresent()) {
+            return terms.assignment().get().seedOf(terms.solvers().indexOf(solver));
+        }
         Hash mixed = Commitment.tagged("autonet/order/1")
                 .with(Hash.digest(Long.toString(terms.recipe().seed())))
                 .with(terms.reference())

@@ -3,7 +3,10 @@ package computer.autonet.engine.work.training;
 import computer.autonet.base.BlobId;
 import computer.autonet.base.Identity;
 import computer.autonet.base.ProcessId;
+import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.Examples;
+import computer.autonet.port.training.ModelDefinition;
+import computer.autonet.port.training.Trainer;
 import computer.autonet.protocol.crypto.Salt;
 import computer.autonet.protocol.learning.Parameters;
 import computer.autonet.protocol.task.Update;
@@ -40,4 +43,19 @@ public final class SharedResults {
             MOST_BYTES_OF_SETS, read -> read.map(Examples::memory).orElse(0L));
 
     final Memoizer<Readable, UpdateEvaluator.Result> appraisals = new Memoizer<>(MOST_APPRAISALS, result -> 1);
+
+    /** A shard of an owner's data, with everything that decoding it depends on. */
+    record Shard(BlobId blob, ShardCodec codec, ModelDefinition model) {}
+
+    /** One model on a project's validation shard. */
+    record Validated(ProcessId project, BlobId parameters) {}
+
+    final Memoizer<Shard, Examples> shards = new Memoizer<>(EncodedExamples.MAX_BYTES, Examples::memory);
+
+    /** The number of validation examples of each project whose data passed all checks. */
+    final Memoizer<ProcessId, Integer> checkedDatasets = new Memoizer<>(MOST_APPRAISALS, count -> 1);
+
+    /** One round's average is the next round's base, so it is measured once. */
+    final Memoizer<Validated, Trainer.Measured> validations =
+            new Memoizer<>(2L * EncodedExamples.MAX_COUNT, measured -> measured.losses().length);
 }

@@ -13,6 +13,7 @@ import computer.autonet.protocol.crypto.Sealing;
 import computer.autonet.protocol.learning.Parameters;
 import computer.autonet.protocol.project.Stage;
 import computer.autonet.protocol.task.Commitments;
+import computer.autonet.protocol.task.DataShare;
 import computer.autonet.protocol.task.Sample;
 import computer.autonet.protocol.task.TaskCommand;
 import computer.autonet.protocol.task.TaskState;
@@ -26,14 +27,15 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The solver's duty: trains, commits to the encrypted update, reveals it after the held-out set (WORK-06), and shares
- * its data with the round committee unless the project keeps data private (WORK-17).
+ * its data with the round committee unless the project keeps data private (WORK-17). If the owner supplies the data, it trains on its assigned shard.
  */
 public class SolverDuty implements Duty {
     /** How often the progress of a training is reported; enough for a moving display. */
     private static final int TOLD_STEPS = 100;
 
     protected final ParticipantContext context;
-    private final Examples data;
+    private final Optional<Examples> data;
+    private final OwnerDataset dataset;
     private final SharedData shared;
     private volatile @Nullable EncryptedUpdate prepared;
     private volatile @Nullable ProcessId uploaded;
@@ -43,8 +45,14 @@ public class SolverDuty implements Duty {
     private record WholeRun(ProcessId task, OpenedTrace run) {}
 
     public SolverDuty(ParticipantContext context, Examples data) {
+        this(context, Optional.of(data));
+    }
+
+    /** @param data empty for a solver that works only on owner-supplied data */
+    public SolverDuty(ParticipantContext context, Optional<Examples> data) {
         this.context = context;
         this.data = data;
+        this.dataset = new OwnerDataset(context);
         this.shared = new SharedData(context);
     }
 
@@ -57,10 +65,13 @@ public class SolverDuty implements Duty {
         if (situation.task().get().state() instanceof TaskState.Committing s
                 && s.terms().solvers().contains(context.me())
                 && !s.commitments().containsKey(context.me())) {
-            return commit(task, s);
+            return dataset.orAbstain(
+                    commit(task, s),
+                    () -> Duty.done(context.submit(task, new TaskCommand.Commit(Commitments.NO_DATA))));
         }
         if (situation.task().get().state() instanceof TaskState.AwaitingSolutions s
                 && s.evidence().commitments().containsKey(context.me())
+                && !s.evidence().abstained().contains(context.me())
                 && !s.evidence().solutions().containsKey(context.me())) {
             return reveal(task, s.evidence());
         }
@@ -108,6 +119,7 @@ public class SolverDuty implements Duty {
         }
         if (state instanceof TaskState.AwaitingSolutions s) {
             return s.evidence().commitments().containsKey(context.me())
+                    && !s.evidence().abstained().contains(context.me())
                     && (s.evidence().terms().isPublic()
                             || !s.evidence().solutions().containsKey(context.me()));
         }
@@ -127,8 +139,9 @@ public class SolverDuty implements Duty {
     protected CompletionStage<Void> commit(ProcessId task, TaskState.Committing state) {
         TaskTerms terms = state.terms();
         Hash joined = terms.data().get(context.me());
-        if (joined != null && !joined.equals(data.root())) {
-            return CompletableFuture.failedFuture(SharedData.changed(joined, data.root()));
+        if (!terms.hasOwnerData() && joined != null && !joined.equals(ownData().root())) {
+            return CompletableFuture.failedFuture(
+                    SharedData.changed(joined, ownData().root()));
         }
         return sealed(task, terms)
                 .thenCompose(update -> upload(update)
@@ -171,9 +184,24 @@ public class SolverDuty implements Duty {
     }
 
     protected CompletionStage<Void> share(ProcessId task, TaskState.Evidence evidence) {
-        return Duty.done(run(task, evidence)
-                .thenCompose(run -> shared.store(data, evidence, run))
-                .thenCompose(share -> context.submit(task, new TaskCommand.ShareData(share))));
+        CompletionStage<DataShare> stored = evidence.terms().hasOwnerData()
+                ? storeRun(task, evidence)
+                : run(task, evidence).thenCompose(run -> shared.store(ownData(), evidence, run));
+        return Duty.done(stored.thenCompose(share -> context.submit(task, new TaskCommand.ShareData(share))));
+    }
+
+    /** OWNED-05, OWNED-10: a training that diverged has no points to show. */
+    private CompletionStage<DataShare> storeRun(ProcessId task, TaskState.Evidence evidence) {
+        return sealed(task, evidence.terms())
+                .thenCompose(update -> update.trace().equals(Divergence.TRACE.root())
+                        ? CompletableFuture.completedFuture(new byte[0])
+                        : run(task, evidence).thenApply(Optional::orElseThrow))
+                .thenCombineAsync(
+                        dataset.runKey(evidence, context.me()),
+                        (run, key) -> Sealing.seal(key, run),
+                        context.executor())
+                .thenCompose(ciphertext -> context.network().putBlob(context.key(), ciphertext))
+                .thenApply(DataShare::ofRun);
     }
 
     /** TRAIN-12: the points that the committee asks for where it repeats a sample. */
@@ -184,7 +212,7 @@ public class SolverDuty implements Duty {
         }
         TaskTerms terms = evidence.terms();
         List<Integer> places = sample.get().segments();
-        return context.model(terms.base(), terms.recipe())
+        return base(terms)
                 .thenCompose(base ->
                         shown(task, terms, base, places).thenApply(run -> Optional.of(run.toBytes(base.count()))));
     }
@@ -195,12 +223,12 @@ public class SolverDuty implements Duty {
         if (known != null && known.task().equals(task)) {
             return CompletableFuture.completedFuture(known.run().only(places));
         }
-        TrainingPlan plan = plan(terms);
+
         return OpenedTrace.of(
                 TrainingPoint.start(base.toArray()),
                 terms.recipe().segments(),
                 places,
-                point -> advance(plan, point),
+                point -> advance(terms, point),
                 context.executor());
     }
 
@@ -210,8 +238,24 @@ public class SolverDuty implements Duty {
     }
 
     /** From a point of this solver's training to the next. */
-    protected CompletionStage<TrainingPoint> advance(TrainingPlan plan, TrainingPoint from) {
-        return context.trainer().advance(plan, from, data);
+    protected CompletionStage<TrainingPoint> advance(TaskTerms terms, TrainingPoint from) {
+        return examples(terms).thenCompose(examples -> context.trainer().advance(plan(terms), from, examples));
+    }
+
+    /** What this solver trains on in a task. */
+    protected CompletionStage<Examples> examples(TaskTerms terms) {
+        return terms.hasOwnerData()
+                ? dataset.shard(terms, terms.shardOf(context.me()))
+                : CompletableFuture.completedFuture(ownData());
+    }
+
+    private Examples ownData() {
+        return data.orElseThrow(() ->
+                new IllegalStateException("this project's solvers bring their own data: start this one with --data"));
+    }
+
+    private CompletionStage<Parameters> base(TaskTerms terms) {
+        return terms.hasOwnerData() ? dataset.base(terms) : context.model(terms.base(), terms.recipe());
     }
 
     protected final Salt salt(TaskTerms terms) {
@@ -240,7 +284,7 @@ public class SolverDuty implements Duty {
             prepared = saved.get();
             return CompletableFuture.completedFuture(saved.get());
         }
-        return context.model(terms.base(), terms.recipe())
+        return base(terms)
                 .thenComposeAsync(base -> train(task, terms, base), context.executor())
                 .thenApplyAsync(
                         trained -> {
@@ -260,13 +304,19 @@ public class SolverDuty implements Duty {
 
     /** What this solver makes of the base. */
     protected CompletionStage<Trainer.Trained> train(ProcessId task, TaskTerms terms, Parameters base) {
+        return examples(terms)
+                .thenCompose(examples -> Divergence.recover(terms, base, train(task, terms, base, examples)));
+    }
+
+    private CompletionStage<Trainer.Trained> train(
+            ProcessId task, TaskTerms terms, Parameters base, Examples examples) {
         TrainingPlan recipe = plan(terms);
         int every = Math.max(1, recipe.steps() / TOLD_STEPS);
         int segments = terms.recipe().segments();
         var points = new TreeMap<Integer, TrainingPoint>();
-        boolean keeps = terms.isSampled() && OpenedTrace.isKept(segments, base.count());
+        boolean keeps = terms.isSampled() && OpenedTrace.isKept(segments, base.count(), terms.hasOwnerData());
         return context.trainer()
-                .train(recipe, base.toArray(), data, (point, steps, loss) -> {
+                .train(recipe, base.toArray(), examples, (point, steps, loss) -> {
                     if (keeps) {
                         points.put(points.size() + 1, point.copy());
                     }

@@ -127,7 +127,9 @@ public final class TrainingReplay {
             Parameters base,
             Examples examples,
             Trainer.Watcher watcher) {
-        return outcome(trainer.train(Recipes.toTrainer(terms, solver), base.toArray(), examples.canonical(), watcher));
+        Examples ordered = terms.hasOwnerData() ? examples : examples.canonical();
+        return outcome(Divergence.recover(
+                terms, base, trainer.train(Recipes.toTrainer(terms, solver), base.toArray(), ordered, watcher)));
     }
 
     /**
@@ -144,11 +146,17 @@ public final class TrainingReplay {
             byte[] shown,
             Trainer trainer,
             Executor executor) {
-        return OpenedTrace.parse(shown, Recipes.toProject(plan).segments(), places, base.count())
-                .filter(run -> run.agrees(base.toArray(), plan.steps(), plan.segmentSteps())
-                        && claim.isOf(run.last().parameters(), run.trace()))
+        return committedRun(claim, plan, base, places, shown)
                 .map(run -> sampled(plan, examples.canonical(), run, places, trainer, executor))
                 .orElseGet(() -> CompletableFuture.completedFuture(Finding.UNREADABLE));
+    }
+
+    /** The run in these bytes, if it starts at the base and is the one that the solver committed to. */
+    static Optional<OpenedTrace> committedRun(
+            Claim claim, TrainingPlan plan, Parameters base, List<Integer> places, byte[] shown) {
+        return OpenedTrace.parse(shown, Recipes.toProject(plan).segments(), places, base.count())
+                .filter(run -> run.agrees(base.toArray(), plan.steps(), plan.segmentSteps())
+                        && claim.isOf(run.last().parameters(), run.trace()));
     }
 
     /** Whether each of these segments leads to the point that follows it. */
@@ -176,7 +184,8 @@ public final class TrainingReplay {
         return outcome(stands).thenApply(same -> same.orElse(false) ? Finding.STANDS : Finding.FORGED);
     }
 
-    private static <T> CompletionStage<Optional<T>> outcome(CompletionStage<T> training) {
+    /** Empty if the training fails in a way that it does on every machine. */
+    static <T> CompletionStage<Optional<T>> outcome(CompletionStage<T> training) {
         return training.handle((made, failure) -> {
             if (failure == null) {
                 return Optional.of(made);

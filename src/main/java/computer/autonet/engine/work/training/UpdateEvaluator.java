@@ -4,6 +4,7 @@ import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
 import computer.autonet.base.Tables;
 import computer.autonet.port.training.Examples;
+import computer.autonet.port.training.Metric;
 import computer.autonet.port.training.ModelDefinition;
 import computer.autonet.port.training.Trainer;
 import computer.autonet.protocol.law.Law;
@@ -15,6 +16,7 @@ import computer.autonet.protocol.learning.Parameters;
 import computer.autonet.protocol.scoring.EvidenceDigest;
 import computer.autonet.protocol.scoring.Gains;
 import computer.autonet.protocol.scoring.Usefulness;
+import computer.autonet.protocol.task.RoundReport;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
@@ -35,6 +37,7 @@ public final class UpdateEvaluator {
      * @param baseAccuracy share of the truth that the base classifies rightly
      * @param accuracy the same of the average
      * @param odd places of the truths on which the base or the average does far worse than on the others (SCORE-11)
+     * @param report the metric and loss of the average over all held-out sets (OWNED-07)
      */
     public record Result(
             SortedMap<Identity, Long> scores,
@@ -42,7 +45,8 @@ public final class UpdateEvaluator {
             Hash evidence,
             double baseAccuracy,
             double accuracy,
-            List<Integer> odd) {
+            List<Integer> odd,
+            RoundReport report) {
         public Result {
             scores = Tables.copyOf(scores);
             unaveraged = List.copyOf(unaveraged);
@@ -57,7 +61,7 @@ public final class UpdateEvaluator {
     }
 
     /** What one model made of all held-out sets. */
-    private record Seen(List<double[]> losses, double accuracy) {}
+    private record Seen(List<double[]> losses, double accuracy, RoundReport report) {}
 
     /** Whose updates are averaged, and what their average made of the held-out sets. */
     private record Chosen(List<Identity> averaged, Seen seen) {}
@@ -136,7 +140,8 @@ public final class UpdateEvaluator {
                                     EvidenceDigest.of(updates.keySet(), predicted),
                                     unchanged.seen().accuracy(),
                                     chosen.seen().accuracy(),
-                                    first ? gains.odd(chosen.seen().losses()) : gains.odd());
+                                    first ? gains.odd(chosen.seen().losses()) : gains.odd(),
+                                    chosen.seen().report());
                         },
                         executor);
     }
@@ -183,13 +188,19 @@ public final class UpdateEvaluator {
         int[] classes = new int[examples];
         int next = 0;
         double right = 0;
+        double loss = 0;
         for (Trainer.Measured set : measured) {
             right += set.accuracy() * set.predicted().length;
+            loss += set.loss() * set.predicted().length;
             for (byte label : set.predicted()) {
                 classes[next++] = Byte.toUnsignedInt(label);
             }
         }
         predicted.add(classes);
-        return new Seen(measured.stream().map(Trainer.Measured::losses).toList(), right / examples);
+        Metric metric = model.schema().metric();
+        return new Seen(
+                measured.stream().map(Trainer.Measured::losses).toList(),
+                right / examples,
+                RoundReport.of(metric.label(), metric.over(measured), loss / examples, List.of()));
     }
 }

@@ -41,11 +41,11 @@ class HostileNumbersTest {
         }
 
         @Override
-        protected CompletionStage<TrainingPoint> advance(TrainingPlan plan, TrainingPoint from) {
+        protected CompletionStage<TrainingPoint> advance(TaskTerms terms, TrainingPoint from) {
             float[] parameters = from.parameters().clone();
             parameters[0] = Float.NaN;
-            return CompletableFuture.completedFuture(
-                    new TrainingPoint(from.step() + plan.segmentSteps(), parameters, from.first(), from.second()));
+            return CompletableFuture.completedFuture(new TrainingPoint(
+                    from.step() + terms.recipe().segmentSteps(), parameters, from.first(), from.second()));
         }
     }
 

@@ -1,0 +1,112 @@
+package computer.autonet.engine.work.training;
+
+import computer.autonet.base.BlobId;
+import computer.autonet.base.Bytes;
+import computer.autonet.base.Commitment;
+import computer.autonet.base.Hash;
+import computer.autonet.base.Identity;
+import computer.autonet.base.Kind;
+import computer.autonet.client.NetworkClient;
+import computer.autonet.client.RefusedException;
+import computer.autonet.port.training.Examples;
+import computer.autonet.protocol.account.KeyUse;
+import computer.autonet.protocol.crypto.Salt;
+import computer.autonet.protocol.crypto.SaltShares;
+import computer.autonet.protocol.crypto.SigningKey;
+import computer.autonet.protocol.process.Code;
+import computer.autonet.protocol.project.NamedMembers;
+import computer.autonet.protocol.project.OwnerData;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.function.IntFunction;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** Stores an owner's data set in the network, and returns the terms that name it (OWNED-01, OWNED-17). */
+public final class DatasetUpload {
+    private final NetworkClient network;
+    private final SigningKey owner;
+    private final Executor executor;
+
+    /** @param executor loads and encrypts the shards */
+    public DatasetUpload(NetworkClient network, SigningKey owner, Executor executor) {
+        this.network = network;
+        this.owner = owner;
+        this.executor = executor;
+    }
+
+    /**
+     * Uploads one shard at a time. The same arguments give the same blobs. Fails with KEY_MISSING, before anything is stored, if
+     * a member has registered no encryption key.
+     *
+     * @param shard loads the shard with this index, from 0
+     * @param members the only participants who may read the data; empty to publish it
+     */
+    public CompletionStage<OwnerData> upload(
+            int shards, IntFunction<? extends Examples> shard, Examples validation, List<Identity> members) {
+        List<Identity> named = members.stream().distinct().sorted().toList();
+        if (shards < 1 || shards > OwnerData.MAX_SHARDS || named.size() > NamedMembers.MAX_MEMBERS) {
+            return CompletableFuture.failedFuture(new RefusedException(
+                    Code.INVALID_ARGUMENT.name(),
+                    "the data set has " + shards + " shards and " + named.size() + " members",
+                    "use 1 to " + OwnerData.MAX_SHARDS + " shards and at most " + NamedMembers.MAX_MEMBERS
+                            + " members"));
+        }
+        CompletionStage<Access> access = named.isEmpty()
+                ? CompletableFuture.completedFuture(new Access(ShardCodec.PUBLIC, Optional.empty()))
+                : restrict(named, validation.id());
+        return access.thenCompose(granted -> Sequentially.each(
+                        IntStream.rangeClosed(0, shards).boxed().toList(),
+                        index -> put(() -> granted.codec().encode(index < shards ? shard.apply(index) : validation)))
+                .thenApply(ids ->
+                        new OwnerData(ids.subList(0, shards), ids.get(shards), granted.members(), false, false)));
+    }
+
+    private record Access(ShardCodec codec, Optional<NamedMembers> members) {}
+
+    private CompletionStage<Access> restrict(List<Identity> members, BlobId validation) {
+        return readerKeys(members)
+                .thenCompose(keys -> network.network().thenCompose(info -> {
+                    Hash purpose = Commitment.tagged("autonet/dataset/1")
+                            .with(validation.hash())
+                            .withAll(keys.stream()
+                                    .map(key -> Hash.digest(key.toArray()))
+                                    .toList())
+                            .hash();
+                    Salt key =
+                            owner.salt(info.owned(Kind.ACCOUNT, owner.identity().address()), 0, "dataset/" + purpose);
+                    return put(() -> SaltShares.of(key, keys))
+                            .thenApply(shares -> new Access(
+                                    new ShardCodec(Optional.of(key)), Optional.of(new NamedMembers(members, shares))));
+                }));
+    }
+
+    /** The members' encryption keys, and the owner's if it has one, so that it can repeat a training. */
+    private CompletionStage<List<Bytes>> readerKeys(List<Identity> members) {
+        return Sequentially.each(
+                        members,
+                        member -> encryptionKey(member)
+                                .thenApply(key -> key.orElseThrow(() -> new RefusedException(
+                                        Code.KEY_MISSING.name(),
+                                        "member " + member.brief() + " has registered no encryption key",
+                                        "ask it to run: autonet key register --use encryption"))))
+                .thenCombine(
+                        encryptionKey(owner.identity()),
+                        (keys, own) -> Stream.concat(keys.stream(), own.stream())
+                                .distinct()
+                                .toList());
+    }
+
+    private CompletionStage<Optional<Bytes>> encryptionKey(Identity who) {
+        return network.account(who.address())
+                .thenApply(account -> account.state().keys(KeyUse.ENCRYPTION).now());
+    }
+
+    private CompletionStage<BlobId> put(Supplier<byte[]> content) {
+        return CompletableFuture.supplyAsync(content, executor).thenCompose(bytes -> network.putBlob(owner, bytes));
+    }
+}

@@ -1,0 +1,180 @@
+package computer.autonet.engine.work.training;
+
+import computer.autonet.base.BlobId;
+import computer.autonet.base.Causes;
+import computer.autonet.base.Identity;
+import computer.autonet.base.Tables;
+import computer.autonet.client.RefusedException;
+import computer.autonet.port.training.BlobRef;
+import computer.autonet.port.training.Examples;
+import computer.autonet.port.training.ModelDefinition;
+import computer.autonet.port.training.ModelManifest;
+import computer.autonet.port.training.TrainingException;
+import computer.autonet.protocol.crypto.Salt;
+import computer.autonet.protocol.learning.Parameters;
+import computer.autonet.protocol.project.OwnerData;
+import computer.autonet.protocol.project.ProjectState;
+import computer.autonet.protocol.project.ProjectTerms;
+import computer.autonet.protocol.project.Recipe;
+import computer.autonet.protocol.role.Role;
+import computer.autonet.protocol.task.TaskState;
+import computer.autonet.protocol.task.TaskTerms;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
+
+/** A participant's access to the data and model that a project's owner supplies. Reads fail with NO_DATA (OWNED-13). */
+public final class OwnerDataset {
+    private static final String NO_DATA = "NO_DATA";
+
+    private final ParticipantContext context;
+    private final LocalBlobs copies;
+    private final Memoizer<BlobId, ShardCodec> codecs = new Memoizer<>(1, codec -> 1);
+
+    public OwnerDataset(ParticipantContext context) {
+        this.context = context;
+        this.copies = new LocalBlobs(context.store());
+    }
+
+    /**
+     * Fetches, checks and keeps everything that the participant's role will need.
+     *
+     * @return the number of validation examples; 0 for an aggregator, which reads no data
+     */
+    public CompletionStage<Integer> prefetch(ProjectState.Founded project) {
+        Recipe recipe = project.terms().recipe();
+        OwnerData data = project.terms().ownerData().orElseThrow();
+        return parameters(project.base(), recipe)
+                .thenCompose(base -> context.role() == Role.AGGREGATOR
+                        ? CompletableFuture.completedFuture(0)
+                        : codec(data.keys())
+                                .thenCompose(codec -> context.outcomes()
+                                        .checkedDatasets
+                                        .get(context.project(), () -> fetchAll(data, recipe))));
+    }
+
+    private CompletionStage<Integer> fetchAll(OwnerData data, Recipe recipe) {
+        // Opening the model comes first: it refuses frozen weights that are too large for this machine.
+        return open(recipe)
+                .thenCompose(opened -> keepFrozenWeights(recipe))
+                .thenCompose(kept ->
+                        Sequentially.each(data.shards(), id -> Duty.done(examples(id, data.keys(), recipe))))
+                .thenCompose(checked -> examples(data.validation(), data.keys(), recipe))
+                .thenApply(Examples::count);
+    }
+
+    private CompletionStage<Void> keepFrozenWeights(Recipe recipe) {
+        List<BlobRef> frozen = Recipes.model(recipe) instanceof ModelManifest manifest
+                ? List.copyOf(manifest.frozen().values())
+                : List.of();
+        return Duty.done(Sequentially.each(frozen, weights -> Duty.done(blob(weights.id(), weights.size()))));
+    }
+
+    /** Removes the copies of a finished project's data and frozen weights. */
+    public void discard(ProjectTerms terms) {
+        terms.ownerData().ifPresent(data -> {
+            data.blobs().forEach(copies::remove);
+            terms.recipe().manifest().ifPresent(model -> model.blobs().forEach(copies::remove));
+        });
+    }
+
+    /** The parameters that a task starts from, once the trainer has the frozen weights too. */
+    CompletionStage<Parameters> base(TaskTerms terms) {
+        return open(terms.recipe()).thenCompose(opened -> parameters(terms.base(), terms.recipe()));
+    }
+
+    /** A training shard or the validation shard of a task. */
+    public CompletionStage<Examples> shard(TaskTerms terms, BlobId id) {
+        return examples(id, terms.assignment().orElseThrow().keys(), terms.recipe());
+    }
+
+    CompletionStage<Salt> runKey(TaskState.Evidence evidence, Identity solver) {
+        return codec(evidence.terms().assignment().orElseThrow().keys())
+                .thenApply(codec -> codec.runKey(
+                        Tables.at(evidence.solutions(), solver),
+                        evidence.sample(solver).orElseThrow()));
+    }
+
+    /** OWNED-09: the result of the work or, if it fails for lack of data, that of the abstention. */
+    <T> CompletionStage<T> orAbstain(CompletionStage<T> work, Supplier<CompletionStage<T>> abstention) {
+        return work.exceptionallyCompose(failure -> {
+            if (Causes.of(failure) instanceof RefusedException refused
+                    && refused.code().equals(NO_DATA)) {
+                context.tell(new WorkEvent.Troubled("abstaining from this round at no cost: " + refused.detail()));
+                return abstention.get();
+            }
+            return CompletableFuture.failedFuture(failure);
+        });
+    }
+
+    /** If opening fails, fetching the frozen weights tells whether the owner or this machine is at fault. */
+    private CompletionStage<Void> open(Recipe recipe) {
+        ModelDefinition model = Recipes.model(recipe);
+        return context.trainer()
+                .warmUp(model)
+                .exceptionallyCompose(failure -> Causes.of(failure) instanceof TrainingException
+                        ? CompletableFuture.failedFuture(failure)
+                        : keepFrozenWeights(recipe)
+                                .thenCompose(kept -> context.trainer().warmUp(model)));
+    }
+
+    private CompletionStage<Parameters> parameters(BlobId id, Recipe recipe) {
+        return blob(id, Parameters.size(context.trainer().parameterCount(Recipes.model(recipe))))
+                .thenApply(bytes -> ParticipantContext.parameters(bytes).orElseThrow(() -> malformed(id)));
+    }
+
+    private CompletionStage<Examples> examples(BlobId id, Optional<BlobId> keys, Recipe recipe) {
+        ModelDefinition model = Recipes.model(recipe);
+        return codec(keys)
+                .thenCompose(codec -> context.outcomes()
+                        .shards
+                        .get(
+                                new SharedResults.Shard(id, codec, model),
+                                () -> blob(id, ShardCodec.maxBytes(model))
+                                        .thenApply(bytes ->
+                                                codec.decode(bytes, model).orElseThrow(() -> malformed(id)))));
+    }
+
+    private CompletionStage<ShardCodec> codec(Optional<BlobId> keys) {
+        if (keys.isEmpty()) {
+            return CompletableFuture.completedFuture(ShardCodec.PUBLIC);
+        }
+        return codecs.get(
+                keys.get(),
+                () -> blob(keys.get(), ShardCodec.MAX_KEYS_BYTES)
+                        .thenCompose(shares ->
+                                ShardCodec.unlock(context.network(), context.key(), shares, context.executor()))
+                        .thenApply(codec -> codec.orElseThrow(() -> new RefusedException(
+                                NO_DATA,
+                                "the owner's data is not encrypted to a key of "
+                                        + context.me().brief(),
+                                "join another project"))));
+    }
+
+    private CompletionStage<byte[]> blob(BlobId id, long maxBytes) {
+        return CompletableFuture.supplyAsync(() -> copies.load(id), context.executor())
+                .thenCompose(copy -> copy.isPresent()
+                        ? CompletableFuture.completedFuture(copy)
+                        : context.fetch(id, maxBytes, bytes -> {
+                            copies.save(id, bytes);
+                            return Optional.of(bytes);
+                        }))
+                .thenApply(found -> found.orElseThrow(() -> missing(id)));
+    }
+
+    static RefusedException missing(BlobId id) {
+        return new RefusedException(
+                NO_DATA,
+                "the owner's blob " + id + " is missing or too large",
+                "ask the project's owner to upload it again");
+    }
+
+    static RefusedException malformed(BlobId id) {
+        return new RefusedException(
+                NO_DATA,
+                "the owner's blob " + id + " is malformed or does not fit the model",
+                "ask the project's owner to create the project again");
+    }
+}

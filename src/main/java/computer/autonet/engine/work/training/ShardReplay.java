@@ -1,0 +1,139 @@
+package computer.autonet.engine.work.training;
+
+import computer.autonet.base.BlobId;
+import computer.autonet.base.Hash;
+import computer.autonet.base.Identity;
+import computer.autonet.base.ProcessId;
+import computer.autonet.base.Tables;
+import computer.autonet.port.training.Examples;
+import computer.autonet.port.training.TrainedSegment;
+import computer.autonet.port.training.TrainingPlan;
+import computer.autonet.protocol.learning.Parameters;
+import computer.autonet.protocol.task.Sample;
+import computer.autonet.protocol.task.TaskState;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+
+/** A seat's replay of the updates of one task on owner-supplied data (OWNED-14). */
+record ShardReplay(
+        ParticipantContext context,
+        OwnerDataset dataset,
+        ProcessId task,
+        TaskState.Evidence evidence,
+        Parameters base) {
+    enum Verdict {
+        REPLAYS,
+        DIVERGES,
+        FORGED,
+        UNREADABLE
+    }
+
+    /**
+     * The result for one solver.
+     *
+     * @param update present if it replays
+     * @param witness digest of the loss of each replayed step; the solver does not publish these losses
+     */
+    record Checked(Identity solver, Verdict verdict, Optional<Parameters> update, Hash witness) {}
+
+    private record Replayed(Verdict verdict, List<float[]> losses) {
+        static final Replayed FORGED = new Replayed(Verdict.FORGED, List.of());
+        static final Replayed UNREADABLE = new Replayed(Verdict.UNREADABLE, List.of());
+
+        Hash witness() {
+            ByteBuffer bits = ByteBuffer.allocate(
+                    Float.BYTES * losses.stream().mapToInt(part -> part.length).sum());
+            losses.forEach(bits.asFloatBuffer()::put);
+            return Hash.digest(bits.array());
+        }
+    }
+
+    CompletionStage<Checked> check(Identity solver) {
+        var claim = new TrainingReplay.Claim(
+                task, Tables.at(evidence.solutions(), solver), Tables.at(evidence.commitments(), solver));
+        return context.update(claim.update(), base.count())
+                .thenCompose(update -> (update.isEmpty()
+                                ? CompletableFuture.completedFuture(Replayed.UNREADABLE)
+                                : replay(claim))
+                        .thenApply(found -> new Checked(
+                                solver,
+                                found.verdict(),
+                                update.filter(any -> found.verdict() == Verdict.REPLAYS),
+                                found.witness())));
+    }
+
+    private CompletionStage<Replayed> replay(TrainingReplay.Claim claim) {
+        Identity solver = claim.update().solver();
+        Optional<Sample> sample = evidence.sample(solver);
+        return dataset.shard(evidence.terms(), evidence.terms().shardOf(solver))
+                .thenComposeAsync(
+                        shard -> sample.isEmpty() || claim.isOf(base.toArray(), Divergence.TRACE)
+                                ? whole(claim, shard)
+                                : sampled(claim, shard, sample.get().segments()),
+                        context.executor());
+    }
+
+    private CompletionStage<Replayed> whole(TrainingReplay.Claim claim, Examples shard) {
+        return TrainingReplay.whole(
+                        context.trainer(),
+                        evidence.terms(),
+                        claim.update().solver(),
+                        base,
+                        shard,
+                        (point, steps, loss) -> context.working().getAsBoolean())
+                .thenApplyAsync(
+                        outcome -> outcome.filter(trained -> claim.isOf(trained.parameters(), trained.trace()))
+                                .map(trained -> new Replayed(
+                                        trained.trace().equals(Divergence.TRACE) ? Verdict.DIVERGES : Verdict.REPLAYS,
+                                        List.of(trained.losses())))
+                                .orElse(Replayed.FORGED),
+                        context.executor());
+    }
+
+    private CompletionStage<Replayed> sampled(TrainingReplay.Claim claim, Examples shard, List<Integer> segments) {
+        Identity solver = claim.update().solver();
+        TrainingPlan plan = Recipes.toTrainer(evidence.terms(), solver);
+        BlobId shared = Tables.at(evidence.data(), solver).run().orElseThrow();
+        long size = OpenedTrace.size(evidence.terms().recipe().segments(), segments.size(), base.count());
+        return dataset.runKey(evidence, solver)
+                .thenCompose(key -> context.fetch(
+                        shared,
+                        size,
+                        ciphertext -> ShardCodec.decrypt(key, ciphertext)
+                                .flatMap(bytes -> TrainingReplay.committedRun(claim, plan, base, segments, bytes))))
+                .thenCompose(run -> {
+                    if (run.isEmpty()) {
+                        return CompletableFuture.completedFuture(Replayed.UNREADABLE);
+                    }
+                    // Huge moments come from a forger's shortcut (TRAIN-12) or from the owner's data. Only a full
+                    // replay tells which.
+                    return run.get().hasOrdinaryMoments()
+                            ? segments(plan, run.get(), shard, segments)
+                            : whole(claim, shard);
+                });
+    }
+
+    private CompletionStage<Replayed> segments(
+            TrainingPlan plan, OpenedTrace run, Examples shard, List<Integer> segments) {
+        return Sequentially.each(segments, index -> losses(plan, run, shard, index))
+                .thenApply(losses -> losses.stream().allMatch(Optional::isPresent)
+                        ? new Replayed(
+                                Verdict.REPLAYS,
+                                losses.stream().map(Optional::orElseThrow).toList())
+                        : Replayed.FORGED);
+    }
+
+    /** The losses of one segment; empty if it does not end at the next point of the trace. */
+    private CompletionStage<Optional<float[]>> losses(TrainingPlan plan, OpenedTrace run, Examples shard, int index) {
+        Hash expected = run.trace().points().get(index + 1);
+        return TrainingReplay.outcome(context.trainer().segment(plan, Tables.at(run.shown(), index), shard))
+                .thenApplyAsync(
+                        outcome -> outcome.filter(
+                                        segment -> segment.end().root().equals(expected))
+                                .map(TrainedSegment::losses),
+                        context.executor());
+    }
+}

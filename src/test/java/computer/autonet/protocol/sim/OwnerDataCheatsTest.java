@@ -1,0 +1,124 @@
+package computer.autonet.protocol.sim;
+
+import static computer.autonet.protocol.sim.OwnerDataWorkshop.COORDINATORS;
+import static computer.autonet.protocol.sim.OwnerDataWorkshop.OUTSIDERS;
+import static computer.autonet.protocol.sim.OwnerDataWorkshop.SEGMENTS;
+import static computer.autonet.protocol.sim.OwnerDataWorkshop.SOLVERS;
+import static computer.autonet.protocol.sim.OwnerDataWorkshop.identity;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import computer.autonet.base.ProcessId;
+import computer.autonet.base.Tables;
+import computer.autonet.engine.work.training.CoordinatorDuty;
+import computer.autonet.engine.work.training.Duties;
+import computer.autonet.engine.work.training.Duty;
+import computer.autonet.engine.work.training.ParticipantContext;
+import computer.autonet.protocol.project.MemberKey;
+import computer.autonet.protocol.project.RoundSummary;
+import computer.autonet.protocol.role.Role;
+import computer.autonet.protocol.task.Sample;
+import computer.autonet.protocol.task.TaskState;
+import computer.autonet.protocol.task.Vote;
+import java.util.List;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Solvers and coordinators that cheat on an owner's data. */
+class OwnerDataCheatsTest {
+    private final OwnerDataWorkshop workshop = new OwnerDataWorkshop(1);
+
+    @ParameterizedTest
+    @EnumSource
+    void owned14FullReplaySlashesEveryCheat(ShardCheat cheat) {
+        workshop.duties.put(1, cheat);
+        workshop.start().finish().assertChargedOnly(1);
+
+        assertThat(workshop.attempt(0).wrong()).containsExactly(new MemberKey(Role.SOLVER, identity(1)));
+        assertThat(SOLVERS).map(workshop::profit).containsExactly(-10.0, 7.0, 7.0);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"RANDOM,-1", "LAZY,-10", "WRONG_SHARD,-10", "FALSE_DIVERGENCE,-10"})
+    void owned14UnderSamplingCheatsThatSkipTheWorkLoseMoney(ShardCheat cheat, double profit) {
+        workshop.samples = 2;
+        workshop.duties.put(1, cheat);
+        workshop.start().finish().assertChargedOnly(1);
+
+        assertThat(SOLVERS).map(workshop::profit).containsExactly(profit, 7.0, 7.0);
+    }
+
+    @Test
+    void owned12AForgedSegmentIsSlashedExactlyWhenSampledAndCostsMoreThanItSaves() {
+        workshop.samples = 2;
+        workshop.rounds = 18;
+        workshop.duties.put(1, ShardCheat.FORGED_SEGMENT);
+        workshop.start().finish().assertChargedOnly(1);
+
+        for (RoundSummary round : workshop.state().summaries()) {
+            Sample sample = workshop.world
+                    .read(round.task().orElseThrow(), TaskState.Decided.class)
+                    .orElseThrow()
+                    .evidence()
+                    .sample(identity(1))
+                    .orElseThrow();
+            assertThat(round.wrong()).hasSize(sample.segments().contains(1) ? 1 : 0);
+        }
+        System.out.println("forger " + workshop.profit(1) + " ATN, honest " + workshop.profit(2) + " ATN");
+        // Computation is valued at the whole pay, the most at which anybody would work.
+        double cost = workshop.profit(2) * (SEGMENTS - 1) / SEGMENTS;
+        assertThat(workshop.profit(1) - cost).isNegative();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 2})
+    void owned14ASeatThatDoesNotKnowTheLossBitsEarnsNothing(int samples) {
+        workshop.samples = samples;
+        workshop.machine(4).trainer().lossError = 1e-6f;
+        workshop.start().finish().assertChargedOnly();
+
+        assertThat(COORDINATORS).filteredOn(seat -> workshop.profit(seat) > 0).containsExactly(5, 6);
+    }
+
+    @Test
+    void task19AFalselyConvictedSolverIsAcquittedOnAppeal() {
+        var accusations = new AtomicInteger();
+        Duties firstCommitteeLies = new Duties() {
+            @Override
+            public Duty coordinator(ParticipantContext context) {
+                return new CoordinatorDuty(context) {
+                    @Override
+                    protected CompletionStage<Vote> vote(ProcessId task, TaskState.Evidence evidence) {
+                        boolean lies = evidence.terms().round() == 2 && accusations.getAndIncrement() < 3;
+                        return super.vote(task, evidence)
+                                .thenApply(vote -> !lies
+                                        ? vote
+                                        : new Vote(
+                                                        Tables.without(vote.scores(), identity(1)),
+                                                        List.of(),
+                                                        List.of(),
+                                                        List.of(identity(1)),
+                                                        vote.evidence())
+                                                .with(vote.report().orElseThrow()));
+                    }
+                };
+            }
+        };
+        Stream.concat(COORDINATORS.stream(), OUTSIDERS.stream())
+                .forEach(seat -> workshop.duties.put(seat, firstCommitteeLies));
+        workshop.rounds = 2;
+        workshop.samples = 2;
+        workshop.start();
+        OUTSIDERS.forEach(workshop::employ);
+
+        assertThat(workshop.finish().attempt(1).wrong())
+                .hasSize(3)
+                .allMatch(member -> member.role() == Role.COORDINATOR);
+        assertThat(SOLVERS).map(workshop::profit).containsOnly(14.0);
+    }
+}

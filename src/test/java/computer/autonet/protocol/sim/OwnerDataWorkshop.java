@@ -1,0 +1,273 @@
+package computer.autonet.protocol.sim;
+
+import static computer.autonet.protocol.sim.Workshop.key;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import computer.autonet.base.Amount;
+import computer.autonet.base.Asset;
+import computer.autonet.base.BlobId;
+import computer.autonet.base.Hash;
+import computer.autonet.base.Identity;
+import computer.autonet.base.ProcessId;
+import computer.autonet.client.NetworkClient;
+import computer.autonet.codec.KnownVersions;
+import computer.autonet.engine.work.Stake;
+import computer.autonet.engine.work.Town;
+import computer.autonet.engine.work.training.DatasetUpload;
+import computer.autonet.engine.work.training.Duties;
+import computer.autonet.engine.work.training.WorkEvent;
+import computer.autonet.engine.work.training.WorkListener;
+import computer.autonet.port.training.Examples;
+import computer.autonet.port.training.TrainingPlan;
+import computer.autonet.protocol.account.AccountCommand;
+import computer.autonet.protocol.account.AccountState;
+import computer.autonet.protocol.account.KeyUse;
+import computer.autonet.protocol.law.Law;
+import computer.autonet.protocol.law.Parameter;
+import computer.autonet.protocol.learning.Parameters;
+import computer.autonet.protocol.project.Member;
+import computer.autonet.protocol.project.OwnerData;
+import computer.autonet.protocol.project.PhaseTimes;
+import computer.autonet.protocol.project.ProjectCommand;
+import computer.autonet.protocol.project.ProjectState;
+import computer.autonet.protocol.project.ProjectTerms;
+import computer.autonet.protocol.project.RoundSummary;
+import computer.autonet.protocol.project.Stage;
+import computer.autonet.protocol.task.TaskState;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/** A {@link Workshop} for owner-supplied data: the real engines on virtual time. Tests set the fields, then call {@link #start}. */
+final class OwnerDataWorkshop {
+    static final int OWNER = 0;
+    static final List<Integer> SOLVERS = List.of(1, 2, 3);
+    static final List<Integer> COORDINATORS = List.of(4, 5, 6);
+    static final int AGGREGATOR = 7;
+    static final List<Integer> WORKERS = List.of(1, 2, 3, 4, 5, 6, 7);
+
+    /** They have money, and work only if a test employs them. */
+    static final List<Integer> OUTSIDERS = List.of(8, 9, 10);
+
+    static final int SEGMENTS = 12;
+    static final int ATTEMPTS = 2;
+
+    /** An update earns a third of 70% of it: 7 ATN. */
+    static final Amount REWARD = Amount.ofTokens(30);
+
+    static final Examples VALIDATION = Town.stripes(99, 64);
+    static final long PHASE_MILLIS = 300_000;
+
+    private static final Law LAW =
+            KnownVersions.latest().with(Parameter.BEACON_TIME, PHASE_MILLIS).with(Parameter.HEARTBEAT, 60_000);
+    private static final long PATIENCE_MILLIS = 3_600_000;
+
+    final World world;
+    final Map<Hash, byte[]> blobs = new HashMap<>();
+    final List<Machine> machines = new ArrayList<>();
+    final List<WorkEvent> events = new ArrayList<>();
+    final Map<Integer, Duties> duties = new HashMap<>();
+    final List<Examples> shards =
+            new ArrayList<>(List.of(Town.stripes(1, 60), Town.stripes(2, 60), Town.stripes(3, 60)));
+    int rounds = 1;
+    int samples;
+    boolean reproducible;
+    List<Integer> members = List.of();
+
+    private final long seed;
+    private final Machine ownersMachine;
+    private @Nullable ProcessId project;
+
+    OwnerDataWorkshop(long seed) {
+        this(seed, World.Faults.NONE, 300);
+    }
+
+    OwnerDataWorkshop(long seed, World.Faults faults, long trainingMillis) {
+        this.seed = seed;
+        // The seed changes the genesis, and with it every id, beacon and draw.
+        Identity guardian = new Identity(Hash.digest("guardian " + seed));
+        world = new World(
+                seed,
+                identities(IntStream.rangeClosed(0, 10).boxed().toList()),
+                Workshop.BEGINNING,
+                List.of(guardian),
+                faults,
+                LAW,
+                true);
+        for (int i = 0; i < 3; i++) {
+            machines.add(new Machine(world, blobs, trainingMillis, (who, role, event) -> events.add(event)));
+        }
+        ownersMachine = new Machine(world, blobs, 0, WorkListener.NONE);
+    }
+
+    static Identity identity(int person) {
+        return key(person).identity();
+    }
+
+    static List<Identity> identities(List<Integer> people) {
+        return people.stream().map(OwnerDataWorkshop::identity).toList();
+    }
+
+    NetworkClient client() {
+        return ownersMachine.client();
+    }
+
+    Machine machine(int person) {
+        return machines.get(person % machines.size());
+    }
+
+    void registerEncryptionKey(int person) {
+        await(client().submit(
+                        key(person),
+                        world.account(identity(person)),
+                        AccountCommand.RegisterKey.derived(
+                                KeyUse.ENCRYPTION, key(person), world.genesis.networkId(), 0)));
+    }
+
+    /** Uploads the data, creates the project and starts the workers. The owner does nothing afterwards. */
+    OwnerDataWorkshop start() {
+        OwnerData data = await(new DatasetUpload(client(), key(OWNER), Runnable::run)
+                .upload(shards.size(), shards::get, VALIDATION, identities(members)));
+        BlobId initial = await(client().putBlob(
+                        key(OWNER),
+                        Parameters.of(ownersMachine.trainer().initial(Town.MODEL, 0))
+                                .encode()));
+        ProjectTerms terms = ProjectTerms.withOwnerData(
+                "stripes",
+                new TrainingPlan(Town.MODEL, 7, 2 * SEGMENTS, 16, 500_000, 2).toRecipe(),
+                initial,
+                rounds,
+                REWARD,
+                SOLVERS.size(),
+                COORDINATORS.size(),
+                ATTEMPTS,
+                PhaseTimes.each(PHASE_MILLIS),
+                samples,
+                data.withSchedule(reproducible, false));
+        var create = new AccountCommand.Create(
+                new ProjectCommand.Found(identity(OWNER), terms), Amount.ofTokens(5_000), Asset.ATN);
+        project = await(client().submit(key(OWNER), world.account(identity(OWNER)), create))
+                .created()
+                .get(0);
+        until(() -> world.read(project(), ProjectState.Founded.class).isPresent());
+        WORKERS.forEach(this::employ);
+        return this;
+    }
+
+    void employ(int person) {
+        Duties own = duties.getOrDefault(person, Duties.OWED);
+        machine(person).employ(engine -> {
+            if (SOLVERS.contains(person)) {
+                engine.solver(key(person), project(), Stake.USUAL, own);
+            } else if (person == AGGREGATOR) {
+                engine.aggregator(key(person), project(), Stake.USUAL, own);
+            } else {
+                engine.coordinator(key(person), project(), Stake.USUAL, own);
+            }
+        });
+    }
+
+    /** Runs until the project is complete or paused, then verifies every log and the ledger. */
+    OwnerDataWorkshop finish() {
+        until(() -> state().stage() instanceof Stage.Complete || state().stage() instanceof Stage.Paused);
+        world.calm();
+        var aftermath = new Aftermath(world);
+        until(() -> aftermath.isOver(Set.of(project())));
+        aftermath.check(Set.of());
+        return this;
+    }
+
+    void until(BooleanSupplier condition) {
+        long end = world.nowMillis() + PATIENCE_MILLIS;
+        while (!condition.getAsBoolean()) {
+            if (!world.step(end)) {
+                throw new AssertionError("seed " + seed + " is stuck after "
+                        + events.subList(Math.max(0, events.size() - 10), events.size()));
+            }
+        }
+    }
+
+    void untilTaskIs(Class<? extends TaskState> phase) {
+        until(() -> state().stage() instanceof Stage.Running running
+                && world.read(running.task(), phase).isPresent());
+    }
+
+    void pass(long millis) {
+        long end = world.nowMillis() + millis;
+        until(() -> world.nowMillis() >= end);
+    }
+
+    <T> T await(CompletionStage<T> stage) {
+        CompletableFuture<T> result = stage.toCompletableFuture();
+        until(result::isDone);
+        return result.join();
+    }
+
+    ProcessId project() {
+        return Objects.requireNonNull(project);
+    }
+
+    ProjectState.Founded state() {
+        return world.read(project(), ProjectState.Founded.class).orElseThrow();
+    }
+
+    OwnerData data() {
+        return state().terms().ownerData().orElseThrow();
+    }
+
+    RoundSummary attempt(int index) {
+        return state().summaries().get(index);
+    }
+
+    Member member(int person) {
+        return state().roster().entrySet().stream()
+                .filter(entry -> entry.getKey().identity().equals(identity(person)))
+                .findFirst()
+                .orElseThrow()
+                .getValue();
+    }
+
+    /** Earnings less charges in ATN, from the ledger. */
+    double profit(int person) {
+        Amount total = world.read(world.account(identity(person)), AccountState.class)
+                .orElseThrow()
+                .total();
+        return total.units().subtract(Workshop.BEGINNING.units()).doubleValue() / 1e18;
+    }
+
+    List<String> troubles() {
+        return events.stream()
+                .filter(WorkEvent.Troubled.class::isInstance)
+                .map(event -> ((WorkEvent.Troubled) event).what())
+                .toList();
+    }
+
+    /** Removes everything that the owner uploaded from the network. */
+    void withhold() {
+        data().blobs().forEach(id -> blobs.remove(id.hash()));
+        blobs.remove(state().terms().initialModel().hash());
+    }
+
+    /** Restarts every machine without its copies of the owner's blobs. */
+    void loseCopies() {
+        for (Machine machine : machines) {
+            machine.folder.files.keySet().removeIf(key -> key.startsWith("blob-"));
+            machine.crash(1_000);
+        }
+    }
+
+    void assertChargedOnly(Integer... people) {
+        assertThat(WORKERS)
+                .as("seed %s: who was charged", seed)
+                .filteredOn(person -> !member(person).charged().isZero())
+                .containsExactly(people);
+    }
+}

@@ -1,0 +1,96 @@
+package computer.autonet.protocol.sim;
+
+import computer.autonet.base.Identity;
+import computer.autonet.base.ProcessId;
+import computer.autonet.engine.adversary.Behaviour;
+import computer.autonet.engine.work.training.Divergence;
+import computer.autonet.engine.work.training.Duties;
+import computer.autonet.engine.work.training.Duty;
+import computer.autonet.engine.work.training.OpenedTrace;
+import computer.autonet.engine.work.training.OwnerDataset;
+import computer.autonet.engine.work.training.ParticipantContext;
+import computer.autonet.engine.work.training.SolverDuty;
+import computer.autonet.port.training.Examples;
+import computer.autonet.port.training.Trainer;
+import computer.autonet.port.training.TrainingPoint;
+import computer.autonet.protocol.learning.Parameters;
+import computer.autonet.protocol.task.TaskTerms;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+
+/** Ways in which a solver can cheat on owner-supplied data. */
+enum ShardCheat implements Duties {
+    /** Sends random parameters. */
+    RANDOM,
+    /** Trains only the first segment. */
+    LAZY,
+    /** Skips one segment, and trains honestly from there. */
+    FORGED_SEGMENT,
+    /** Trains on another solver's shard. */
+    WRONG_SHARD,
+    /** Claims that its training diverged. */
+    FALSE_DIVERGENCE;
+
+    @Override
+    public Duty solver(ParticipantContext context) {
+        return switch (this) {
+            case RANDOM -> Behaviour.RANDOM.solver(context);
+            case LAZY -> Behaviour.LAZY.solver(context);
+            case FORGED_SEGMENT -> new SkipsASegment(context);
+            case WRONG_SHARD ->
+                new Conceding(context) {
+                    @Override
+                    protected CompletionStage<Examples> examples(TaskTerms terms) {
+                        Identity other = terms.solvers().get(terms.solvers().indexOf(context.me()) == 0 ? 1 : 0);
+                        return new OwnerDataset(context).shard(terms, terms.shardOf(other));
+                    }
+                };
+            case FALSE_DIVERGENCE ->
+                new Conceding(context) {
+                    @Override
+                    protected CompletionStage<Trainer.Trained> train(ProcessId task, TaskTerms terms, Parameters base) {
+                        return CompletableFuture.completedFuture(Divergence.from(base));
+                    }
+                };
+        };
+    }
+
+    private static class Conceding extends SolverDuty {
+        Conceding(ParticipantContext context) {
+            super(context, Optional.empty());
+        }
+
+        @Override
+        protected boolean appeals() {
+            return false;
+        }
+    }
+
+    private static final class SkipsASegment extends Conceding {
+        SkipsASegment(ParticipantContext context) {
+            super(context);
+        }
+
+        @Override
+        protected CompletionStage<Trainer.Trained> train(ProcessId task, TaskTerms terms, Parameters base) {
+            return OpenedTrace.of(
+                            TrainingPoint.start(base.toArray()),
+                            terms.recipe().segments(),
+                            List.of(),
+                            point -> advance(terms, point),
+                            context.executor())
+                    .thenApply(run -> new Trainer.Trained(run.last().parameters(), run.trace()));
+        }
+
+        @Override
+        protected CompletionStage<TrainingPoint> advance(TaskTerms terms, TrainingPoint from) {
+            int length = terms.recipe().segmentSteps();
+            return from.step() == length
+                    ? CompletableFuture.completedFuture(
+                            new TrainingPoint(2 * length, from.parameters(), from.first(), from.second()))
+                    : super.advance(terms, from);
+        }
+    }
+}
