@@ -1,5 +1,6 @@
 package computer.autonet.adapter.chain;
 
+import java.util.Objects;
 import computer.autonet.port.ChainException;
 import computer.autonet.port.ChainException.Reason;
 import computer.autonet.port.EvmChain;
@@ -59,7 +60,7 @@ public final class ChainConnection implements EvmChain {
         var http = new OkHttpClient.Builder()
                 .connectTimeout(timeout)
                 .readTimeout(timeout)
-                .callTimeout(timeout)
+                .callTimeout(timeout).addInterceptor(RpcFailures::requireSuccess)
                 .build();
         var web3j = Web3j.build(new HttpService(url.toString(), http));
         try {
@@ -67,7 +68,7 @@ public final class ChainConnection implements EvmChain {
             if (chainId.isPresent() && actual != chainId.getAsLong()) {
                 throw new ChainException(
                         Reason.CHAIN_MISMATCH,
-                        url + " answers for chain " + actual + ", expected " + chainId.getAsLong(),
+                        RpcFailures.redacted(url) + " answers for chain " + actual + ", expected " + chainId.getAsLong(),
                         "correct the chain's number or its address");
             }
             return new ChainConnection(url, web3j, actual);
@@ -78,11 +79,7 @@ public final class ChainConnection implements EvmChain {
     }
 
     private static long answered(URI url, Web3j web3j) {
-        try {
-            return web3j.ethChainId().send().getChainId().longValueExact();
-        } catch (IOException | ClientConnectionException | MessageDecodingException | NullPointerException e) {
-            throw unreachable(url, e);
-        }
+        return send(url, web3j.ethChainId(), response -> response.getChainId().longValueExact());
     }
 
     public Web3j web3j() {
@@ -96,10 +93,7 @@ public final class ChainConnection implements EvmChain {
 
     /** How many transactions of an account the chain has taken. */
     long nonceOf(String address) {
-        return send(
-                        web3j.ethGetTransactionCount(address, DefaultBlockParameterName.LATEST),
-                        EthGetTransactionCount::getTransactionCount)
-                .longValueExact();
+        return send(web3j.ethGetTransactionCount(address, DefaultBlockParameterName.LATEST), response -> response.getTransactionCount().longValueExact());
     }
 
     @Override
@@ -114,9 +108,10 @@ public final class ChainConnection implements EvmChain {
 
     /** What the newest block burns for each unit of gas; 0 on chains that burn nothing. */
     BigInteger baseFeeWei() {
-        EthBlock.Block block =
-                send(web3j.ethGetBlockByNumber(DefaultBlockParameterName.LATEST, false), EthBlock::getBlock);
-        return block.getBaseFeePerGas() == null ? BigInteger.ZERO : block.getBaseFeePerGas();
+        return send(web3j.ethGetBlockByNumber(DefaultBlockParameterName.LATEST, false), response -> {
+EthBlock.Block block = response.getBlock();
+if (block == null) { throw RpcFailures.unusable(url, "eth_getBlockByNumber", null); }
+return block.getBaseFeePerGasRaw() == null ? BigInteger.ZERO : block.getBaseFeePerGas(); });
     }
 
     /**
@@ -125,24 +120,29 @@ public final class ChainConnection implements EvmChain {
      * @throws ChainException with {@link Reason#UNREACHABLE} or {@link Reason#REQUEST_REFUSED}
      */
     <R extends Response<?>, T> T send(Request<?, R> request, Function<R, T> part) {
-        R response = sendAny(request);
-        if (response.hasError()) {
-            throw refused(request.getMethod(), response.getError());
-        }
-        return part.apply(response);
+        return send(url, request, part); }
+
+private static <R extends Response<?>, T> T send(URI url, Request<?, R> request, Function<R, T> part) {
+R response = sendAny(url, request);
+if (response.hasError()) { throw refused(url, request.getMethod(), response.getError()); }
+try { return part.apply(response); } catch (MessageDecodingException | ArithmeticException | NumberFormatException e) { throw RpcFailures.unusable(url, request.getMethod(), e); }
     }
 
     /** The answer, an error of the node included. */
     <R extends Response<?>> R sendAny(Request<?, R> request) {
-        try {
-            return request.send();
-        } catch (IOException | ClientConnectionException e) {
-            throw unreachable(url, e);
-        }
+        return sendAny(url, request); }
+
+private static <R extends Response<?>> R sendAny(URI url, Request<?, R> request) {
+try { R response = request.send();
+if (response == null) { throw RpcFailures.unusable(url, request.getMethod(), null); }
+return response; } catch (IOException e) { throw RpcFailures.of(url, request.getMethod(), e); }
     }
 
     ChainException refused(String what, Response.Error error) {
-        String said = error.getMessage();
+        return refused(url, what, error); }
+
+private static ChainException refused(URI url, String what, Response.Error error) {
+String said = Objects.requireNonNullElse(error.getMessage(), "error " + error.getCode());
         if (said.contains("revert") || error.getCode() == REVERTED) {
             // The message repeats the contract's answer as text, which it is not: only its bytes say anything.
             Matcher bytes = HEX.matcher(String.valueOf(error.getData()));
@@ -156,16 +156,10 @@ public final class ChainConnection implements EvmChain {
                     Reason.FUNDS_TOO_LOW, "the key cannot pay: " + said, "send ether to the key's address");
         }
         return new ChainException(
-                Reason.REQUEST_REFUSED, what + " was refused: " + said, "see what the node at " + url + " says");
+                Reason.REQUEST_REFUSED, what + " was refused: " + said, "see what the node at " + RpcFailures.redacted(url) + " says");
     }
 
-    static ChainException unreachable(URI url, Exception cause) {
-        return new ChainException(
-                Reason.UNREACHABLE,
-                "no chain answers at " + url,
-                "start it (`autonet chain` starts a local one), or correct its address",
-                cause);
-    }
+    
 
     @Override
     public void close() {

@@ -53,10 +53,10 @@ final class JsonRpc {
             }
             return answer.path("result");
         } catch (IOException e) {
-            throw ChainConnection.unreachable(url, e);
+            throw RpcFailures.of(url, method, e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw ChainConnection.unreachable(url, e);
+            throw RpcFailures.of(url, method, e);
         }
     }
 }

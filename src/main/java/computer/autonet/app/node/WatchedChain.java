@@ -1,5 +1,6 @@
 package computer.autonet.app.node;
 
+import computer.autonet.adapter.chain.RpcFailures;
 import com.typesafe.config.Config;
 import computer.autonet.adapter.chain.ChainConnection;
 import computer.autonet.adapter.metrics.Metrics;
@@ -59,7 +60,7 @@ public final class WatchedChain {
             console.say(
                     "trouble",
                     "the chain does not answer: " + why,
-                    event -> event.with("chain", url).with("what", why));
+                    event -> event.with("chain", RpcFailures.redacted(url)).with("what", why));
         } else {
             console.say(
                     "chain",

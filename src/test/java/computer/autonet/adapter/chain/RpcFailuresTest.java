@@ -1,0 +1,50 @@
+package computer.autonet.adapter.chain;
+
+import java.nio.charset.StandardCharsets;
+import org.junit.jupiter.params.ParameterizedTest;
+import java.net.URI;
+import computer.autonet.port.ChainException;
+import java.time.Duration;
+import java.io.IOException;
+import org.junit.jupiter.params.provider.CsvSource;
+import java.net.InetSocketAddress;
+import com.sun.net.httpserver.HttpServer;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+class RpcFailuresTest {
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            502 | <html>Bad gateway</html>          | HTTP status 502; the server or its proxy
+            429 | {}                                | HTTP status 429; wait
+            401 | no                                | HTTP status 401; check the API key
+            404 | no                                | HTTP status 404; check the path
+            200 | <html>login</html>                | other than JSON-RPC
+            200 | ''                                | other than JSON-RPC
+            200 | []                                | other than JSON-RPC
+            200 | null                              | missing, malformed or out of range
+            200 | {"result":null}                   | missing, malformed or out of range
+            200 | {"result":"0x"}                   | missing, malformed or out of range
+            200 | {"result":"0xzz"}                 | missing, malformed or out of range
+            200 | {"result":"0xffffffffffffffffff"} | missing, malformed or out of range
+            200 | {"error":{"code":-32005}}         | eth_chainId was refused: error -32005
+            200 | {"result":"0x2"}                  | answers for chain 2
+            """)
+    void anOddAnswerIsNamedAndTheApiKeyIsNot(int status, String body, String expected) throws IOException {
+        HttpServer server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+        server.createContext("/", exchange -> {
+            try (exchange) {
+                exchange.sendResponseHeaders(status, 0);
+                exchange.getResponseBody().write(body.getBytes(StandardCharsets.UTF_8));
+            }
+        });
+        server.start();
+        try {
+            URI url = URI.create("http://127.0.0.1:" + server.getAddress().getPort() + "/v3/SECRET?key=SECRET");
+            assertThatThrownBy(() -> ChainConnection.open(url, 1, Duration.ofMinutes(1)))
+                    .isInstanceOf(ChainException.class)
+                    .hasMessageContaining(expected)
+                    .hasMessageNotContaining("SECRET");
+        } finally {
+            server.stop(0);
+        }
+    }
+}
