@@ -1,5 +1,6 @@
 package computer.autonet.app.log;
 
+import computer.autonet.process.pekko.PekkoInternals;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.filter.Filter;
 import ch.qos.logback.core.spi.FilterReply;
@@ -9,10 +10,10 @@ import ch.qos.logback.core.spi.FilterReply;
  * the right remedy (NODE-01).
  */
 public final class JoinAdviceFilter extends Filter<ILoggingEvent> {
-    private static final String ADVICE = "pekko.cluster.configuration-compatibility-check.enforce-on-join";
+    
 
     @Override
     public FilterReply decide(ILoggingEvent event) {
-        return String.valueOf(event.getFormattedMessage()).contains(ADVICE) ? FilterReply.DENY : FilterReply.NEUTRAL;
+        return String.valueOf(event.getFormattedMessage()).contains(PekkoInternals.JOIN_ADVICE) ? FilterReply.DENY : FilterReply.NEUTRAL;
     }
 }

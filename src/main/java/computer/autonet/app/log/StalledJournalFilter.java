@@ -1,5 +1,6 @@
 package computer.autonet.app.log;
 
+import computer.autonet.process.pekko.PekkoInternals;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.classic.spi.IThrowableProxy;
 import ch.qos.logback.core.filter.Filter;
@@ -20,14 +21,13 @@ public final class StalledJournalFilter extends Filter<ILoggingEvent> {
             "com.datastax.oss.driver.api.core.NoNodeAvailableException",
             "com.datastax.oss.driver.api.core.connection.");
 
-    /** What a shard says that could not write the list of its processes. It starts again, and the log file has the cause. */
-    private static final Pattern NO_LIST = Pattern.compile("^(Remember entities store|Async write timed out)");
+    
 
     @Override
     public FilterReply decide(ILoggingEvent event) {
         for (IThrowableProxy cause = event.getThrowableProxy(); cause != null; cause = cause.getCause()) {
             if (NO_ANSWER.stream().anyMatch(cause.getClassName()::startsWith)
-                    || NO_LIST.matcher(String.valueOf(cause.getMessage())).find()) {
+                    || PekkoInternals.ENTITY_STORE_FAILURES.stream().anyMatch(String.valueOf(cause.getMessage())::startsWith)) {
                 return FilterReply.DENY;
             }
         }

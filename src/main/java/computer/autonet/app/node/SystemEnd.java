@@ -1,5 +1,6 @@
 package computer.autonet.app.node;
 
+import computer.autonet.process.pekko.PekkoInternals;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
@@ -18,8 +19,7 @@ import org.slf4j.LoggerFactory;
 final class SystemEnd {
     private static final Logger LOG = LoggerFactory.getLogger(SystemEnd.class);
 
-    /** Who waits for the connections, and ends when it is told that they are closed. */
-    private static final String WAITING = "/system/remoting-terminator";
+    
 
     private SystemEnd() {}
 
@@ -35,7 +35,7 @@ final class SystemEnd {
             later.execute(() -> {
                 if (!ended.isDone()) {
                     LOG.warn("connections to other nodes have not closed within {} ms; ending without", patienceMillis);
-                    system.classicSystem().actorSelection(WAITING).tell(Done.getInstance(), ActorRef.noSender());
+                    PekkoInternals.abandonConnections(system);
                     later.execute(() -> giveUp(ended, patienceMillis));
                 }
             });

@@ -1,5 +1,6 @@
 package computer.autonet.process.host;
 
+import computer.autonet.process.pekko.PekkoInternals;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -11,7 +12,7 @@ import org.apache.pekko.actor.typed.Props;
 import org.apache.pekko.actor.typed.Terminated;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
-import org.apache.pekko.cluster.sharding.ShardCoordinator$RebalanceWorker$ShardRegionTerminated;
+
 
 /**
  * Regions of one kind that ended while shards moved (HOST-29). Pekko has a worker for each shard that moves, and tells it of such an end once. If the
@@ -31,13 +32,7 @@ final class EndedRegions {
     }
 
     static EndedRegions of(ActorSystem<?> system, String kind) {
-        ActorSelection workers = system.classicSystem()
-                .actorSelection("/system/sharding/" + kind + "Coordinator/singleton/coordinator/*");
-        return new EndedRegions(
-                system,
-                kind,
-                region -> workers.tell(
-                        new ShardCoordinator$RebalanceWorker$ShardRegionTerminated(region), ActorRef.noSender()));
+        return new EndedRegions(system, kind, region -> PekkoInternals.announceEndedRegion(system, kind, region));
     }
 
     /** Watches each region that it is sent. */

@@ -1,5 +1,6 @@
 package computer.autonet.process.host;
 
+import computer.autonet.process.pekko.PekkoInternals;
 import java.time.Duration;
 import org.apache.pekko.actor.ActorRef;
 import org.apache.pekko.actor.ActorSelection;
@@ -25,8 +26,7 @@ final class PlacementRetries {
 
     /** @param role of the members that host */
     static void start(ActorSystem<?> system, String role) {
-        ActorSelection underWay = system.classicSystem().actorSelection("/system/sharding/" + role + "Replicator/*");
-        Runnable timeOut = () -> underWay.tell(ReceiveTimeout.getInstance(), ActorRef.noSender());
+        Runnable timeOut = () -> PekkoInternals.timeOutPlacements(system, role);
         Behavior<MemberRemoved> watch = Behaviors.setup(context -> {
             Cluster.get(system).subscriptions().tell(Subscribe.create(context.getSelf(), MemberRemoved.class));
             return Behaviors.receiveMessage(removed -> {

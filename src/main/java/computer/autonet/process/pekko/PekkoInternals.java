@@ -1,0 +1,52 @@
+package computer.autonet.process.pekko;
+
+import org.apache.pekko.cluster.sharding.ShardCoordinator;
+import org.apache.pekko.Done;
+import java.util.List;
+import org.apache.pekko.actor.ActorRef;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.cluster.sharding.ShardCoordinator$RebalanceWorker$ShardRegionTerminated;
+import org.apache.pekko.actor.ReceiveTimeout;
+
+/**
+ * The actor paths, messages and log texts of Pekko that Autonet relies on although they are not public API. A message to a path that
+ * no longer exists is dropped silently, so {@code PekkoInternalsTest} checks each against the Pekko on the class path.
+ */
+public final class PekkoInternals {
+    /** Part of what Pekko logs when a node's configuration does not match the cluster's. */
+    public static final String JOIN_ADVICE = "pekko.cluster.configuration-compatibility-check.enforce-on-join";
+
+    /** How the exceptions of a shard begin that could not store the list of its entities. */
+    public static final List<String> ENTITY_STORE_FAILURES = List.of("Remember entities store", "Async write timed out");
+
+    static final String REMOTING_TERMINATOR = "/system/remoting-terminator";
+
+    private PekkoInternals() {}
+
+    static String replicator(String role) {
+        return "/system/sharding/" + role + "Replicator";
+    }
+
+    static String coordinator(String entityType) {
+        return "/system/sharding/" + entityType + "Coordinator/singleton/coordinator";
+    }
+
+    /** Times out the pending reads and writes of shard placements, so that coordinators repeat them (HOST-28). */
+    public static void timeOutPlacements(ActorSystem<?> system, String role) {
+        tell(system, replicator(role) + "/*", ReceiveTimeout.getInstance());
+    }
+
+    /** Tells the workers that move shards of this entity type that a region has ended (HOST-29). */
+    public static void announceEndedRegion(ActorSystem<?> system, String entityType, ActorRef region) {
+        tell(system, coordinator(entityType) + "/*", new ShardCoordinator$RebalanceWorker$ShardRegionTerminated(region));
+    }
+
+    /** Lets a terminating system end without waiting for its connections to close. */
+    public static void abandonConnections(ActorSystem<?> system) {
+        tell(system, REMOTING_TERMINATOR, Done.getInstance());
+    }
+
+    private static void tell(ActorSystem<?> system, String path, Object message) {
+        system.classicSystem().actorSelection(path).tell(message, ActorRef.noSender());
+    }
+}
