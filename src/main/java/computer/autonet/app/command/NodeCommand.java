@@ -1,5 +1,7 @@
 package computer.autonet.app.command;
 
+import org.slf4j.LoggerFactory;
+import computer.autonet.app.settings.SettingsCheck;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigFactory;
@@ -146,6 +148,7 @@ public final class NodeCommand implements Callable<Integer> {
     private static int running(@Nullable Config file, Map<String, ConfigValue> flags, OutputOptions output) {
         Config config = OWN_ORDER.withFallback(Settings.load(file, flags, System.getenv()));
         LogOptions.of(config).toTerminal();
+SettingsCheck.ofNode(config, System.getenv()).forEach(LoggerFactory.getLogger(NodeCommand.class)::warn);
         Genesis genesis = genesis(config.getString("autonet.genesis"));
         List<ParticipantConfig> jobs = ParticipantConfig.all(config);
         jobs.forEach(ParticipantConfig::requireReadable);

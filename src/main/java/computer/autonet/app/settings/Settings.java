@@ -159,7 +159,9 @@ public final class Settings {
         try {
             TextFile.read(file);
             // A file without a folder in its name would find none of those that it includes.
-            return ConfigFactory.parseFile(file.toAbsolutePath().toFile())
+            Config written = ConfigFactory.parseFile(file.toAbsolutePath().toFile());
+MisplacedKeys.refuse(written);
+return written
                     // Variables of the environment; what it refers to of the defaults is known later.
                     .resolve(ConfigResolveOptions.defaults().setAllowUnresolved(true));
         } catch (TextFile.NoTextException e) {

@@ -1,0 +1,61 @@
+package computer.autonet.app.settings;
+
+import com.typesafe.config.Config;
+import java.util.Set;
+import java.util.Map;
+import java.util.stream.Collectors;
+import com.typesafe.config.ConfigObject;
+import com.typesafe.config.ConfigValue;
+import java.util.regex.Pattern;
+import java.util.ArrayList;
+import java.util.List;
+import com.typesafe.config.ConfigFactory;
+import java.util.Collections;
+import com.typesafe.config.ConfigRenderOptions;
+import com.typesafe.config.ConfigUtil;
+
+/** Finds the keys of a file that are outside {@code autonet { }} and that nothing would read (NODE-07). */
+final class MisplacedKeys {
+    private static final Pattern SUBSTITUTION = Pattern.compile("\\$\\{\\??([^}]+)}");
+
+    private MisplacedKeys() {}
+
+    /**
+     * Allows the settings of libraries, and keys that the file itself refers to: variables, and blocks such as dispatchers.
+     *
+     * @param written the file before its substitutions are resolved
+     * @throws UserError naming each other key and its line
+     */
+    static void refuse(Config written) {
+        String text = written.root().render(ConfigRenderOptions.concise());
+        Set<String> variables = SUBSTITUTION.matcher(text).results()
+                .map(found -> ConfigUtil.joinPath(ConfigUtil.splitPath(found.group(1))))
+                .collect(Collectors.toSet());
+        ConfigObject libraries = ConfigFactory.parseResources("reference.conf").root();
+        Set<String> settings = Setting.all().stream().map(Setting::key).collect(Collectors.toSet());
+        List<String> misplaced = new ArrayList<>();
+        for (Map.Entry<String, ConfigValue> entry : written.entrySet()) {
+            String key = entry.getKey();
+            List<String> path = ConfigUtil.splitPath(key);
+            String root = path.get(0);
+            if (root.equals("autonet") || variables.stream().anyMatch(name -> (key + ".").startsWith(name + "."))) {
+                continue;
+            }
+            boolean unread = libraries.containsKey(root)
+                    ? path.contains("autonet") || settings.contains(String.join(".", path.subList(1, path.size())))
+                    : settings.contains(key) || !isNamedByLibrary(written, root);
+            if (unread) {
+                misplaced.add(key + " (" + entry.getValue().origin().description() + ")");
+            }
+        }
+        if (!misplaced.isEmpty()) {
+            Collections.sort(misplaced);
+            throw new UserError("CONFIG_INVALID", "nothing reads " + String.join(", ", misplaced),
+                    "move it into the top-level block autonet { } with no quotes around the key, or remove it");
+        }
+    }
+
+    private static boolean isNamedByLibrary(Config written, String block) {
+        return written.root().withoutKey("autonet").render(ConfigRenderOptions.concise()).contains(":" + ConfigUtil.quoteString(block));
+    }
+}
