@@ -1,5 +1,6 @@
 package computer.autonet.app;
 
+import computer.autonet.protocol.overlay.ProviderStake;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -181,7 +182,19 @@ class ProviderTest {
                 assertThat(put.get("keepers"))
                         .anySatisfy(keeper ->
                                 assertThat(keeper.get("address").asText()).isEqualTo(address));
-                provider.terminate();
+                // STAKE-06: a later stake gives it another place, and it keeps its shards there.
+Local.await(node.client().submit(STORER, ProcessId.owned(Kind.ACCOUNT, GENESIS.networkId(), STORER.identity().address()),
+ ProviderStake.lock(GENESIS.networkId(), Law.FIRST.amount(Parameter.PROVIDER_STAKE), System.currentTimeMillis() + TimeUnit.DAYS.toMillis(180))), 60);
+makeBeacon(node.client());
+provider.await("provider", 2, 120);
+String again = provider.latest("provider", 60);
+String moved = again.substring(again.lastIndexOf(' ') + 1);
+deadline = Patience.until(60);
+while (!run("blob", "stat", put.get("blob").asText()).toString().contains(moved)) {
+ assertThat(System.nanoTime()).as("its shard is found again").isLessThan(deadline);
+ new CountDownLatch(1).await(500, TimeUnit.MILLISECONDS);
+}
+provider.terminate();
                 assertThat(provider.status(60)).as(provider.text()).isZero();
             }
         }

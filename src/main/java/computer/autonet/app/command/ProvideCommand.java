@@ -1,5 +1,11 @@
 package computer.autonet.app.command;
 
+import org.slf4j.LoggerFactory;
+import computer.autonet.app.settings.SettingsCheck;
+import computer.autonet.engine.stake.ProviderRenewal;
+import computer.autonet.engine.stake.RenewalListener;
+import computer.autonet.client.NetworkClient;
+import computer.autonet.app.node.RenewingProvider;
 import com.typesafe.config.Config;
 import computer.autonet.adapter.keystore.Pkcs12KeyFiles;
 import computer.autonet.app.log.LogOptions;
@@ -28,7 +34,8 @@ import picocli.CommandLine.Option;
         mixinStandardHelpOptions = true,
         description = {
             "Keep shards of others' blobs until Ctrl-C, without being a node of the cluster.",
-            "What is kept is paid by agreements, to the account of the identity that runs this."
+            "What is kept is paid by agreements, to the account of the identity that runs this.",
+"A day before the stake expires, the next one is locked for 90 days."
         },
         footer = "Example: autonet provider run --gateway node-a:9090 --as storer")
 public final class ProvideCommand implements Callable<Integer> {
@@ -53,25 +60,28 @@ public final class ProvideCommand implements Callable<Integer> {
     Path file = Path.of("provider.conf");
 
     @Override
-    public Integer call() {
+    public Integer call() throws InterruptedException {
         Config config =
                 NodeCommand.OWN_ORDER.withFallback(Settings.load(Settings.parseFile(file), Map.of(), System.getenv()));
         LogOptions.of(config).toTerminal();
+SettingsCheck.ofProvider(config).forEach(LoggerFactory.getLogger(ProvideCommand.class)::warn);
         SigningKey key = signer.open(new Pkcs12KeyFiles()).signer(signer.name());
         var console = new Console(output);
         try (RemoteGateway remote = GrpcConnector.open(gateway, PATIENCE)) {
-            Provider provider = Provider.start(config, key, remote, gateway.address());
+            var provider = new RenewingProvider(() -> Provider.start(config, key, remote, gateway.address()));
             Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(provider, console), "autonet-stop"));
-            console.say(
+            Runnable announce = () -> console.say(
                     "provider",
                     key.identity().brief() + " at " + provider.address(),
                     event -> event.with("identity", key.identity()).with("address", provider.address()));
-            new CompletableFuture<Void>().join();
+            announce.run();
+var listener = RenewalListener.printing(line -> console.say("stake", line, event -> event.with("what", line)));
+provider.run(new ProviderRenewal(new NetworkClient(remote), key, listener), announce);
         }
         return 0;
     }
 
-    private static void stop(Provider provider, Console console) {
+    private static void stop(RenewingProvider provider, Console console) {
         SecondSignal.ends();
         TerminalLog.silenceLibraries();
         provider.close();

@@ -52,6 +52,7 @@ public final class Provider implements AutoCloseable {
     private final NodeStorage.Part part;
     private final GrpcBinding binding;
     private final PaidKeeping keeping;
+private final Hash beacon;
 
     private Provider(
             Config config,
@@ -59,13 +60,13 @@ public final class Provider implements AutoCloseable {
             LogFile log,
             NodeStorage.Part part,
             GrpcBinding binding,
-            PaidKeeping keeping) {
+            PaidKeeping keeping, Hash beacon) {
         this.config = config;
         this.system = system;
         this.log = log;
         this.part = part;
         this.binding = binding;
-        this.keeping = keeping;
+        this.keeping = keeping; this.beacon = beacon;
     }
 
     /**
@@ -115,7 +116,7 @@ public final class Provider implements AutoCloseable {
                     part.peer().shards(),
                     NodeStorage.amount(config, "autonet.overlay.least-pay"),
                     () -> true);
-            return new Provider(config, system, log, part, binding, keeping);
+            return new Provider(config, system, log, part, binding, keeping, beacon);
         } catch (IOException e) {
             stop(system, log);
             throw NodeFiles.unusable(e.getMessage() + " cannot be used", e);
@@ -160,7 +161,10 @@ public final class Provider implements AutoCloseable {
         log.close();
     }
 
-    /** Where other nodes reach it. */
+    /** The beacon that determines its place in the overlay (OVER-15). */
+Hash place() { return beacon; }
+
+/** Where other nodes reach it. */
     public HostPort address() {
         return NodeStorage.reachable(config, binding.address());
     }

@@ -1,5 +1,7 @@
 package computer.autonet.engine.work;
 
+import computer.autonet.engine.stake.ProjectPosition;
+import computer.autonet.engine.stake.StakeRenewal;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Asset;
 import computer.autonet.base.Causes;
@@ -48,7 +50,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
  * Joins a participant to a project: it declares the project, then locks its stake, each once (WORK-11). A participant that has
- * staked and is no longer a member does not rejoin by itself.
+ * staked and is no longer a member does not rejoin by itself, except to renew its stake.
  */
 final class Enrolment {
     /** What a node takes unless it is set up otherwise. */
@@ -121,7 +123,16 @@ final class Enrolment {
                 }));
     }
 
-    /** WORK-17: whether it is started with other data than it joined with, which it says once. */
+    /** STAKE-05. A solver that runs with other data than it joined with does no work, and lets its stake expire. */
+CompletionStage<Void> renew(StakeRenewal renewal, ProjectState.Founded project) {
+    if (toldOtherData.get()) {
+        return Duty.NOTHING;
+    }
+    Optional<Hash> pledge = project.terms().privateData() ? Optional.empty() : data;
+    return renewal.step(new ProjectPosition(context.project(), project, new MemberKey(context.role(), context.me()), pledge));
+}
+
+/** WORK-17: whether it is started with other data than it joined with, which it says once. */
     private boolean hasOtherData(Member member) {
         boolean other = data.isPresent()
                 && member.pledge().isPresent()

@@ -1,5 +1,6 @@
 package computer.autonet.engine.work;
 
+import computer.autonet.engine.stake.StakeRenewal;
 import computer.autonet.base.Identity;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
@@ -34,6 +35,7 @@ public final class Participant implements AutoCloseable {
     private final FollowedLog task;
     private final FollowedLog aggregator;
     private final Routine routine;
+private final StakeRenewal renewal;
 
     private final CheckpointLiveness pulse;
 
@@ -64,7 +66,8 @@ public final class Participant implements AutoCloseable {
                 fresh,
                 this::step,
                 what -> context.tell(new WorkEvent.Troubled(what)));
-        this.project = new FollowedLog(logs, routine::wake, routine::wakeLater);
+        this.renewal = RenewalEvents.renewal(context, context.role().label(), routine::wake);
+this.project = new FollowedLog(logs, routine::wake, routine::wakeLater);
         this.task = new FollowedLog(logs, routine::wake, routine::wakeLater);
         this.aggregator = new FollowedLog(logs, routine::wake, routine::wakeLater);
         this.pulse = new CheckpointLiveness(
@@ -127,7 +130,7 @@ public final class Participant implements AutoCloseable {
         return context.role().label() + " " + context.me().brief() + ": " + owed;
     }
 
-    void start() {
+    void wake() {
         routine.wake();
     }
 
@@ -161,7 +164,7 @@ public final class Participant implements AutoCloseable {
                 .thenCompose(certified -> situation(founded)
                         .thenComposeAsync(
                                 situation -> enrolment
-                                        .perform(situation, certified)
+                                        .perform(situation, certified).thenCompose(enrolled -> enrolment.renew(renewal, founded))
                                         .thenComposeAsync(enrolled -> duty.perform(situation), context.executor()),
                                 context.executor()));
     }

@@ -20,7 +20,7 @@ public record PhaseTimes(
     }
 
     /** The longest that an attempt takes while beacons come: two committees, and the average computed and opened. */
-    long attemptMillis(Law law) {
+    public long attemptMillis(Law law) {
         return proposeMillis
                 + commitMillis
                 + 2 * revealMillis

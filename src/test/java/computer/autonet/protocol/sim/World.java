@@ -190,7 +190,10 @@ final class World {
         queue.add(new Scheduled(nowMillis + millis, order++, action));
     }
 
-    /** Runs what is due until {@code untilMillis}; false if nothing is left to happen. */
+    /** Jumps ahead without the polling in between; whatever was due meanwhile happens late. For a network at rest. */
+void skip(long millis) { nowMillis += millis; }
+
+/** Runs what is due until {@code untilMillis}; false if nothing is left to happen. */
     boolean step(long untilMillis) {
         Scheduled next = queue.peek();
         if (next == null || next.atMillis() > untilMillis) {

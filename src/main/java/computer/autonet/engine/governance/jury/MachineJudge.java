@@ -1,5 +1,8 @@
 package computer.autonet.engine.governance.jury;
 
+import computer.autonet.engine.stake.RenewalListener;
+import computer.autonet.engine.stake.StakeRenewal;
+import computer.autonet.engine.stake.JurorPosition;
 import computer.autonet.base.BlobId;
 import computer.autonet.base.Causes;
 import computer.autonet.base.Hash;
@@ -48,6 +51,7 @@ public final class MachineJudge {
     private final Judge judge;
     private final WorkStore work;
     private final Consumer<String> told;
+private final StakeRenewal renewal;
 
     /** @param work keeps judgements until they are open */
     public MachineJudge(
@@ -58,6 +62,7 @@ public final class MachineJudge {
         this.judge = judge;
         this.work = work;
         this.told = told;
+this.renewal = new StakeRenewal(client, key, RenewalListener.printing(told), () -> {});
     }
 
     private <T> T await(CompletionStage<T> answer) {
@@ -68,6 +73,7 @@ public final class MachineJudge {
     public void turn() {
         var founded = await(client.state(court, CourtState.Founded.class)).orElse(null);
         if (founded != null) {
+await(renewal.step(new JurorPosition(court, founded, key.identity(), judge.model())));
             founded.trials().values().stream()
                     .filter(docket -> !docket.over() && docket.seated().contains(key.identity()))
                     .forEach(docket -> {
