@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 public final class KeyspaceTable {
     private final Supplier<CompletionStage<CqlSession>> session;
     private final String name;
-    private final String createKeyspace;
+    private final String keyspace; private final int replicationFactor;
     private final String createTable;
     private @Nullable CompletableFuture<CqlSession> ready;
 
@@ -46,8 +46,7 @@ public final class KeyspaceTable {
         }
         this.session = session;
         this.name = keyspace + "." + table;
-        this.createKeyspace = "CREATE KEYSPACE IF NOT EXISTS " + keyspace
-                + " WITH replication = {'class': 'SimpleStrategy', 'replication_factor': " + replicationFactor + "}";
+        this.keyspace = keyspace; this.replicationFactor = replicationFactor;
         this.createTable = "CREATE TABLE IF NOT EXISTS " + name + " (" + columns + ") WITH ID = '"
                 + UUID.nameUUIDFromBytes(name.getBytes(StandardCharsets.UTF_8)) + "'"
                 + (options.isEmpty() ? "" : " AND " + options);
@@ -62,7 +61,7 @@ public final class KeyspaceTable {
     public synchronized CompletionStage<CqlSession> ready() {
         if (ready == null || ready.isCompletedExceptionally()) {
             ready = session.get()
-                    .thenCompose(cql -> cql.executeAsync(createKeyspace)
+                    .thenCompose(cql -> Keyspaces.createIfMissing(cql, keyspace, replicationFactor)
                             .thenCompose(any -> Schema.agreed(cql))
                             .thenCompose(any -> cql.executeAsync(createTable))
                             .thenCompose(any -> Schema.agreed(cql)))

@@ -19,11 +19,11 @@ import scala.jdk.javaapi.FutureConverters;
  * way leaves no snapshot, and the log is read (JRN-15).
  */
 abstract class CheckpointPlugin extends SnapshotStore {
-    /** What one batch may have; databases take less than 16 MiB at once. */
-    private static final int BATCH_BYTES = 4 << 20;
+    /** Cassandra takes half a commit log segment at once: 16 MiB by default, and 4 MiB as {@code autonet cassandra} runs it. */
+private static final int BATCH_BYTES = 3 << 20;
 
-    /** Cassandra takes at most 65,535 statements at once. */
-    private static final int BATCH_ROWS = 50_000;
+/** Counted for each row beside its content. Also keeps a batch below Cassandra's 65,535 statements. */
+private static final int ROW_OVERHEAD_BYTES = 64;
 
     abstract CheckpointStore store();
 
@@ -49,7 +49,7 @@ abstract class CheckpointPlugin extends SnapshotStore {
     }
 
     private CompletionStage<Void> write(String id, List<CheckpointStore.Change> changes, CheckpointStore.Head head) {
-        List<List<CheckpointStore.Change>> batches = batches(changes);
+        List<List<CheckpointStore.Change>> batches = batches(changes, head.rest().size());
         if (batches.size() == 1) {
             return store().write(id, changes, head);
         }
@@ -60,19 +60,20 @@ abstract class CheckpointPlugin extends SnapshotStore {
         return written.thenCompose(before -> store().write(id, List.of(), head));
     }
 
-    private static List<List<CheckpointStore.Change>> batches(List<CheckpointStore.Change> changes) {
+    private static List<List<CheckpointStore.Change>> batches(List<CheckpointStore.Change> changes, int headBytes) {
         List<List<CheckpointStore.Change>> batches = new ArrayList<>();
         List<CheckpointStore.Change> batch = new ArrayList<>();
         batches.add(batch);
-        long bytes = 0;
+        long bytes = headBytes;
         for (CheckpointStore.Change change : changes) {
-            if (bytes > BATCH_BYTES || batch.size() == BATCH_ROWS) {
+            int size = change.size() + ROW_OVERHEAD_BYTES;
+if (bytes + size > BATCH_BYTES) {
                 batch = new ArrayList<>();
                 batches.add(batch);
                 bytes = 0;
             }
             batch.add(change);
-            bytes += change.size();
+            bytes += size;
         }
         return batches;
     }

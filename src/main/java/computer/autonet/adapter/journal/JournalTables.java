@@ -34,8 +34,8 @@ final class JournalTables {
     private static final long LOOK_MILLIS = 500;
 
     private static final Config MAKING = ConfigFactory.parseString("""
-            journal { keyspace-autocreate = on, tables-autocreate = on }
-            snapshot { keyspace-autocreate = on, tables-autocreate = on }
+            journal.tables-autocreate = on
+            snapshot.tables-autocreate = on
             """);
 
     private final KeyspaceTable marks;
