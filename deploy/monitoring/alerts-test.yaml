@@ -106,3 +106,28 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, instance: a}
             exp_annotations: {summary: "a TLS certificate of a ends in 13d 18h 0m 0s"}
+  - name: checkpoints that fall behind on one node
+    interval: 1m
+    input_series:
+      - {series: 'autonet_checkpoint_lag_seconds{instance="a"}', values: "0+60x10"}
+      - {series: 'autonet_checkpoint_lag_seconds{instance="b"}', values: "40x10"}
+      - {series: 'autonet_checkpoint_lag_limit_seconds{instance="a"}', values: "600x10"}
+      - {series: 'autonet_checkpoint_lag_limit_seconds{instance="b"}', values: "600x10"}
+    alert_rule_test:
+      - {eval_time: 2m, alertname: AutonetCheckpointsLag}
+      - eval_time: 5m
+        alertname: AutonetCheckpointsLag
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: a}
+            exp_annotations: {summary: "messages accepted by a have waited 5m 0s for a checkpoint"}
+  - name: a database that stops syncing its commit log
+    interval: 1m
+    input_series:
+      - {series: 'autonet_journal_durable{instance="a"}', values: "1 1 0 0"}
+    alert_rule_test:
+      - {eval_time: 1m, alertname: AutonetJournalNotDurable}
+      - eval_time: 3m
+        alertname: AutonetJournalNotDurable
+        exp_alerts:
+          - exp_labels: {severity: critical, instance: a}
+            exp_annotations: {summary: "the database of a acknowledges writes before they are on disk"}

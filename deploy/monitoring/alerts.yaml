@@ -60,3 +60,14 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "participants of {{ $labels.instance }} lost {{ $value | humanize }} ATN within the hour"
+      - alert: AutonetCheckpointsLag
+        expr: autonet_checkpoint_lag_seconds > 0.2 * autonet_checkpoint_lag_limit_seconds
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: "messages accepted by {{ $labels.instance }} have waited {{ $value | humanizeDuration }} for a checkpoint"
+      - alert: AutonetJournalNotDurable
+        expr: autonet_journal_durable == 0
+        labels: {severity: critical}
+        annotations:
+          summary: "the database of {{ $labels.instance }} acknowledges writes before they are on disk"

@@ -249,8 +249,8 @@ public final class GatewayEndpoint implements GatewayService {
     }
 
     /** What submissions wait for (GATE-28). */
-    public void holdBack(Backlog backlog) {
-        submissions.hold(backlog);
+    public void holdBack(Backpressure backpressure) {
+        submissions.hold(backpressure);
     }
 
     /** How long messages of others wait now before they are taken. */

@@ -61,7 +61,7 @@ final class Submissions {
     private final SentMessages sent;
     private final Semaphore places = new Semaphore(MAX_IN_FLIGHT);
     private volatile Consumer<String> observer = outcome -> {};
-    private volatile Backlog backlog = Backlog.NONE;
+    private volatile Optional<Backpressure> backpressure = Optional.empty();
     private volatile RateLimiter<Identity> signers = new RateLimiter<>(0, System::nanoTime);
 
     Submissions(ProcessAccess log, Hash network, InstantSource clock, SentMessages sent) {
@@ -83,12 +83,12 @@ final class Submissions {
     }
 
     /** GATE-28. */
-    void hold(Backlog backlog) {
-        this.backlog = backlog;
+    void hold(Backpressure pacing) {
+        backpressure = Optional.of(pacing);
     }
 
     long waitMillis() {
-        return backlog.waitMillis();
+        return backpressure.map(Backpressure::waitMillis).orElse(0L);
     }
 
     int inFlight() {
@@ -202,9 +202,11 @@ final class Submissions {
         Hash id = message.input().id();
         ProcessId target = message.target(network);
         MessageLog.taken(id, target);
-        return backlog.passed(signer)
-                .thenCompose(passed -> foundings.admit(message))
-                .thenCompose(admitted -> log.submit(message))
+        Supplier<CompletionStage<computer.autonet.protocol.process.Receipt>> submission =
+                () -> foundings.admit(message).thenCompose(admitted -> log.submit(message));
+        return backpressure
+                .map(pacing -> pacing.pace(signer, target.kind(), submission))
+                .orElseGet(submission)
                 .exceptionallyCompose(failure -> {
                     // Once: a fault of the program gets its number in the log here (GATE-05).
                     Problem why = Problems.of(failure);

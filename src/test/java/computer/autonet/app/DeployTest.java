@@ -41,10 +41,12 @@ class DeployTest {
     void theArchiveForServersRunsWhereItIsUnpacked() throws Exception {
         Path archive = Path.of(last(says(Path.of("."), "deploy/release")));
         try {
-            assertThat(says(archive.resolveSibling(""), "sha256sum", "-c", archive + ".sha256")).endsWith("OK");
-says(folder, "tar", "-xzf", archive.toString());
+            assertThat(says(archive.resolveSibling(""), "sha256sum", "-c", archive + ".sha256"))
+                    .endsWith("OK");
+            says(folder, "tar", "-xzf", archive.toString());
         } finally {
-            Files.delete(archive); Files.deleteIfExists(Path.of(archive + ".sha256"));
+            Files.delete(archive);
+            Files.deleteIfExists(Path.of(archive + ".sha256"));
         }
         String name = archive.getFileName().toString().replace(".tar.gz", "");
         Path unpacked = folder.resolve(name);
@@ -52,8 +54,9 @@ says(folder, "tar", "-xzf", archive.toString());
         assertThat(says(unpacked, "./autonet", "network", "create", "--out", "mine", "--nodes", "a"))
                 .contains("nodes     a");
         assertThat(unpacked.resolve("mine/a.p12")).exists();
-        assertThat(unpacked.resolve("README.md")).isNotEmptyFile(); assertThat(unpacked.resolve("docs/spec/node.md")).isNotEmptyFile();
-assertThat(List.of("autonet.bash", "node.conf", "autonet.1", "autonet.service", "bill-of-materials.json"))
+        assertThat(unpacked.resolve("README.md")).isNotEmptyFile();
+        assertThat(unpacked.resolve("docs/spec/node.md")).isNotEmptyFile();
+        assertThat(List.of("autonet.bash", "node.conf", "autonet.1", "autonet.service", "bill-of-materials.json"))
                 .allSatisfy(file ->
                         assertThat(unpacked.resolve("share").resolve(file)).isNotEmptyFile());
     }

@@ -48,14 +48,9 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("soak")
 class LoadSoak {
-    /** Under this load a member needs a minute to check a proposal: with the usual 20 s all are dropped until the senders rest. */
+    /** Only stakes are lowered, so that the nodes can join every project. All timing parameters are the defaults. */
     private static final String[] LAW = {
-        "proposer-stake=1",
-        "solver-stake=1",
-        "coordinator-stake=1",
-        "aggregator-stake=1",
-        "committee-stake=1",
-        "certificate-time=3m"
+        "proposer-stake=1", "solver-stake=1", "coordinator-stake=1", "aggregator-stake=1", "committee-stake=1"
     };
 
     private static final PhaseTimes PHASES = PhaseTimes.each(300_000);
@@ -63,8 +58,10 @@ class LoadSoak {
     /** A thousand in half an hour. */
     private static final long PROJECT_MILLIS = 1_800;
 
-    /** A million messages in half an hour. Where fewer are taken in that time, the last third goes on, at most as long again. */
-    private static final long PAYMENT_NANOS = 3_600_000;
+    /** Where the alert AutonetCheckpointsLag begins: a fifth of the default heartbeat. */
+    private static final long MAX_LAG_SECONDS = 120;
+
+    private static final long SAMPLE_SECONDS = 3;
 
     /** Two cores have no time to train more than one in so many; the others wait for participants. */
     private static final int TRAINED = 20;
@@ -73,7 +70,8 @@ class LoadSoak {
     private static final int SENDERS = 256;
 
     private static final int THIRDS = 3;
-    private static final Pattern CERTIFIED = Pattern.compile("(?m)^autonet_certified_timestamp_seconds (.*)$");
+    private static final String CERTIFIED = "autonet_certified_timestamp_seconds";
+    private static final String LAG = "autonet_checkpoint_lag_seconds";
 
     /**
      * Heap and compiler as the launcher starts nodes; tests start them with less of both, since they are short. By default the collector
@@ -128,39 +126,25 @@ class LoadSoak {
         }
     }
 
-    /** The time since a third began, of which each minute is told. */
-    private static final class Minutes {
-        private final long begun = System.nanoTime();
-        private final List<Payments> senders;
-        private long told;
-
-        Minutes(List<Payments> senders) {
-            this.senders = senders;
-        }
-
-        long passed() {
-            return System.nanoTime() - begun;
-        }
-
-        void await(long nanos) throws InterruptedException {
-            var never = new CountDownLatch(1);
-            do {
-                never.await(Math.min(nanos - passed(), TimeUnit.SECONDS.toNanos(1)), TimeUnit.NANOSECONDS);
-                long minute = TimeUnit.NANOSECONDS.toMinutes(passed());
-                if (minute > told) {
-                    told = minute;
-                    System.out.println("after " + minute + " min: "
-                            + senders.stream().mapToLong(Payments::count).sum() + " payments");
+    /** Lets the senders run, prints a line each minute, and returns the highest checkpoint lag of any node in seconds (GATE-28). */
+    private static long highestLag(ThreeNodes cluster, List<Payments> senders, long nanos) throws Exception {
+        long begun = System.nanoTime();
+        var never = new CountDownLatch(1);
+        long highest = 0;
+        for (int minute = 1; System.nanoTime() - begun < nanos; minute++) {
+            long lag = 0;
+            while (System.nanoTime() - begun < Math.min(nanos, TimeUnit.MINUTES.toNanos(minute))) {
+                never.await(SAMPLE_SECONDS, TimeUnit.SECONDS);
+                for (int node = 0; node < ThreeNodes.NAMES.size(); node++) {
+                    lag = Math.max(lag, gauge(cluster, node, LAG));
                 }
-            } while (passed() < nanos);
-        }
-
-        /** Until so many are acknowledged in all, or the time is over. */
-        void awaitPayments(long count, long nanos) throws InterruptedException {
-            while (senders.stream().mapToLong(Payments::count).sum() < count && passed() < nanos) {
-                await(passed() + TimeUnit.SECONDS.toNanos(1));
             }
+            System.out.println("minute " + minute + ": "
+                    + senders.stream().mapToLong(Payments::count).sum() + " payments so far, checkpoint lag up to "
+                    + lag + " s");
+            highest = Math.max(highest, lag);
         }
+        return highest;
     }
 
     @Test
@@ -216,14 +200,10 @@ class LoadSoak {
                         .mapToObj(number -> new Payments(clients.get(number % clients.size()), payers.get(number), 1))
                         .toList();
                 all.addAll(senders);
-                var clock = new Minutes(all);
-                clock.await(part);
-                if (sizes.size() == THIRDS - 1) {
-                    clock.awaitPayments(length / PAYMENT_NANOS, 2 * part);
-                }
-                lags.add(Instant.now().getEpochSecond() - certifiedUntil(cluster, 0));
+                long begun = System.nanoTime();
+                lags.add(highestLag(cluster, all, part));
                 Payments.stop(senders);
-                busyNanos += clock.passed();
+                busyNanos += System.nanoTime() - begun;
                 complete(clients.get(0), trained);
                 certified(cluster, clients.get(0), owner);
                 sizes.add(Sizes.of(cluster, cassandra, all));
@@ -239,12 +219,13 @@ class LoadSoak {
                             .collect(Collectors.joining(", "))
                     + (warm
                             ? "; " + (last.disk() - first.disk()) / (last.messages() - first.messages())
-                                    + " bytes a payment on the database's disk; under load the newest certificate was "
-                                    + lags + " s old"
+                                    + " bytes a payment on the database's disk"
                             : "")
+                    + "; highest checkpoint lag " + lags + " s"
                     + "; nodes were given up " + cluster.said("cut off")
                     + " times";
             System.out.println(figures);
+            assertThat(lags).as(figures).allMatch(lag -> lag < MAX_LAG_SECONDS);
             assertThat(all).as("payments that were given up").allMatch(sender -> sender.failed() == 0);
             if (warm) {
                 // One node at a time has some 23 MB more than the others, each time another: heaps are compared by
@@ -267,7 +248,7 @@ class LoadSoak {
         long deadline = Patience.until(300);
         var never = new CountDownLatch(1);
         for (int node = 0; node < ThreeNodes.NAMES.size(); node++) {
-            while (certifiedUntil(cluster, node) < before) {
+            while (gauge(cluster, node, CERTIFIED) < before) {
                 assertThat(System.nanoTime())
                         .as("node %d has a certificate", node)
                         .isLessThan(deadline);
@@ -276,10 +257,10 @@ class LoadSoak {
         }
     }
 
-    /** In seconds since 1970; 0 before the first certificate. */
-    private static long certifiedUntil(ThreeNodes cluster, int node) throws Exception {
-        Matcher line = CERTIFIED.matcher(cluster.metrics(node));
-        return line.find() ? (long) Double.parseDouble(line.group(1)) : 0;
+    private static long gauge(ThreeNodes cluster, int node, String name) throws Exception {
+        Matcher line = Pattern.compile("(?m)^" + name + " (.*)$").matcher(cluster.metrics(node));
+        assertThat(line.find()).as(name).isTrue();
+        return (long) Double.parseDouble(line.group(1));
     }
 
     /** Somebody new with so many ATN. */

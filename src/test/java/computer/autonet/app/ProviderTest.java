@@ -1,6 +1,5 @@
 package computer.autonet.app;
 
-import computer.autonet.protocol.overlay.ProviderStake;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -29,6 +28,7 @@ import computer.autonet.protocol.crypto.Ed25519Key;
 import computer.autonet.protocol.genesis.Genesis;
 import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.law.Parameter;
+import computer.autonet.protocol.overlay.ProviderStake;
 import computer.autonet.testkit.FirstGenesis;
 import computer.autonet.testkit.Forked;
 import computer.autonet.testkit.Local;
@@ -183,18 +183,29 @@ class ProviderTest {
                         .anySatisfy(keeper ->
                                 assertThat(keeper.get("address").asText()).isEqualTo(address));
                 // STAKE-06: a later stake gives it another place, and it keeps its shards there.
-Local.await(node.client().submit(STORER, ProcessId.owned(Kind.ACCOUNT, GENESIS.networkId(), STORER.identity().address()),
- ProviderStake.lock(GENESIS.networkId(), Law.FIRST.amount(Parameter.PROVIDER_STAKE), System.currentTimeMillis() + TimeUnit.DAYS.toMillis(180))), 60);
-makeBeacon(node.client());
-provider.await("provider", 2, 120);
-String again = provider.latest("provider", 60);
-String moved = again.substring(again.lastIndexOf(' ') + 1);
-deadline = Patience.until(60);
-while (!run("blob", "stat", put.get("blob").asText()).toString().contains(moved)) {
- assertThat(System.nanoTime()).as("its shard is found again").isLessThan(deadline);
- new CountDownLatch(1).await(500, TimeUnit.MILLISECONDS);
-}
-provider.terminate();
+                Local.await(
+                        node.client()
+                                .submit(
+                                        STORER,
+                                        ProcessId.owned(
+                                                Kind.ACCOUNT,
+                                                GENESIS.networkId(),
+                                                STORER.identity().address()),
+                                        ProviderStake.lock(
+                                                GENESIS.networkId(),
+                                                Law.FIRST.amount(Parameter.PROVIDER_STAKE),
+                                                System.currentTimeMillis() + TimeUnit.DAYS.toMillis(180))),
+                        60);
+                makeBeacon(node.client());
+                provider.await("provider", 2, 120);
+                String again = provider.latest("provider", 60);
+                String moved = again.substring(again.lastIndexOf(' ') + 1);
+                deadline = Patience.until(60);
+                while (!run("blob", "stat", put.get("blob").asText()).toString().contains(moved)) {
+                    assertThat(System.nanoTime()).as("its shard is found again").isLessThan(deadline);
+                    new CountDownLatch(1).await(500, TimeUnit.MILLISECONDS);
+                }
+                provider.terminate();
                 assertThat(provider.status(60)).as(provider.text()).isZero();
             }
         }

@@ -1,19 +1,19 @@
 package computer.autonet.adapter.cassandra;
 
-import computer.autonet.base.Causes;
-import java.util.Map;
-import java.util.concurrent.CompletionStage;
 import com.datastax.oss.driver.api.core.CqlSession;
 import com.datastax.oss.driver.api.core.cql.SimpleStatement;
-import java.util.regex.Pattern;
-import java.util.List;
-import java.util.Collections;
-import java.util.HashMap;
-import java.util.stream.Stream;
-import java.util.concurrent.CompletableFuture;
 import com.datastax.oss.driver.api.core.metadata.Node;
 import com.datastax.oss.driver.api.core.servererrors.QueryValidationException;
+import computer.autonet.base.Causes;
 import java.util.Collection;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * What a database's own settings mean for the journal (JRN-12, JRN-21).
@@ -22,7 +22,11 @@ import java.util.Collection;
  */
 public record DatabaseReport(Durability durability, List<String> warnings) {
     /** Whether an acknowledged write is on disk, from best to worst. */
-    public enum Durability { SYNCED, UNKNOWN, UNSYNCED }
+    public enum Durability {
+        SYNCED,
+        UNKNOWN,
+        UNSYNCED
+    }
 
     public static final DatabaseReport SOUND = new DatabaseReport(Durability.SYNCED, List.of());
 
@@ -50,7 +54,10 @@ public record DatabaseReport(Durability durability, List<String> warnings) {
                 .thenApply(options -> ofReplication(options, datacenters, expected));
         for (Node node : nodes) {
             if (node.getOpenConnections() > 0 && expected.datacenter().equals(node.getDatacenter())) {
-                all = all.thenCombine(settings(cql, node), (others, settings) -> others.and(ofCommitLog(node.getEndPoint().toString(), settings)));
+                all = all.thenCombine(
+                        settings(cql, node),
+                        (others, settings) ->
+                                others.and(ofCommitLog(node.getEndPoint().toString(), settings)));
             }
         }
         return all;
@@ -58,11 +65,14 @@ public record DatabaseReport(Durability durability, List<String> warnings) {
 
     /** Empty if the table does not exist or the user may not read it. */
     private static CompletionStage<Map<String, String>> settings(CqlSession cql, Node node) {
-        var query = SimpleStatement.newInstance("SELECT name, value FROM system_views.settings WHERE name IN (?, ?, ?)", SYNC, WINDOW, WINDOW_IN_MS);
+        var query = SimpleStatement.newInstance(
+                "SELECT name, value FROM system_views.settings WHERE name IN (?, ?, ?)", SYNC, WINDOW, WINDOW_IN_MS);
         return cql.executeAsync(query.setNode(node))
                 .thenApply(found -> {
                     Map<String, String> settings = new HashMap<>();
-                    found.currentPage().forEach(row -> settings.put(String.valueOf(row.getString(0)), String.valueOf(row.getString(1))));
+                    found.currentPage()
+                            .forEach(row ->
+                                    settings.put(String.valueOf(row.getString(0)), String.valueOf(row.getString(1))));
                     return settings;
                 })
                 .exceptionallyCompose(failure -> Causes.of(failure) instanceof QueryValidationException
@@ -76,13 +86,23 @@ public record DatabaseReport(Durability durability, List<String> warnings) {
         String remedy = "; set commitlog_sync: batch in its cassandra.yaml and restart it";
         return switch (mode) {
             case "batch" -> SOUND;
-            case "group" -> SHORT_WINDOW.matcher(window).matches() ? SOUND
-                    : warning(Durability.SYNCED, "DATABASE_SLOW: Cassandra at " + node + " has a " + WINDOW + " of " + window
-                            + ", so leases can time out and this node may not serve" + remedy);
-            case "" -> warning(Durability.UNKNOWN, "DATABASE_UNCHECKED: Cassandra at " + node
-                    + " does not show whether it syncs writes before it acknowledges them; grant SELECT on system_views.settings, or check that it has commitlog_sync: batch");
-            default -> warning(Durability.UNSYNCED, "DATABASE_NOT_DURABLE: Cassandra at " + node + " has commitlog_sync: " + mode
-                    + ", so a power cut can lose acknowledged payments" + remedy);
+            case "group" ->
+                SHORT_WINDOW.matcher(window).matches()
+                        ? SOUND
+                        : warning(
+                                Durability.SYNCED,
+                                "DATABASE_SLOW: Cassandra at " + node + " has a " + WINDOW + " of " + window
+                                        + ", so leases can time out and this node may not serve" + remedy);
+            case "" ->
+                warning(
+                        Durability.UNKNOWN,
+                        "DATABASE_UNCHECKED: Cassandra at " + node
+                                + " does not show whether it syncs writes before it acknowledges them; grant SELECT on system_views.settings, or check that it has commitlog_sync: batch");
+            default ->
+                warning(
+                        Durability.UNSYNCED,
+                        "DATABASE_NOT_DURABLE: Cassandra at " + node + " has commitlog_sync: " + mode
+                                + ", so a power cut can lose acknowledged payments" + remedy);
         };
     }
 
@@ -93,17 +113,25 @@ public record DatabaseReport(Durability durability, List<String> warnings) {
         String prefix = "DATABASE_REPLICATION: keyspace " + expected.keyspace();
         boolean simple = options.getOrDefault("class", "").endsWith("SimpleStrategy");
         if (simple && datacenters > 1) {
-            return warning(Durability.SYNCED, prefix + " uses SimpleStrategy across data centres; alter it to NetworkTopologyStrategy and repair it");
+            return warning(
+                    Durability.SYNCED,
+                    prefix
+                            + " uses SimpleStrategy across data centres; alter it to NetworkTopologyStrategy and repair it");
         }
         if (options.size() > 2 && expected.consistency().startsWith("LOCAL_")) {
-            return warning(Durability.SYNCED, prefix + " spans data centres, and a node in another one could overwrite acknowledged entries;"
-                    + " give all nodes the same local-datacenter, or set autonet.cassandra.consistency = QUORUM");
+            return warning(
+                    Durability.SYNCED,
+                    prefix + " spans data centres, and a node in another one could overwrite acknowledged entries;"
+                            + " give all nodes the same local-datacenter, or set autonet.cassandra.consistency = QUORUM");
         }
         String copies = options.getOrDefault(simple ? "replication_factor" : expected.datacenter(), "0");
-        return copies.equals(String.valueOf(expected.copies())) ? SOUND
-                : warning(Durability.SYNCED, prefix + " has replication factor " + copies + " in " + expected.datacenter()
-                        + ", and autonet.cassandra.replication-factor = " + expected.copies()
-                        + " applies only to a new keyspace; alter and repair the keyspace, or correct the setting");
+        return copies.equals(String.valueOf(expected.copies()))
+                ? SOUND
+                : warning(
+                        Durability.SYNCED,
+                        prefix + " has replication factor " + copies + " in " + expected.datacenter()
+                                + ", and autonet.cassandra.replication-factor = " + expected.copies()
+                                + " applies only to a new keyspace; alter and repair the keyspace, or correct the setting");
     }
 
     private static DatabaseReport warning(Durability durability, String text) {
@@ -111,7 +139,8 @@ public record DatabaseReport(Durability durability, List<String> warnings) {
     }
 
     DatabaseReport and(DatabaseReport other) {
-        return new DatabaseReport(Collections.max(List.of(durability, other.durability)),
+        return new DatabaseReport(
+                Collections.max(List.of(durability, other.durability)),
                 Stream.concat(warnings.stream(), other.warnings.stream()).toList());
     }
 }

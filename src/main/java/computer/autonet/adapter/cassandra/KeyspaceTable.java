@@ -15,7 +15,8 @@ import org.jspecify.annotations.Nullable;
 public final class KeyspaceTable {
     private final Supplier<CompletionStage<CqlSession>> session;
     private final String name;
-    private final String keyspace; private final int replicationFactor;
+    private final String keyspace;
+    private final int replicationFactor;
     private final String createTable;
     private @Nullable CompletableFuture<CqlSession> ready;
 
@@ -46,7 +47,8 @@ public final class KeyspaceTable {
         }
         this.session = session;
         this.name = keyspace + "." + table;
-        this.keyspace = keyspace; this.replicationFactor = replicationFactor;
+        this.keyspace = keyspace;
+        this.replicationFactor = replicationFactor;
         this.createTable = "CREATE TABLE IF NOT EXISTS " + name + " (" + columns + ") WITH ID = '"
                 + UUID.nameUUIDFromBytes(name.getBytes(StandardCharsets.UTF_8)) + "'"
                 + (options.isEmpty() ? "" : " AND " + options);

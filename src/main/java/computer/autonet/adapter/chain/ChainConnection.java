@@ -1,6 +1,5 @@
 package computer.autonet.adapter.chain;
 
-import java.util.Objects;
 import computer.autonet.port.ChainException;
 import computer.autonet.port.ChainException.Reason;
 import computer.autonet.port.EvmChain;
@@ -9,6 +8,7 @@ import java.math.BigInteger;
 import java.net.URI;
 import java.time.Duration;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.function.Function;
 import java.util.regex.Matcher;
@@ -21,8 +21,6 @@ import org.web3j.protocol.core.Request;
 import org.web3j.protocol.core.Response;
 import org.web3j.protocol.core.methods.response.EthBlock;
 import org.web3j.protocol.core.methods.response.EthGetBalance;
-import org.web3j.protocol.core.methods.response.EthGetTransactionCount;
-import org.web3j.protocol.exceptions.ClientConnectionException;
 import org.web3j.protocol.http.HttpService;
 
 /** A connection to a node of one EVM chain, whose errors are typed and say what to do. */
@@ -60,7 +58,8 @@ public final class ChainConnection implements EvmChain {
         var http = new OkHttpClient.Builder()
                 .connectTimeout(timeout)
                 .readTimeout(timeout)
-                .callTimeout(timeout).addInterceptor(RpcFailures::requireSuccess)
+                .callTimeout(timeout)
+                .addInterceptor(RpcFailures::requireSuccess)
                 .build();
         var web3j = Web3j.build(new HttpService(url.toString(), http));
         try {
@@ -68,7 +67,8 @@ public final class ChainConnection implements EvmChain {
             if (chainId.isPresent() && actual != chainId.getAsLong()) {
                 throw new ChainException(
                         Reason.CHAIN_MISMATCH,
-                        RpcFailures.redacted(url) + " answers for chain " + actual + ", expected " + chainId.getAsLong(),
+                        RpcFailures.redacted(url) + " answers for chain " + actual + ", expected "
+                                + chainId.getAsLong(),
                         "correct the chain's number or its address");
             }
             return new ChainConnection(url, web3j, actual);
@@ -93,7 +93,9 @@ public final class ChainConnection implements EvmChain {
 
     /** How many transactions of an account the chain has taken. */
     long nonceOf(String address) {
-        return send(web3j.ethGetTransactionCount(address, DefaultBlockParameterName.LATEST), response -> response.getTransactionCount().longValueExact());
+        return send(
+                web3j.ethGetTransactionCount(address, DefaultBlockParameterName.LATEST),
+                response -> response.getTransactionCount().longValueExact());
     }
 
     @Override
@@ -109,9 +111,12 @@ public final class ChainConnection implements EvmChain {
     /** What the newest block burns for each unit of gas; 0 on chains that burn nothing. */
     BigInteger baseFeeWei() {
         return send(web3j.ethGetBlockByNumber(DefaultBlockParameterName.LATEST, false), response -> {
-EthBlock.Block block = response.getBlock();
-if (block == null) { throw RpcFailures.unusable(url, "eth_getBlockByNumber", null); }
-return block.getBaseFeePerGasRaw() == null ? BigInteger.ZERO : block.getBaseFeePerGas(); });
+            EthBlock.Block block = response.getBlock();
+            if (block == null) {
+                throw RpcFailures.unusable(url, "eth_getBlockByNumber", null);
+            }
+            return block.getBaseFeePerGasRaw() == null ? BigInteger.ZERO : block.getBaseFeePerGas();
+        });
     }
 
     /**
@@ -120,29 +125,44 @@ return block.getBaseFeePerGasRaw() == null ? BigInteger.ZERO : block.getBaseFeeP
      * @throws ChainException with {@link Reason#UNREACHABLE} or {@link Reason#REQUEST_REFUSED}
      */
     <R extends Response<?>, T> T send(Request<?, R> request, Function<R, T> part) {
-        return send(url, request, part); }
+        return send(url, request, part);
+    }
 
-private static <R extends Response<?>, T> T send(URI url, Request<?, R> request, Function<R, T> part) {
-R response = sendAny(url, request);
-if (response.hasError()) { throw refused(url, request.getMethod(), response.getError()); }
-try { return part.apply(response); } catch (MessageDecodingException | ArithmeticException | NumberFormatException e) { throw RpcFailures.unusable(url, request.getMethod(), e); }
+    private static <R extends Response<?>, T> T send(URI url, Request<?, R> request, Function<R, T> part) {
+        R response = sendAny(url, request);
+        if (response.hasError()) {
+            throw refused(url, request.getMethod(), response.getError());
+        }
+        try {
+            return part.apply(response);
+        } catch (MessageDecodingException | ArithmeticException | NumberFormatException e) {
+            throw RpcFailures.unusable(url, request.getMethod(), e);
+        }
     }
 
     /** The answer, an error of the node included. */
     <R extends Response<?>> R sendAny(Request<?, R> request) {
-        return sendAny(url, request); }
+        return sendAny(url, request);
+    }
 
-private static <R extends Response<?>> R sendAny(URI url, Request<?, R> request) {
-try { R response = request.send();
-if (response == null) { throw RpcFailures.unusable(url, request.getMethod(), null); }
-return response; } catch (IOException e) { throw RpcFailures.of(url, request.getMethod(), e); }
+    private static <R extends Response<?>> R sendAny(URI url, Request<?, R> request) {
+        try {
+            R response = request.send();
+            if (response == null) {
+                throw RpcFailures.unusable(url, request.getMethod(), null);
+            }
+            return response;
+        } catch (IOException e) {
+            throw RpcFailures.of(url, request.getMethod(), e);
+        }
     }
 
     ChainException refused(String what, Response.Error error) {
-        return refused(url, what, error); }
+        return refused(url, what, error);
+    }
 
-private static ChainException refused(URI url, String what, Response.Error error) {
-String said = Objects.requireNonNullElse(error.getMessage(), "error " + error.getCode());
+    private static ChainException refused(URI url, String what, Response.Error error) {
+        String said = Objects.requireNonNullElse(error.getMessage(), "error " + error.getCode());
         if (said.contains("revert") || error.getCode() == REVERTED) {
             // The message repeats the contract's answer as text, which it is not: only its bytes say anything.
             Matcher bytes = HEX.matcher(String.valueOf(error.getData()));
@@ -156,10 +176,10 @@ String said = Objects.requireNonNullElse(error.getMessage(), "error " + error.ge
                     Reason.FUNDS_TOO_LOW, "the key cannot pay: " + said, "send ether to the key's address");
         }
         return new ChainException(
-                Reason.REQUEST_REFUSED, what + " was refused: " + said, "see what the node at " + RpcFailures.redacted(url) + " says");
+                Reason.REQUEST_REFUSED,
+                what + " was refused: " + said,
+                "see what the node at " + RpcFailures.redacted(url) + " says");
     }
-
-    
 
     @Override
     public void close() {

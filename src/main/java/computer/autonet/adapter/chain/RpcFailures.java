@@ -1,18 +1,18 @@
 package computer.autonet.adapter.chain;
 
-import java.net.URI;
-import computer.autonet.port.ChainException;
-import org.jspecify.annotations.Nullable;
-import java.io.IOException;
 import com.fasterxml.jackson.core.JacksonException;
+import computer.autonet.port.ChainException;
 import computer.autonet.port.ChainException.Reason;
+import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.net.ConnectException;
+import java.net.URI;
 import java.net.UnknownHostException;
-import javax.net.ssl.SSLException;
 import java.net.http.HttpTimeoutException;
+import javax.net.ssl.SSLException;
 import okhttp3.Interceptor;
 import okhttp3.Response;
+import org.jspecify.annotations.Nullable;
 
 /** Turns the failure of a JSON-RPC call into an error that names its cause, with a remedy that fits. */
 public final class RpcFailures {
@@ -49,34 +49,50 @@ public final class RpcFailures {
             return failure(at + " answered " + method + " with " + http.getMessage(), remedy(http.status), cause);
         }
         if (cause instanceof JacksonException) {
-            return failure(at + " answered " + method + " with something other than JSON-RPC",
-                    "give the chain's RPC address, not that of a web page or a login", cause);
+            return failure(
+                    at + " answered " + method + " with something other than JSON-RPC",
+                    "give the chain's RPC address, not that of a web page or a login",
+                    cause);
         }
         if (cause instanceof UnknownHostException) {
             return failure("the host of " + at + " is unknown", "correct its name, or check this machine's DNS", cause);
         }
         if (cause instanceof SSLException) {
-            return failure("no TLS connection to " + at + " could be made", "check that it speaks https and that this machine trusts its certificate", cause);
+            return failure(
+                    "no TLS connection to " + at + " could be made",
+                    "check that it speaks https and that this machine trusts its certificate",
+                    cause);
         }
         if (cause instanceof InterruptedIOException || cause instanceof HttpTimeoutException) {
             return failure(at + " did not answer " + method + " in time", "retry, or use another RPC address", cause);
         }
         return cause instanceof ConnectException
-                ? failure("no chain answers at " + at, "start it (`autonet chain` starts a local one), or correct its address", cause)
-                : failure("the connection to " + at + " broke during " + method, "retry; if it persists, check the port and whether it needs https", cause);
+                ? failure(
+                        "no chain answers at " + at,
+                        "start it (`autonet chain` starts a local one), or correct its address",
+                        cause)
+                : failure(
+                        "the connection to " + at + " broke during " + method,
+                        "retry; if it persists, check the port and whether it needs https",
+                        cause);
     }
 
     /** For a response whose result is missing, or is not what the method returns. */
     static ChainException unusable(URI url, String method, @Nullable Exception cause) {
-        return failure(redacted(url) + " answered " + method + " with a result that is missing, malformed or out of range",
-                "check that it is a node of an EVM chain and has finished syncing", cause);
+        return failure(
+                redacted(url) + " answered " + method + " with a result that is missing, malformed or out of range",
+                "check that it is a node of an EVM chain and has finished syncing",
+                cause);
     }
 
     private static String remedy(int status) {
         return switch (status) {
             case 401, 403 -> "check the API key in the RPC address";
             case 402, 429 -> "wait until the provider's rate limit or quota allows more, or use another RPC address";
-            default -> status >= 500 ? "the server or its proxy has failed: retry later, or use another RPC address" : "check the path of the RPC address";
+            default ->
+                status >= 500
+                        ? "the server or its proxy has failed: retry later, or use another RPC address"
+                        : "check the path of the RPC address";
         };
     }
 

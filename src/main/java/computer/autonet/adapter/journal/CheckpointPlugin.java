@@ -20,10 +20,10 @@ import scala.jdk.javaapi.FutureConverters;
  */
 abstract class CheckpointPlugin extends SnapshotStore {
     /** Cassandra takes half a commit log segment at once: 16 MiB by default, and 4 MiB as {@code autonet cassandra} runs it. */
-private static final int BATCH_BYTES = 3 << 20;
+    private static final int BATCH_BYTES = 3 << 20;
 
-/** Counted for each row beside its content. Also keeps a batch below Cassandra's 65,535 statements. */
-private static final int ROW_OVERHEAD_BYTES = 64;
+    /** Counted for each row beside its content. Also keeps a batch below Cassandra's 65,535 statements. */
+    private static final int ROW_OVERHEAD_BYTES = 64;
 
     abstract CheckpointStore store();
 
@@ -49,7 +49,8 @@ private static final int ROW_OVERHEAD_BYTES = 64;
     }
 
     private CompletionStage<Void> write(String id, List<CheckpointStore.Change> changes, CheckpointStore.Head head) {
-        List<List<CheckpointStore.Change>> batches = batches(changes, head.rest().size());
+        List<List<CheckpointStore.Change>> batches =
+                batches(changes, head.rest().size());
         if (batches.size() == 1) {
             return store().write(id, changes, head);
         }
@@ -67,7 +68,7 @@ private static final int ROW_OVERHEAD_BYTES = 64;
         long bytes = headBytes;
         for (CheckpointStore.Change change : changes) {
             int size = change.size() + ROW_OVERHEAD_BYTES;
-if (bytes + size > BATCH_BYTES) {
+            if (bytes + size > BATCH_BYTES) {
                 batch = new ArrayList<>();
                 batches.add(batch);
                 bytes = 0;

@@ -1,7 +1,5 @@
 package computer.autonet.app.command;
 
-import org.slf4j.LoggerFactory;
-import computer.autonet.app.settings.SettingsCheck;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigFactory;
@@ -12,6 +10,7 @@ import computer.autonet.app.command.RunningNode.End;
 import computer.autonet.app.log.LogOptions;
 import computer.autonet.app.settings.Setting;
 import computer.autonet.app.settings.Settings;
+import computer.autonet.app.settings.SettingsCheck;
 import computer.autonet.app.settings.UserError;
 import computer.autonet.app.work.Console;
 import computer.autonet.app.work.ParticipantConfig;
@@ -35,6 +34,7 @@ import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -148,7 +148,7 @@ public final class NodeCommand implements Callable<Integer> {
     private static int running(@Nullable Config file, Map<String, ConfigValue> flags, OutputOptions output) {
         Config config = OWN_ORDER.withFallback(Settings.load(file, flags, System.getenv()));
         LogOptions.of(config).toTerminal();
-SettingsCheck.ofNode(config, System.getenv()).forEach(LoggerFactory.getLogger(NodeCommand.class)::warn);
+        SettingsCheck.ofNode(config, System.getenv()).forEach(LoggerFactory.getLogger(NodeCommand.class)::warn);
         Genesis genesis = genesis(config.getString("autonet.genesis"));
         List<ParticipantConfig> jobs = ParticipantConfig.all(config);
         jobs.forEach(ParticipantConfig::requireReadable);

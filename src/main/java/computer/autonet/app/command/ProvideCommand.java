@@ -1,29 +1,28 @@
 package computer.autonet.app.command;
 
-import org.slf4j.LoggerFactory;
-import computer.autonet.app.settings.SettingsCheck;
-import computer.autonet.engine.stake.ProviderRenewal;
-import computer.autonet.engine.stake.RenewalListener;
-import computer.autonet.client.NetworkClient;
-import computer.autonet.app.node.RenewingProvider;
 import com.typesafe.config.Config;
 import computer.autonet.adapter.keystore.Pkcs12KeyFiles;
 import computer.autonet.app.log.LogOptions;
 import computer.autonet.app.log.TerminalLog;
 import computer.autonet.app.node.Provider;
+import computer.autonet.app.node.RenewingProvider;
 import computer.autonet.app.settings.Settings;
+import computer.autonet.app.settings.SettingsCheck;
 import computer.autonet.app.work.Console;
 import computer.autonet.cli.common.GatewayAddress;
 import computer.autonet.cli.common.GrpcConnector;
 import computer.autonet.cli.common.OutputOptions;
 import computer.autonet.cli.common.SignerOptions;
+import computer.autonet.client.NetworkClient;
 import computer.autonet.client.RemoteGateway;
+import computer.autonet.engine.stake.ProviderRenewal;
+import computer.autonet.engine.stake.RenewalListener;
 import computer.autonet.protocol.crypto.SigningKey;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.Callable;
-import java.util.concurrent.CompletableFuture;
+import org.slf4j.LoggerFactory;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -35,7 +34,7 @@ import picocli.CommandLine.Option;
         description = {
             "Keep shards of others' blobs until Ctrl-C, without being a node of the cluster.",
             "What is kept is paid by agreements, to the account of the identity that runs this.",
-"A day before the stake expires, the next one is locked for 90 days."
+            "A day before the stake expires, the next one is locked for 90 days."
         },
         footer = "Example: autonet provider run --gateway node-a:9090 --as storer")
 public final class ProvideCommand implements Callable<Integer> {
@@ -64,7 +63,7 @@ public final class ProvideCommand implements Callable<Integer> {
         Config config =
                 NodeCommand.OWN_ORDER.withFallback(Settings.load(Settings.parseFile(file), Map.of(), System.getenv()));
         LogOptions.of(config).toTerminal();
-SettingsCheck.ofProvider(config).forEach(LoggerFactory.getLogger(ProvideCommand.class)::warn);
+        SettingsCheck.ofProvider(config).forEach(LoggerFactory.getLogger(ProvideCommand.class)::warn);
         SigningKey key = signer.open(new Pkcs12KeyFiles()).signer(signer.name());
         var console = new Console(output);
         try (RemoteGateway remote = GrpcConnector.open(gateway, PATIENCE)) {
@@ -75,8 +74,9 @@ SettingsCheck.ofProvider(config).forEach(LoggerFactory.getLogger(ProvideCommand.
                     key.identity().brief() + " at " + provider.address(),
                     event -> event.with("identity", key.identity()).with("address", provider.address()));
             announce.run();
-var listener = RenewalListener.printing(line -> console.say("stake", line, event -> event.with("what", line)));
-provider.run(new ProviderRenewal(new NetworkClient(remote), key, listener), announce);
+            var listener =
+                    RenewalListener.printing(line -> console.say("stake", line, event -> event.with("what", line)));
+            provider.run(new ProviderRenewal(new NetworkClient(remote), key, listener), announce);
         }
         return 0;
     }

@@ -100,7 +100,7 @@ final class RunningNode {
                         node.awareness()::fresh,
                         new SnapshotFile(data.resolve("certified.snapshot")))
                 .start();
-        node.holdBack(certifier::busyMillis);
+        node.applyBackpressure();
         var work = new ProjectWork(
                 node.client(), engine, node.keys(), jobs, threads, new CountingListener(node.metrics(), console));
         Optional<ChainHead> chain = WatchedChain.start(config, node.metrics(), console);

@@ -1,12 +1,11 @@
 package computer.autonet.app.log;
 
-import computer.autonet.process.pekko.PekkoInternals;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.classic.spi.IThrowableProxy;
 import ch.qos.logback.core.filter.Filter;
 import ch.qos.logback.core.spi.FilterReply;
+import computer.autonet.process.pekko.PekkoInternals;
 import java.util.List;
-import java.util.regex.Pattern;
 
 /**
  * Hides each process's error about a stalled journal, which engine.survival reports once. Other write failures are
@@ -21,13 +20,12 @@ public final class StalledJournalFilter extends Filter<ILoggingEvent> {
             "com.datastax.oss.driver.api.core.NoNodeAvailableException",
             "com.datastax.oss.driver.api.core.connection.");
 
-    
-
     @Override
     public FilterReply decide(ILoggingEvent event) {
         for (IThrowableProxy cause = event.getThrowableProxy(); cause != null; cause = cause.getCause()) {
             if (NO_ANSWER.stream().anyMatch(cause.getClassName()::startsWith)
-                    || PekkoInternals.ENTITY_STORE_FAILURES.stream().anyMatch(String.valueOf(cause.getMessage())::startsWith)) {
+                    || PekkoInternals.ENTITY_STORE_FAILURES.stream()
+                            .anyMatch(String.valueOf(cause.getMessage())::startsWith)) {
                 return FilterReply.DENY;
             }
         }

@@ -1,16 +1,16 @@
 package computer.autonet.app.node;
 
 import com.typesafe.config.Config;
-import computer.autonet.adapter.metrics.Metrics;
-import computer.autonet.adapter.cassandra.JournalSession;
-import org.apache.pekko.actor.typed.javadsl.Adapter;
-import org.slf4j.LoggerFactory;
-import org.slf4j.Logger;
-import java.time.Duration;
-import org.apache.pekko.actor.ExtendedActorSystem;
-import java.util.List;
 import computer.autonet.adapter.cassandra.DatabaseReport;
+import computer.autonet.adapter.cassandra.JournalSession;
+import computer.autonet.adapter.metrics.Metrics;
+import java.time.Duration;
+import java.util.List;
+import org.apache.pekko.actor.ExtendedActorSystem;
 import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.javadsl.Adapter;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Checks the database's settings at start and every minute, for the log, {@code /ready} and the metrics (JRN-12). */
 final class DatabaseMonitor {
@@ -30,17 +30,24 @@ final class DatabaseMonitor {
         }
         var monitor = new DatabaseMonitor(new DatabaseReport(DatabaseReport.Durability.UNKNOWN, List.of()));
         Config settings = config.getConfig("autonet.cassandra");
-        var expected = new DatabaseReport.Expected(settings.getString("keyspace"), settings.getString("local-datacenter"),
-                settings.getInt("replication-factor"), settings.getString("consistency"));
+        var expected = new DatabaseReport.Expected(
+                settings.getString("keyspace"),
+                settings.getString("local-datacenter"),
+                settings.getInt("replication-factor"),
+                settings.getString("consistency"));
         var session = JournalSession.of((ExtendedActorSystem) Adapter.toClassic(system), "pekko.persistence.cassandra");
         // While the database does not answer, the last report stands.
-        Runnable check = () -> session.get().thenCompose(cql -> DatabaseReport.read(cql, expected)).thenAccept(monitor::update);
+        Runnable check = () -> session.get()
+                .thenCompose(cql -> DatabaseReport.read(cql, expected))
+                .thenAccept(monitor::update);
         system.scheduler().scheduleWithFixedDelay(Duration.ZERO, INTERVAL, check, system.executionContext());
         return monitor;
     }
 
     private synchronized void update(DatabaseReport next) {
-        next.warnings().stream().filter(warning -> !warnings().contains(warning)).forEach(LOG::warn);
+        next.warnings().stream()
+                .filter(warning -> !warnings().contains(warning))
+                .forEach(LOG::warn);
         report = next;
     }
 
@@ -49,10 +56,13 @@ final class DatabaseMonitor {
     }
 
     void register(Metrics metrics) {
-        metrics.gauge("autonet.journal.durable", "1 if the journal syncs each write before it answers", () -> switch (report.durability()) {
-            case SYNCED -> 1.0;
-            case UNSYNCED -> 0.0;
-            case UNKNOWN -> Double.NaN;
-        });
+        metrics.gauge(
+                "autonet.journal.durable",
+                "1 if the journal syncs each write before it answers",
+                () -> switch (report.durability()) {
+                    case SYNCED -> 1.0;
+                    case UNSYNCED -> 0.0;
+                    case UNKNOWN -> Double.NaN;
+                });
     }
 }

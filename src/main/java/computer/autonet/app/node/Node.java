@@ -24,6 +24,7 @@ import computer.autonet.engine.survival.SnapshotCollector;
 import computer.autonet.engine.survival.Survival;
 import computer.autonet.entity.Entities;
 import computer.autonet.gateway.Backlog;
+import computer.autonet.gateway.Backpressure;
 import computer.autonet.gateway.ClusterMembers;
 import computer.autonet.gateway.ClusterProcesses;
 import computer.autonet.gateway.GatewayEndpoint;
@@ -60,7 +61,6 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
-import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.Address;
@@ -231,6 +231,7 @@ public final class Node implements AutoCloseable {
             return thread;
         });
         try {
+            DatabaseMonitor database = DatabaseMonitor.start(config, system);
             claimJournal(config, system, genesis.networkId().toHex());
             Optional<RestoreMark> restored = Restore.begun(config, system);
             NodeFiles.own(files.data(), system);
@@ -247,7 +248,7 @@ public final class Node implements AutoCloseable {
             NodeStorage storage = NodeStorage.open(config, files.data(), own, system);
             var node = new Node(config, system, genesis, keys, identities, trainer, storage, threads, log, stamps);
             try {
-                node.measure();
+                node.measure(database);
                 node.listen(files.data());
                 restored.ifPresent(mark -> node.joined().thenRun(() -> node.wake(mark)));
             } catch (IOException | RuntimeException e) {
@@ -357,7 +358,8 @@ public final class Node implements AutoCloseable {
         });
     }
 
-    private void measure() {
+    private void measure(DatabaseMonitor database) {
+        database.register(metrics);
         new NodeMeters(
                         endpoint,
                         awareness,
@@ -373,8 +375,11 @@ public final class Node implements AutoCloseable {
         int port = config.getInt("autonet.metrics.port");
         if (port >= 0) {
             String host = config.getString("autonet.metrics.host");
-            metricsServer = Optional.of(
-                    bound("metrics", host, port, MetricsServer.bind(system, host, port, metrics, this::isServing)));
+            metricsServer = Optional.of(bound(
+                    "metrics",
+                    host,
+                    port,
+                    MetricsServer.bind(system, host, port, metrics, this::isServing, database::warnings)));
         }
     }
 
@@ -498,9 +503,11 @@ public final class Node implements AutoCloseable {
         return trainer;
     }
 
-    /** GATE-28: lets the messages of others wait while the committee's members here have been busy with one certificate for long. */
-    public void holdBack(LongSupplier busyMillis) {
-        endpoint.holdBack(new Backlog(identities::has, busyMillis));
+    /** GATE-28: from now on, slows outside senders while checkpoints are overdue. */
+    public void applyBackpressure() {
+        var backlog = new Backlog(InstantSource.system());
+        new BacklogMonitor(system, client, backlog).start(metrics);
+        endpoint.holdBack(new Backpressure(backlog, identities::has));
     }
 
     /** The network as everybody sees it, through this node's own gateway. */

@@ -72,7 +72,7 @@ record NodeMeters(
         metrics.gauge("autonet.submissions.in.flight", "Submissions under way", endpoint::submissionsInFlight);
         metrics.gauge(
                 "autonet.submissions.wait.seconds",
-                "How long messages of others wait before they are taken, because the committee's members here are behind",
+                "How long the oldest queued message has waited because checkpoints are overdue",
                 () -> endpoint.waitMillis() / MILLIS);
         metrics.gauge(
                 "autonet.cluster.members",

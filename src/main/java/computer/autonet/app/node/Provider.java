@@ -52,7 +52,7 @@ public final class Provider implements AutoCloseable {
     private final NodeStorage.Part part;
     private final GrpcBinding binding;
     private final PaidKeeping keeping;
-private final Hash beacon;
+    private final Hash beacon;
 
     private Provider(
             Config config,
@@ -60,13 +60,15 @@ private final Hash beacon;
             LogFile log,
             NodeStorage.Part part,
             GrpcBinding binding,
-            PaidKeeping keeping, Hash beacon) {
+            PaidKeeping keeping,
+            Hash beacon) {
         this.config = config;
         this.system = system;
         this.log = log;
         this.part = part;
         this.binding = binding;
-        this.keeping = keeping; this.beacon = beacon;
+        this.keeping = keeping;
+        this.beacon = beacon;
     }
 
     /**
@@ -162,9 +164,11 @@ private final Hash beacon;
     }
 
     /** The beacon that determines its place in the overlay (OVER-15). */
-Hash place() { return beacon; }
+    Hash place() {
+        return beacon;
+    }
 
-/** Where other nodes reach it. */
+    /** Where other nodes reach it. */
     public HostPort address() {
         return NodeStorage.reachable(config, binding.address());
     }

@@ -1,13 +1,14 @@
 package computer.autonet.app.node;
 
+import computer.autonet.base.Hash;
 import computer.autonet.base.HostPort;
-import java.util.Optional;
 import computer.autonet.engine.stake.ProviderRenewal;
+import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import java.time.Duration;
-import computer.autonet.base.Hash;
 import java.util.function.Supplier;
+
 /** Keeps a {@link Provider} staked. A new stake comes with a new place in the overlay, so the provider is restarted there (STAKE-06). */
 public final class RenewingProvider implements AutoCloseable {
     private static final Duration INTERVAL = Duration.ofSeconds(10);

@@ -1,8 +1,8 @@
 package computer.autonet.app.node;
 
-import computer.autonet.adapter.chain.RpcFailures;
 import com.typesafe.config.Config;
 import computer.autonet.adapter.chain.ChainConnection;
+import computer.autonet.adapter.chain.RpcFailures;
 import computer.autonet.adapter.metrics.Metrics;
 import computer.autonet.app.settings.UserError;
 import computer.autonet.app.work.Console;

@@ -1,18 +1,18 @@
 package computer.autonet.app.settings;
 
 import com.typesafe.config.Config;
-import java.util.Set;
-import java.util.Map;
-import java.util.stream.Collectors;
-import com.typesafe.config.ConfigObject;
-import com.typesafe.config.ConfigValue;
-import java.util.regex.Pattern;
-import java.util.ArrayList;
-import java.util.List;
 import com.typesafe.config.ConfigFactory;
-import java.util.Collections;
+import com.typesafe.config.ConfigObject;
 import com.typesafe.config.ConfigRenderOptions;
 import com.typesafe.config.ConfigUtil;
+import com.typesafe.config.ConfigValue;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** Finds the keys of a file that are outside {@code autonet { }} and that nothing would read (NODE-07). */
 final class MisplacedKeys {
@@ -28,7 +28,9 @@ final class MisplacedKeys {
      */
     static void refuse(Config written) {
         String text = written.root().render(ConfigRenderOptions.concise());
-        Set<String> variables = SUBSTITUTION.matcher(text).results()
+        Set<String> variables = SUBSTITUTION
+                .matcher(text)
+                .results()
                 .map(found -> ConfigUtil.joinPath(ConfigUtil.splitPath(found.group(1))))
                 .collect(Collectors.toSet());
         ConfigObject libraries = ConfigFactory.parseResources("reference.conf").root();
@@ -50,12 +52,17 @@ final class MisplacedKeys {
         }
         if (!misplaced.isEmpty()) {
             Collections.sort(misplaced);
-            throw new UserError("CONFIG_INVALID", "nothing reads " + String.join(", ", misplaced),
+            throw new UserError(
+                    "CONFIG_INVALID",
+                    "nothing reads " + String.join(", ", misplaced),
                     "move it into the top-level block autonet { } with no quotes around the key, or remove it");
         }
     }
 
     private static boolean isNamedByLibrary(Config written, String block) {
-        return written.root().withoutKey("autonet").render(ConfigRenderOptions.concise()).contains(":" + ConfigUtil.quoteString(block));
+        return written.root()
+                .withoutKey("autonet")
+                .render(ConfigRenderOptions.concise())
+                .contains(":" + ConfigUtil.quoteString(block));
     }
 }

@@ -160,8 +160,8 @@ public final class Settings {
             TextFile.read(file);
             // A file without a folder in its name would find none of those that it includes.
             Config written = ConfigFactory.parseFile(file.toAbsolutePath().toFile());
-MisplacedKeys.refuse(written);
-return written
+            MisplacedKeys.refuse(written);
+            return written
                     // Variables of the environment; what it refers to of the defaults is known later.
                     .resolve(ConfigResolveOptions.defaults().setAllowUnresolved(true));
         } catch (TextFile.NoTextException e) {

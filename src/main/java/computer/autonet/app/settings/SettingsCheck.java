@@ -1,17 +1,17 @@
 package computer.autonet.app.settings;
 
-import java.util.Set;
-import java.util.stream.Collectors;
+import com.typesafe.config.Config;
 import com.typesafe.config.ConfigValue;
 import com.typesafe.config.ConfigValueType;
-import java.util.ArrayList;
-import java.util.function.Predicate;
-import com.typesafe.config.Config;
-import java.util.Map;
-import java.util.regex.Pattern;
-import java.util.List;
-import java.util.Optional;
 import computer.autonet.cli.common.Program;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** Refuses node settings that are ambiguous, and finds those that have no effect (NODE-21). */
 public final class SettingsCheck {
@@ -27,7 +27,8 @@ public final class SettingsCheck {
             "data-dir|cluster\\.host|gateway\\.(host|port|tls|requests-per-address)|blobs\\.per-atn|(overlay|log)\\..*");
 
     /** Those of the client commands, and those that Kubernetes sets for each Service. */
-    private static final Pattern OTHER_VARIABLES = Pattern.compile("AUTONET_(KEYSTORE_PASSWORD|CHAIN_WALLET|.*_SERVICE_.*|.*_PORT(_\\d+_.*)?)");
+    private static final Pattern OTHER_VARIABLES =
+            Pattern.compile("AUTONET_(KEYSTORE_PASSWORD|CHAIN_WALLET|.*_SERVICE_.*|.*_PORT(_\\d+_.*)?)");
 
     private SettingsCheck() {}
 
@@ -41,10 +42,14 @@ public final class SettingsCheck {
         List<String> warnings = new ArrayList<>();
         for (Setting setting : changed(config)) {
             if (setting.topic().equals("cassandra") && isDefault(config.getValue("autonet.journal"))) {
-                throw new UserError("CONFIG_INVALID", setting.path() + " is set, but autonet.journal is not and defaults to embedded",
+                throw new UserError(
+                        "CONFIG_INVALID",
+                        setting.path() + " is set, but autonet.journal is not and defaults to embedded",
                         "set autonet.journal to cassandra, or to embedded to run without the database");
             }
-            missing(config, setting).ifPresent(needed -> warnings.add(ignored(setting.path() + " has no effect without " + needed, "set that too, or remove it")));
+            missing(config, setting)
+                    .ifPresent(needed -> warnings.add(ignored(
+                            setting.path() + " has no effect without " + needed, "set that too, or remove it")));
         }
         warnings.addAll(unknownVariables(config, environment));
         return warnings;
@@ -70,13 +75,17 @@ public final class SettingsCheck {
     private static List<Setting> changed(Config config) {
         List<Setting> changed = Setting.all().stream()
                 .filter(setting -> config.hasPath(setting.path()))
-                .filter(setting -> !String.valueOf(config.getAnyRef(setting.path())).equals(String.valueOf(setting.standard().unwrapped())))
+                .filter(setting -> !String.valueOf(config.getAnyRef(setting.path()))
+                        .equals(String.valueOf(setting.standard().unwrapped())))
                 .toList();
         for (Setting setting : changed) {
             ConfigValue value = config.getValue(setting.path());
             String text = String.valueOf(value.unwrapped()).strip();
             remedy(setting, text).ifPresent(remedy -> {
-                throw new UserError("CONFIG_INVALID", setting.path() + " is '" + text + "' (" + value.origin().description() + ")", remedy);
+                throw new UserError(
+                        "CONFIG_INVALID",
+                        setting.path() + " is '" + text + "' (" + value.origin().description() + ")",
+                        remedy);
             });
         }
         return changed;
@@ -89,7 +98,9 @@ public final class SettingsCheck {
         boolean size = SIZE.matcher(standard).matches();
         boolean count = setting.standard().valueType() == ConfigValueType.NUMBER;
         // Ports have their own check, and -1 closes one.
-        if ((duration || size || count) && text.startsWith("-") && !setting.key().endsWith("port")) {
+        if ((duration || size || count)
+                && text.startsWith("-")
+                && !setting.key().endsWith("port")) {
             return Optional.of("write a value that is not negative, such as " + standard);
         }
         double number = NUMBER.matcher(text).matches() ? Double.parseDouble(text) : 0;
@@ -101,16 +112,20 @@ public final class SettingsCheck {
 
     /** The other setting that this one needs and lacks. */
     private static Optional<String> missing(Config config, Setting setting) {
-        if (setting.topic().equals("cassandra") && config.getString("autonet.journal").equals("embedded")) {
+        if (setting.topic().equals("cassandra")
+                && config.getString("autonet.journal").equals("embedded")) {
             return Optional.of("autonet.journal = cassandra");
         }
         Predicate<String> empty = path -> config.getString(path).isEmpty();
         return switch (setting.key()) {
-            case "http.host", "http.origins", "metrics.host" -> Optional.of("autonet." + setting.topic() + ".port").filter(port -> config.getInt(port) < 0);
+            case "http.host", "http.origins", "metrics.host" ->
+                Optional.of("autonet." + setting.topic() + ".port").filter(port -> config.getInt(port) < 0);
             case "chain.id" -> Optional.of("autonet.chain.rpc").filter(empty);
-            case "cassandra.password-file" -> Optional.of("autonet.cassandra.username").filter(empty);
+            case "cassandra.password-file" ->
+                Optional.of("autonet.cassandra.username").filter(empty);
             case "cassandra.verify-hosts" -> Optional.of("autonet.cassandra.ca").filter(empty);
-            case "project" -> Optional.of("autonet.work").filter(work -> config.getList(work).isEmpty());
+            case "project" ->
+                Optional.of("autonet.work").filter(work -> config.getList(work).isEmpty());
             default -> Optional.empty();
         };
     }
@@ -120,12 +135,17 @@ public final class SettingsCheck {
         Set<String> known = config.withOnlyPath("autonet").entrySet().stream()
                 .map(entry -> Setting.variable(entry.getKey()))
                 .collect(Collectors.toSet());
-        List<String> groups = Setting.all().stream().map(setting -> Setting.variable("autonet." + setting.topic() + ".")).toList();
+        List<String> groups = Setting.all().stream()
+                .map(setting -> Setting.variable("autonet." + setting.topic() + "."))
+                .toList();
         return environment.keySet().stream()
                 .filter(name -> groups.stream().anyMatch(name::startsWith))
-                .filter(name -> !known.contains(name) && !OTHER_VARIABLES.matcher(name).matches())
+                .filter(name ->
+                        !known.contains(name) && !OTHER_VARIABLES.matcher(name).matches())
                 .sorted()
-                .map(name -> ignored("the variable " + name + " names no setting", Program.called() + " node --help names every key"))
+                .map(name -> ignored(
+                        "the variable " + name + " names no setting",
+                        Program.called() + " node --help names every key"))
                 .toList();
     }
 }

@@ -59,10 +59,15 @@ public final class WorkReporter implements WorkListener {
                     report ->
                             report.with("who", name).with("staked", low.stake()).with("least", low.least()));
         } else if (event instanceof WorkEvent.StakeRenewed e) {
-Instant until = Instant.ofEpochMilli(e.untilMillis());
-console.say("renewed", name + " locked its " + e.purpose() + " stake of " + e.stake() + " ATN until " + until,
- report -> report.with("who", name).with("purpose", e.purpose()).with("staked", e.stake()).with("until", until));
-} else if (event instanceof WorkEvent.Unfetched e) {
+            Instant until = Instant.ofEpochMilli(e.untilMillis());
+            console.say(
+                    "renewed",
+                    name + " locked its " + e.purpose() + " stake of " + e.stake() + " ATN until " + until,
+                    report -> report.with("who", name)
+                            .with("purpose", e.purpose())
+                            .with("staked", e.stake())
+                            .with("until", until));
+        } else if (event instanceof WorkEvent.Unfetched e) {
             console.say(
                     "unfetched",
                     name + " counts blob " + e.blob().hash().brief() + " as unreadable: " + e.why(),

@@ -86,9 +86,6 @@ public final class Certifier implements AutoCloseable {
 
     private long complainedMillis;
 
-    /** Since when it is at work on one certificate; 0 while it is not. */
-    private volatile long busySinceMillis;
-
     /**
      * Does nothing before {@link #start}, or {@link #turn}.
      *
@@ -150,7 +147,7 @@ public final class Certifier implements AutoCloseable {
                 snapshots.saveIfDue(next, read.logs());
                 idleUntilMillis = 0;
             }
-            busySinceMillis = network.timer().millis();
+
             for (SigningKey member : List.copyOf(mine)) {
                 act(member, genesis, followed, read);
             }
@@ -162,15 +159,7 @@ public final class Certifier implements AutoCloseable {
                 LOG.warn("nothing can be certified now, and is tried again: {}", String.valueOf(e.getMessage()));
             }
             LOG.debug("certification failed", e);
-        } finally {
-            busySinceMillis = 0;
         }
-    }
-
-    /** GATE-28: how long it has been reading for one certificate. What a machine reads to catch up with others does not count. */
-    public long busyMillis() {
-        long since = busySinceMillis;
-        return since == 0 ? 0 : network.timer().millis() - since;
     }
 
     private FollowedCommittee follow(Genesis genesis) {

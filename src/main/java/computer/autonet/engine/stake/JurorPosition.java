@@ -1,15 +1,16 @@
 package computer.autonet.engine.stake;
 
-import java.util.Optional;
 import computer.autonet.base.Amount;
-import computer.autonet.protocol.court.Docket;
-import computer.autonet.protocol.court.CourtCommand;
 import computer.autonet.base.Identity;
-import computer.autonet.protocol.law.Law;
-import computer.autonet.protocol.court.CourtState;
 import computer.autonet.base.ProcessId;
-import computer.autonet.protocol.process.Command;
 import computer.autonet.protocol.account.AccountCommand;
+import computer.autonet.protocol.court.CourtCommand;
+import computer.autonet.protocol.court.CourtState;
+import computer.autonet.protocol.court.Docket;
+import computer.autonet.protocol.law.Law;
+import computer.autonet.protocol.process.Command;
+import java.util.Optional;
+
 /** A juror's stake at a court. */
 public final class JurorPosition extends StakePosition {
     private final ProcessId court;
@@ -28,7 +29,12 @@ public final class JurorPosition extends StakePosition {
     @Override
     Optional<HeldStake> held() {
         return Optional.ofNullable(state.jurors().get(juror))
-                .map(own -> new HeldStake(own.lock(), own.stake(), 0, own.untilMillis(), state.resigned().containsKey(juror)));
+                .map(own -> new HeldStake(
+                        own.lock(),
+                        own.stake(),
+                        0,
+                        own.untilMillis(),
+                        state.resigned().containsKey(juror)));
     }
 
     @Override

@@ -1,16 +1,15 @@
 package computer.autonet.engine.stake;
 
-import computer.autonet.protocol.project.ProjectCommand;
-import java.util.Optional;
 import computer.autonet.base.Amount;
-import computer.autonet.protocol.law.Law;
-import computer.autonet.base.ProcessId;
 import computer.autonet.base.Hash;
+import computer.autonet.base.ProcessId;
+import computer.autonet.protocol.account.AccountCommand;
+import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.process.Command;
 import computer.autonet.protocol.project.MemberKey;
-import computer.autonet.protocol.account.AccountCommand;
+import computer.autonet.protocol.project.ProjectCommand;
 import computer.autonet.protocol.project.ProjectState;
-import computer.autonet.protocol.project.Member;
+import java.util.Optional;
 
 /** A participant's stake in one role of a project. */
 public final class ProjectPosition extends StakePosition {

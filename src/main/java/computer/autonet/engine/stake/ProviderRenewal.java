@@ -1,21 +1,21 @@
 package computer.autonet.engine.stake;
 
-import computer.autonet.protocol.overlay.ProviderStake;
-import java.time.Duration;
+import computer.autonet.base.Amount;
+import computer.autonet.base.Asset;
+import computer.autonet.base.Causes;
+import computer.autonet.base.Hash;
 import computer.autonet.client.NetworkClient;
 import computer.autonet.protocol.account.AccountCommand;
-import computer.autonet.base.Causes;
-import computer.autonet.base.Asset;
-import computer.autonet.base.Hash;
-import computer.autonet.protocol.law.Parameter;
-import java.util.concurrent.CompletionStage;
-import computer.autonet.protocol.law.Law;
-import computer.autonet.protocol.crypto.SigningKey;
-import computer.autonet.base.Amount;
-import java.util.Optional;
 import computer.autonet.protocol.account.AccountState;
-import java.util.concurrent.CompletableFuture;
 import computer.autonet.protocol.account.Lock;
+import computer.autonet.protocol.crypto.SigningKey;
+import computer.autonet.protocol.law.Law;
+import computer.autonet.protocol.law.Parameter;
+import computer.autonet.protocol.overlay.ProviderStake;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 
 /**
  * Renews a storage provider's stake (STAKE-06). That stake cannot be released early, so the next one is locked shortly before it
@@ -75,7 +75,9 @@ public final class ProviderRenewal {
             }
             Optional<Hash> place = ProviderStake.beacon(state, networkId, now);
             return isDue(now)
-                    ? network.law().thenCompose(law -> lock(networkId, state, law, now)).thenApply(done -> place)
+                    ? network.law()
+                            .thenCompose(law -> lock(networkId, state, law, now))
+                            .thenApply(done -> place)
                     : CompletableFuture.completedFuture(place);
         });
     }
@@ -89,7 +91,8 @@ public final class ProviderRenewal {
             return CompletableFuture.completedFuture(null);
         }
         long until = now + Math.max(TERM_MILLIS, law.get(Parameter.PROVIDER_LOCK) + LEAD_MILLIS);
-        return account.submit(ProviderStake.lock(networkId, stake, until)).thenRun(() -> listener.renewed(stake, until));
+        return account.submit(ProviderStake.lock(networkId, stake, until))
+                .thenRun(() -> listener.renewed(stake, until));
     }
 
     private void report(String cause) {

@@ -3,6 +3,7 @@ package computer.autonet.engine.stake;
 import computer.autonet.base.Amount;
 import java.time.Instant;
 import java.util.function.Consumer;
+
 /** Receives what the owner of a stake should know about its renewal. Called on any thread. */
 public interface RenewalListener {
     void renewed(Amount amount, long untilMillis);

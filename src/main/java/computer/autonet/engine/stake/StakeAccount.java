@@ -1,19 +1,19 @@
 package computer.autonet.engine.stake;
 
 import computer.autonet.base.Amount;
-import java.util.concurrent.CompletionStage;
-import computer.autonet.protocol.account.AccountState;
-import computer.autonet.client.Observed;
-import java.time.Instant;
-import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.base.Kind;
-import java.util.SortedMap;
 import computer.autonet.client.NetworkClient;
-import java.util.concurrent.CompletableFuture;
-import computer.autonet.protocol.process.Code;
-import java.util.TreeMap;
+import computer.autonet.client.Observed;
 import computer.autonet.protocol.account.AccountCommand;
+import computer.autonet.protocol.account.AccountState;
 import computer.autonet.protocol.account.Lock;
+import computer.autonet.protocol.crypto.SigningKey;
+import computer.autonet.protocol.process.Code;
+import java.time.Instant;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 
 /** The account from which an identity locks its stakes. */
 record StakeAccount(NetworkClient network, SigningKey key) {
@@ -23,14 +23,17 @@ record StakeAccount(NetworkClient network, SigningKey key) {
 
     CompletionStage<Void> submit(AccountCommand command) {
         return network.network()
-                .thenCompose(info -> network.submit(key, info.owned(Kind.ACCOUNT, key.identity().address()), command))
+                .thenCompose(info -> network.submit(
+                        key, info.owned(Kind.ACCOUNT, key.identity().address()), command))
                 .thenAccept(receipt -> {});
     }
 
     /** The locks with the same holder and purpose as {@code like}, by number. */
     static SortedMap<Long, Lock> locks(AccountState account, AccountCommand.Lock like) {
         var locks = new TreeMap<>(account.locks());
-        locks.values().removeIf(lock -> !lock.holder().equals(like.holder()) || !lock.purpose().equals(like.purpose()));
+        locks.values()
+                .removeIf(lock ->
+                        !lock.holder().equals(like.holder()) || !lock.purpose().equals(like.purpose()));
         return locks;
     }
 
@@ -47,6 +50,7 @@ record StakeAccount(NetworkClient network, SigningKey key) {
     /** The warning for a stake whose renewal lacks funds. */
     String shortfall(long untilMillis, Amount missing) {
         return Code.INSUFFICIENT_FUNDS + ": the stake expires at " + Instant.ofEpochMilli(untilMillis)
-                + " and its renewal needs " + missing + " ATN more; transfer that to " + key.identity().address().toHex();
+                + " and its renewal needs " + missing + " ATN more; transfer that to "
+                + key.identity().address().toHex();
     }
 }

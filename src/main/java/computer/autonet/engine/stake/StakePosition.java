@@ -1,10 +1,11 @@
 package computer.autonet.engine.stake;
 
-import java.util.Optional;
 import computer.autonet.base.Amount;
+import computer.autonet.protocol.account.AccountCommand;
 import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.process.Command;
-import computer.autonet.protocol.account.AccountCommand;
+import java.util.Optional;
+
 /** One identity's standing with a process that requires a stake, in one state of that process. */
 public abstract sealed class StakePosition permits ProjectPosition, ValidatorPosition, JurorPosition {
     /** Empty if the identity is not a member. */

@@ -1,18 +1,19 @@
 package computer.autonet.engine.stake;
 
-import java.time.Duration;
+import computer.autonet.base.Amount;
+import computer.autonet.base.Asset;
+import computer.autonet.base.Causes;
 import computer.autonet.client.NetworkClient;
 import computer.autonet.protocol.account.AccountCommand;
-import computer.autonet.base.Causes;
-import computer.autonet.base.Asset;
-import org.jspecify.annotations.Nullable;
-import computer.autonet.protocol.law.Parameter;
-import java.util.concurrent.CompletionStage;
-import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.crypto.SigningKey;
-import computer.autonet.base.Amount;
+import computer.autonet.protocol.law.Law;
+import computer.autonet.protocol.law.Parameter;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
+
 /**
  * Renews one stake before it expires (STAKE-05). No version of the rules extends a lock, so the member leaves, waits for the
  * release, and locks the same money again. Steps must not overlap.
@@ -43,12 +44,12 @@ public final class StakeRenewal {
     private @Nullable HeldStake known;
 
     private boolean renewing;
-    
-/** Whether its request to leave is recorded, which the state given to a step may not show yet. */
-private boolean leaveRecorded;
 
-private boolean relocked;
-private boolean renewed;
+    /** Whether its request to leave is recorded, which the state given to a step may not show yet. */
+    private boolean leaveRecorded;
+
+    private boolean relocked;
+    private boolean renewed;
     private long pausedUntilMillis;
     private long retryMillis = FIRST_RETRY_MILLIS;
 
@@ -62,9 +63,11 @@ private boolean renewed;
     }
 
     /** Whether a renewal has been completed. */
-public boolean hasRenewed() { return renewed; }
+    public boolean hasRenewed() {
+        return renewed;
+    }
 
-/**
+    /**
      * Does what is due. Call it when the holder's state has changed, and at least daily.
      *
      * @return never fails, so that the member's other duties go on
@@ -88,7 +91,9 @@ public boolean hasRenewed() { return renewed; }
         }
         known = held;
         if (renewing && before != null && before.lock() != held.lock()) {
-            renewing = false; leaveRecorded = false; renewed = true;
+            renewing = false;
+            leaveRecorded = false;
+            renewed = true;
             relocked = false;
             retryMillis = FIRST_RETRY_MILLIS;
             listener.renewed(held.amount(), held.untilMillis());

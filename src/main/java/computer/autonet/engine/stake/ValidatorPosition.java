@@ -1,17 +1,18 @@
 package computer.autonet.engine.stake;
 
-import computer.autonet.protocol.law.Parameter;
-import java.util.Optional;
 import computer.autonet.base.Amount;
-import computer.autonet.base.Tables;
 import computer.autonet.base.Identity;
-import computer.autonet.protocol.law.Law;
 import computer.autonet.base.ProcessId;
+import computer.autonet.base.Tables;
+import computer.autonet.protocol.account.AccountCommand;
 import computer.autonet.protocol.committee.CommitteeCommand;
+import computer.autonet.protocol.committee.CommitteeState;
+import computer.autonet.protocol.law.Law;
+import computer.autonet.protocol.law.Parameter;
 import computer.autonet.protocol.process.Command;
 import java.util.List;
-import computer.autonet.protocol.committee.CommitteeState;
-import computer.autonet.protocol.account.AccountCommand;
+import java.util.Optional;
+
 /** A validator's stake on the network's committee. */
 public final class ValidatorPosition extends StakePosition {
     private final ProcessId committee;
@@ -53,10 +54,13 @@ public final class ValidatorPosition extends StakePosition {
     public boolean waitsNeedlessly(Law law) {
         List<Identity> active = state.electorate();
         CommitteeState.Member own = state.members().get(validator);
-return own != null && own.present() && !active.contains(validator)
+        return own != null
+                && own.present()
+                && !active.contains(validator)
                 && state.collection().isEmpty()
                 && (active.size() < law.get(Parameter.BEACON_MEMBERS)
-                        || active.stream().allMatch(who -> Tables.at(state.members(), who).fromEpoch() == state.epoch()));
+                        || active.stream()
+                                .allMatch(who -> Tables.at(state.members(), who).fromEpoch() == state.epoch()));
     }
 
     @Override

@@ -1,13 +1,13 @@
 package computer.autonet.engine.work;
 
-import computer.autonet.engine.stake.StakeRenewal;
-import computer.autonet.engine.stake.ValidatorPosition;
 import computer.autonet.base.Bytes;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
 import computer.autonet.client.NetworkInfo;
+import computer.autonet.engine.stake.StakeRenewal;
+import computer.autonet.engine.stake.ValidatorPosition;
 import computer.autonet.engine.work.training.Duty;
 import computer.autonet.engine.work.training.ParticipantContext;
 import computer.autonet.engine.work.training.WorkEvent;
@@ -35,7 +35,7 @@ final class CommitteeSeat implements AutoCloseable {
     private final boolean givesOutputs;
     private final AtomicBoolean open = new AtomicBoolean(true);
     private final Routine routine;
-private final StakeRenewal renewal;
+    private final StakeRenewal renewal;
     private final FollowedLog committee;
     private final CompletableFuture<Void> settled = new CompletableFuture<>();
 
@@ -45,9 +45,7 @@ private final StakeRenewal renewal;
     /** Whether it has staked, or was seen to have. A former member enrols again only to renew its stake. */
     private boolean entered;
 
-    
-
-private @Nullable VrfKey key;
+    private @Nullable VrfKey key;
 
     /**
      * @param context of one of the identity's participants
@@ -65,7 +63,7 @@ private @Nullable VrfKey key;
                 this::step,
                 this::troubled);
         this.renewal = RenewalEvents.renewal(context, CommitteeCommand.Enrol.PURPOSE, routine::wake);
-this.committee = new FollowedLog(logs, routine::wake, routine::wakeLater);
+        this.committee = new FollowedLog(logs, routine::wake, routine::wakeLater);
     }
 
     void wake() {
@@ -123,25 +121,32 @@ this.committee = new FollowedLog(logs, routine::wake, routine::wakeLater);
                 .network()
                 .thenCompose(info -> committee
                         .follow(ProcessId.committee(info.id()))
-                        .thenComposeAsync(seen -> {
- var state = (CommitteeState) seen.state();
- return step(info, state).thenCompose(done -> renew(info, state));
-}, context.executor()));
-}
-
-/** STAKE-05. */
-private CompletionStage<Void> renew(NetworkInfo info, CommitteeState state) {
-    if (leaving != null) {
-        return Duty.NOTHING;
+                        .thenComposeAsync(
+                                seen -> {
+                                    var state = (CommitteeState) seen.state();
+                                    return step(info, state).thenCompose(done -> renew(info, state));
+                                },
+                                context.executor()));
     }
-    var position = new ValidatorPosition(ProcessId.committee(info.id()), state, context.me());
-    return renewal.step(position).thenCompose(done -> renewal.hasRenewed() ? skipWait(info, position) : Duty.NOTHING);
-}
 
-/** Epochs pass only when a beacon is needed, which on an idle network is never. The next step says that it is back. */
-private CompletionStage<Void> skipWait(NetworkInfo info, ValidatorPosition position) {
-    return context.network().law().thenCompose(law -> position.waitsNeedlessly(law) ? submit(info, new CommitteeCommand.Attend(false)) : Duty.NOTHING);
-}
+    /** STAKE-05. */
+    private CompletionStage<Void> renew(NetworkInfo info, CommitteeState state) {
+        if (leaving != null) {
+            return Duty.NOTHING;
+        }
+        var position = new ValidatorPosition(ProcessId.committee(info.id()), state, context.me());
+        return renewal.step(position)
+                .thenCompose(done -> renewal.hasRenewed() ? skipWait(info, position) : Duty.NOTHING);
+    }
+
+    /** Epochs pass only when a beacon is needed, which on an idle network is never. The next step says that it is back. */
+    private CompletionStage<Void> skipWait(NetworkInfo info, ValidatorPosition position) {
+        return context.network()
+                .law()
+                .thenCompose(law -> position.waitsNeedlessly(law)
+                        ? submit(info, new CommitteeCommand.Attend(false))
+                        : Duty.NOTHING);
+    }
 
     private CompletionStage<Void> step(NetworkInfo info, CommitteeState state) {
         Identity me = context.me();
@@ -206,7 +211,9 @@ private CompletionStage<Void> skipWait(NetworkInfo info, ValidatorPosition posit
     private CompletionStage<Void> enrol(NetworkInfo info, AccountState account) {
         ProcessId committeeId = ProcessId.committee(info.id());
         boolean locked = account.locks().values().stream()
-                .anyMatch(lock -> lock.holder().equals(committeeId) && lock.purpose().equals(CommitteeCommand.Enrol.PURPOSE) && !lock.released());
+                .anyMatch(lock -> lock.holder().equals(committeeId)
+                        && lock.purpose().equals(CommitteeCommand.Enrol.PURPOSE)
+                        && !lock.released());
         if (locked) {
             // The committee will know of it soon, or it is on its way back.
             entered = true;

@@ -1,7 +1,5 @@
 package computer.autonet.engine.work;
 
-import computer.autonet.engine.stake.ProjectPosition;
-import computer.autonet.engine.stake.StakeRenewal;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Asset;
 import computer.autonet.base.Causes;
@@ -11,6 +9,8 @@ import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
 import computer.autonet.client.NetworkInfo;
 import computer.autonet.client.RefusedException;
+import computer.autonet.engine.stake.ProjectPosition;
+import computer.autonet.engine.stake.StakeRenewal;
 import computer.autonet.engine.work.training.Duty;
 import computer.autonet.engine.work.training.OpenedTrace;
 import computer.autonet.engine.work.training.OwnerDataset;
@@ -124,15 +124,16 @@ final class Enrolment {
     }
 
     /** STAKE-05. A solver that runs with other data than it joined with does no work, and lets its stake expire. */
-CompletionStage<Void> renew(StakeRenewal renewal, ProjectState.Founded project) {
-    if (toldOtherData.get()) {
-        return Duty.NOTHING;
+    CompletionStage<Void> renew(StakeRenewal renewal, ProjectState.Founded project) {
+        if (toldOtherData.get()) {
+            return Duty.NOTHING;
+        }
+        Optional<Hash> pledge = project.terms().privateData() ? Optional.empty() : data;
+        return renewal.step(
+                new ProjectPosition(context.project(), project, new MemberKey(context.role(), context.me()), pledge));
     }
-    Optional<Hash> pledge = project.terms().privateData() ? Optional.empty() : data;
-    return renewal.step(new ProjectPosition(context.project(), project, new MemberKey(context.role(), context.me()), pledge));
-}
 
-/** WORK-17: whether it is started with other data than it joined with, which it says once. */
+    /** WORK-17: whether it is started with other data than it joined with, which it says once. */
     private boolean hasOtherData(Member member) {
         boolean other = data.isPresent()
                 && member.pledge().isPresent()

@@ -1,10 +1,10 @@
 package computer.autonet.engine.work;
 
-import computer.autonet.engine.stake.StakeRenewal;
 import computer.autonet.base.Identity;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
 import computer.autonet.client.Replica;
+import computer.autonet.engine.stake.StakeRenewal;
 import computer.autonet.engine.work.training.Duty;
 import computer.autonet.engine.work.training.OwnerDataset;
 import computer.autonet.engine.work.training.ParticipantContext;
@@ -35,7 +35,7 @@ public final class Participant implements AutoCloseable {
     private final FollowedLog task;
     private final FollowedLog aggregator;
     private final Routine routine;
-private final StakeRenewal renewal;
+    private final StakeRenewal renewal;
 
     private final CheckpointLiveness pulse;
 
@@ -67,7 +67,7 @@ private final StakeRenewal renewal;
                 this::step,
                 what -> context.tell(new WorkEvent.Troubled(what)));
         this.renewal = RenewalEvents.renewal(context, context.role().label(), routine::wake);
-this.project = new FollowedLog(logs, routine::wake, routine::wakeLater);
+        this.project = new FollowedLog(logs, routine::wake, routine::wakeLater);
         this.task = new FollowedLog(logs, routine::wake, routine::wakeLater);
         this.aggregator = new FollowedLog(logs, routine::wake, routine::wakeLater);
         this.pulse = new CheckpointLiveness(
@@ -164,7 +164,8 @@ this.project = new FollowedLog(logs, routine::wake, routine::wakeLater);
                 .thenCompose(certified -> situation(founded)
                         .thenComposeAsync(
                                 situation -> enrolment
-                                        .perform(situation, certified).thenCompose(enrolled -> enrolment.renew(renewal, founded))
+                                        .perform(situation, certified)
+                                        .thenCompose(enrolled -> enrolment.renew(renewal, founded))
                                         .thenComposeAsync(enrolled -> duty.perform(situation), context.executor()),
                                 context.executor()));
     }

@@ -1,10 +1,11 @@
 package computer.autonet.engine.work;
 
 import computer.autonet.base.Amount;
-import computer.autonet.engine.work.training.ParticipantContext;
-import computer.autonet.engine.stake.StakeRenewal;
 import computer.autonet.engine.stake.RenewalListener;
+import computer.autonet.engine.stake.StakeRenewal;
+import computer.autonet.engine.work.training.ParticipantContext;
 import computer.autonet.engine.work.training.WorkEvent;
+
 /** Reports the renewal of a participant's stake as {@link WorkEvent}s. */
 record RenewalEvents(ParticipantContext context, String purpose) implements RenewalListener {
     static StakeRenewal renewal(ParticipantContext context, String purpose, Runnable wake) {

@@ -1,6 +1,5 @@
 package computer.autonet.engine.work;
 
-import java.time.Duration;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
 import computer.autonet.base.ProcessId;
@@ -19,9 +18,10 @@ import computer.autonet.port.training.Trainer;
 import computer.autonet.port.training.WorkStore;
 import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.role.Role;
+import java.lang.ref.WeakReference;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
-import java.lang.ref.WeakReference;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -36,9 +36,9 @@ import java.util.function.Function;
 /** The Work engine of one node or laptop: all its participants, one trainer, one way to the network. */
 public final class WorkEngine implements AutoCloseable {
     /** No log announces that a stake is about to expire, so everybody is woken this often (STAKE-05). */
-private static final long STAKE_CHECK_MILLIS = Duration.ofHours(12).toMillis();
+    private static final long STAKE_CHECK_MILLIS = Duration.ofHours(12).toMillis();
 
-private final NetworkClient network;
+    private final NetworkClient network;
     private final Trainer trainer;
     private final WorkStore store;
     private final Executor executor;
@@ -47,7 +47,7 @@ private final NetworkClient network;
     private final WorkListener listener;
     private final Declarations declarations = new Declarations();
     private final SharedLogs logs;
-private final AtomicBoolean stakeCheckScheduled = new AtomicBoolean();
+    private final AtomicBoolean stakeCheckScheduled = new AtomicBoolean();
     private final List<Participant> participants = new CopyOnWriteArrayList<>();
 
     private final Map<Identity, SigningKey> members = new ConcurrentHashMap<>();
@@ -152,24 +152,29 @@ private final AtomicBoolean stakeCheckScheduled = new AtomicBoolean();
             participant.close();
             participants.remove(participant);
         });
-        participant.wake(); scheduleStakeCheck(); return participant; }
-
-private void scheduleStakeCheck() {
-    if (stakeCheckScheduled.compareAndSet(false, true)) {
-        // The timer must not keep a discarded engine and its models in memory.
-        var reference = new WeakReference<>(this);
-        network.timer().after(STAKE_CHECK_MILLIS).execute(() -> Optional.ofNullable(reference.get()).ifPresent(WorkEngine::checkStakes));
-    }
-}
-
-private void checkStakes() {
-    stakeCheckScheduled.set(false);
-    if (!participants.isEmpty() || !seats.isEmpty()) {
+        participant.wake();
         scheduleStakeCheck();
-        participants.forEach(Participant::wake);
-        seats.values().forEach(CommitteeSeat::wake);
+        return participant;
     }
-}
+
+    private void scheduleStakeCheck() {
+        if (stakeCheckScheduled.compareAndSet(false, true)) {
+            // The timer must not keep a discarded engine and its models in memory.
+            var reference = new WeakReference<>(this);
+            network.timer()
+                    .after(STAKE_CHECK_MILLIS)
+                    .execute(() -> Optional.ofNullable(reference.get()).ifPresent(WorkEngine::checkStakes));
+        }
+    }
+
+    private void checkStakes() {
+        stakeCheckScheduled.set(false);
+        if (!participants.isEmpty() || !seats.isEmpty()) {
+            scheduleStakeCheck();
+            participants.forEach(Participant::wake);
+            seats.values().forEach(CommitteeSeat::wake);
+        }
+    }
 
     /** It stays when the project is complete, because others need beacons, too. */
     private CommitteeSeat seat(ParticipantContext context, Duties duties) {

@@ -2,9 +2,6 @@ package computer.autonet.process.host;
 
 import computer.autonet.process.pekko.PekkoInternals;
 import java.time.Duration;
-import org.apache.pekko.actor.ActorRef;
-import org.apache.pekko.actor.ActorSelection;
-import org.apache.pekko.actor.ReceiveTimeout;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.Props;

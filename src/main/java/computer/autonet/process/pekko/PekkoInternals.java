@@ -1,12 +1,11 @@
 package computer.autonet.process.pekko;
 
-import org.apache.pekko.cluster.sharding.ShardCoordinator;
-import org.apache.pekko.Done;
 import java.util.List;
+import org.apache.pekko.Done;
 import org.apache.pekko.actor.ActorRef;
+import org.apache.pekko.actor.ReceiveTimeout;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.cluster.sharding.ShardCoordinator$RebalanceWorker$ShardRegionTerminated;
-import org.apache.pekko.actor.ReceiveTimeout;
 
 /**
  * The actor paths, messages and log texts of Pekko that Autonet relies on although they are not public API. A message to a path that
@@ -17,7 +16,8 @@ public final class PekkoInternals {
     public static final String JOIN_ADVICE = "pekko.cluster.configuration-compatibility-check.enforce-on-join";
 
     /** How the exceptions of a shard begin that could not store the list of its entities. */
-    public static final List<String> ENTITY_STORE_FAILURES = List.of("Remember entities store", "Async write timed out");
+    public static final List<String> ENTITY_STORE_FAILURES =
+            List.of("Remember entities store", "Async write timed out");
 
     static final String REMOTING_TERMINATOR = "/system/remoting-terminator";
 
@@ -38,7 +38,10 @@ public final class PekkoInternals {
 
     /** Tells the workers that move shards of this entity type that a region has ended (HOST-29). */
     public static void announceEndedRegion(ActorSystem<?> system, String entityType, ActorRef region) {
-        tell(system, coordinator(entityType) + "/*", new ShardCoordinator$RebalanceWorker$ShardRegionTerminated(region));
+        tell(
+                system,
+                coordinator(entityType) + "/*",
+                new ShardCoordinator$RebalanceWorker$ShardRegionTerminated(region));
     }
 
     /** Lets a terminating system end without waiting for its connections to close. */

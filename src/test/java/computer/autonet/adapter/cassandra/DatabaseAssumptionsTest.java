@@ -1,17 +1,19 @@
 package computer.autonet.adapter.cassandra;
 
-import java.util.Map;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import com.datastax.oss.driver.api.core.CqlSession;
-import org.junit.jupiter.api.Test;
 import computer.autonet.testkit.Forked;
-import org.junit.jupiter.api.Tag;
 import computer.autonet.testkit.Local;
 import computer.autonet.testkit.TestCassandra;
-import java.util.List;
-import java.nio.file.Path;
 import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import static org.assertj.core.api.Assertions.assertThat;
+
 /** What nodes assume of Cassandra and its driver, against a real server. */
 @Tag("integration")
 class DatabaseAssumptionsTest {
@@ -25,16 +27,25 @@ class DatabaseAssumptionsTest {
                 assertThat(Local.await(DatabaseReport.read(cql, expected), 60)).isEqualTo(DatabaseReport.SOUND);
             }
             assertThat(Local.await(Keyspaces.replication(cql, "Newer"), 60))
-                    .isEqualTo(Map.of("class", "org.apache.cassandra.locator.NetworkTopologyStrategy", CassandraServer.DATACENTER, "1"));
-            assertThat(Local.await(Keyspaces.replication(cql, "older"), 60).get("class")).endsWith("SimpleStrategy");
+                    .isEqualTo(Map.of(
+                            "class",
+                            "org.apache.cassandra.locator.NetworkTopologyStrategy",
+                            CassandraServer.DATACENTER,
+                            "1"));
+            assertThat(Local.await(Keyspaces.replication(cql, "older"), 60).get("class"))
+                    .endsWith("SimpleStrategy");
         }
     }
 
     @Test
     void jrn22TheDatabaseIsFoundAgainWhenItsOnlyAddressChanges(@TempDir Path folder) throws Exception {
         Path hosts = Files.createFile(folder.resolve("hosts"));
-        try (Forked client = Forked.start(folder.resolve("output"), List.of("env", "JDK_JAVA_OPTIONS=-Djdk.net.hosts.file=" + hosts),
-                MovingDatabase.class, hosts.toString(), String.valueOf(TestCassandra.shared().port()))) {
+        try (Forked client = Forked.start(
+                folder.resolve("output"),
+                List.of("env", "JDK_JAVA_OPTIONS=-Djdk.net.hosts.file=" + hosts),
+                MovingDatabase.class,
+                hosts.toString(),
+                String.valueOf(TestCassandra.shared().port()))) {
             assertThat(client.status(240)).as(client.text()).isZero();
             assertThat(client.lines("found")).isEqualTo(2);
         }

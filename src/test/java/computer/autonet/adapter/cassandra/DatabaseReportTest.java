@@ -1,26 +1,38 @@
 package computer.autonet.adapter.cassandra;
 
-import org.junit.jupiter.params.ParameterizedTest;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import computer.autonet.adapter.cassandra.DatabaseReport.Durability;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import static org.assertj.core.api.Assertions.assertThat;
-import computer.autonet.adapter.cassandra.DatabaseReport.Durability;
 
 class DatabaseReportTest {
-    private static final DatabaseReport.Expected THREE_COPIES = new DatabaseReport.Expected("k", "east", 3, "LOCAL_QUORUM");
+    private static final DatabaseReport.Expected THREE_COPIES =
+            new DatabaseReport.Expected("k", "east", 3, "LOCAL_QUORUM");
 
     @ParameterizedTest
-    @CsvSource({"batch, 0ms, SYNCED, ''", "group, 5ms, SYNCED, ''", "group, 1000ms, SYNCED, DATABASE_SLOW", "group, 1s, SYNCED, DATABASE_SLOW",
-        "periodic, 0ms, UNSYNCED, DATABASE_NOT_DURABLE", "'', '', UNKNOWN, DATABASE_UNCHECKED"})
+    @CsvSource({
+        "batch, 0ms, SYNCED, ''",
+        "group, 5ms, SYNCED, ''",
+        "group, 1000ms, SYNCED, DATABASE_SLOW",
+        "group, 1s, SYNCED, DATABASE_SLOW",
+        "periodic, 0ms, UNSYNCED, DATABASE_NOT_DURABLE",
+        "'', '', UNKNOWN, DATABASE_UNCHECKED"
+    })
     void jrn12TheWorstNodeDecides(String mode, String window, Durability durability, String code) {
-        var report = DatabaseReport.SOUND.and(DatabaseReport.ofCommitLog("db", Map.of("commitlog_sync", mode, "commitlog_sync_group_window", window)));
+        var report = DatabaseReport.SOUND.and(DatabaseReport.ofCommitLog(
+                "db", Map.of("commitlog_sync", mode, "commitlog_sync_group_window", window)));
         assertThat(report.durability()).isEqualTo(durability);
         assertThat(String.join("", report.warnings()).replaceFirst(":.*", "")).isEqualTo(code);
     }
 
     private static String warning(Map<String, String> replication, int datacenters) {
-        return String.join("", DatabaseReport.ofReplication(replication, datacenters, THREE_COPIES).warnings());
+        return String.join(
+                "",
+                DatabaseReport.ofReplication(replication, datacenters, THREE_COPIES)
+                        .warnings());
     }
 
     @Test
@@ -28,8 +40,11 @@ class DatabaseReportTest {
         var simple = Map.of("class", "SimpleStrategy", "replication_factor", "3");
         assertThat(warning(simple, 1)).isEmpty();
         assertThat(warning(simple, 2)).contains("SimpleStrategy across data centres");
-        assertThat(warning(Map.of("class", "NetworkTopologyStrategy", "east", "3"), 2)).isEmpty();
-        assertThat(warning(Map.of("class", "NetworkTopologyStrategy", "east", "1"), 1)).contains("replication factor 1");
-        assertThat(warning(Map.of("class", "NetworkTopologyStrategy", "east", "3", "west", "3"), 2)).contains("spans data centres");
+        assertThat(warning(Map.of("class", "NetworkTopologyStrategy", "east", "3"), 2))
+                .isEmpty();
+        assertThat(warning(Map.of("class", "NetworkTopologyStrategy", "east", "1"), 1))
+                .contains("replication factor 1");
+        assertThat(warning(Map.of("class", "NetworkTopologyStrategy", "east", "3", "west", "3"), 2))
+                .contains("spans data centres");
     }
 }

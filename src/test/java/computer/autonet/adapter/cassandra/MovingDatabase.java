@@ -1,25 +1,25 @@
 package computer.autonet.adapter.cassandra;
 
-import computer.autonet.app.settings.Settings;
-import java.net.InetSocketAddress;
-import com.typesafe.config.Config;
-import java.util.Map;
-import java.net.ServerSocket;
 import com.datastax.oss.driver.api.core.CqlSession;
-import java.net.InetAddress;
-import computer.autonet.testkit.Patience;
-import java.util.List;
-import java.nio.file.Files;
-import java.util.concurrent.Callable;
-import org.apache.pekko.stream.connectors.cassandra.DriverConfigLoaderFromConfig;
-import java.net.Socket;
-import java.io.IOException;
-import java.util.concurrent.CopyOnWriteArrayList;
-import java.nio.file.Path;
 import com.datastax.oss.driver.api.core.DriverException;
-import java.util.concurrent.FutureTask;
+import com.typesafe.config.Config;
+import computer.autonet.app.settings.Settings;
+import computer.autonet.testkit.Patience;
 import java.io.Closeable;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.security.Security;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.FutureTask;
+import org.apache.pekko.stream.connectors.cassandra.DriverConfigLoaderFromConfig;
 
 /** A client whose database moves between loopback addresses under one name. Needs its own JVM, for its own hosts file. */
 final class MovingDatabase {
@@ -31,8 +31,13 @@ final class MovingDatabase {
         Path hosts = Path.of(arguments[0]);
         int port = Integer.parseInt(arguments[1]);
         List<Closeable> relay = relay(hosts, "127.0.0.2", port);
-        Config config = Settings.load(null, Map.of("journal", "cassandra", "cassandra.contact-points", List.of("database.test:" + port)), Map.of());
-        try (CqlSession cql = CqlSession.builder().withConfigLoader(DriverConfigLoaderFromConfig.fromConfig(config.getConfig("datastax-java-driver"))).build()) {
+        Config config = Settings.load(
+                null,
+                Map.of("journal", "cassandra", "cassandra.contact-points", List.of("database.test:" + port)),
+                Map.of());
+        try (CqlSession cql = CqlSession.builder()
+                .withConfigLoader(DriverConfigLoaderFromConfig.fromConfig(config.getConfig("datastax-java-driver")))
+                .build()) {
             for (String address : List.of("127.0.0.3", "127.0.0.4")) {
                 for (Closeable socket : relay) {
                     socket.close();

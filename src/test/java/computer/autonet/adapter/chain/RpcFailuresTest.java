@@ -1,15 +1,17 @@
 package computer.autonet.adapter.chain;
 
-import java.nio.charset.StandardCharsets;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.net.URI;
-import computer.autonet.port.ChainException;
-import java.time.Duration;
-import java.io.IOException;
-import org.junit.jupiter.params.provider.CsvSource;
-import java.net.InetSocketAddress;
-import com.sun.net.httpserver.HttpServer;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.sun.net.httpserver.HttpServer;
+import computer.autonet.port.ChainException;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
 class RpcFailuresTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """

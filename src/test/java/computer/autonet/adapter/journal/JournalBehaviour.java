@@ -97,17 +97,19 @@ abstract class JournalBehaviour {
     }
 
     @Test
-void jrn14ASnapshotOfNineMebibytesIsStored() throws Exception {
- ActorRef<Register.Command> register = register("large");
- count(register, -9_216, 9_216);
- for (int i = 0; i < 10; i++) { count(register, 0, 0); }
- restart();
- Register.Seen seen = numbers(register("large"));
- assertThat(seen.numbers()).hasSize(9_216);
- assertThat(seen.replayed()).isEqualTo(1);
-}
+    void jrn14ASnapshotOfNineMebibytesIsStored() throws Exception {
+        ActorRef<Register.Command> register = register("large");
+        count(register, -9_216, 9_216);
+        for (int i = 0; i < 10; i++) {
+            count(register, 0, 0);
+        }
+        restart();
+        Register.Seen seen = numbers(register("large"));
+        assertThat(seen.numbers()).hasSize(9_216);
+        assertThat(seen.replayed()).isEqualTo(1);
+    }
 
-@Test
+    @Test
     void jrn20RevisionsChangeWithTheLogsThatGrowAndWithNoOther() throws Exception {
         ActorRef<Notebook.Command> growing = open("growing", 0);
         get(note(growing, Notebook.lines("one")));

@@ -1,10 +1,10 @@
 package computer.autonet.adapter.journal;
 
-import java.util.Arrays;
 import computer.autonet.base.Bytes;
 import computer.autonet.base.Tables;
 import computer.autonet.port.journal.ProcessSnapshot;
 import java.nio.ByteBuffer;
+import java.util.Arrays;
 import java.util.SortedMap;
 import java.util.function.BiConsumer;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -65,10 +65,13 @@ final class Register extends EventSourcedBehavior<Register.Command, byte[], Sort
             Tables.changes(
                     all ? Tables.<Long, Long>empty() : before,
                     now,
-                    (key, value) -> told.accept(Bytes.of(bytes(key)), value == null ? null : row(key, value))); }
+                    (key, value) -> told.accept(Bytes.of(bytes(key)), value == null ? null : row(key, value)));
+        }
 
-/** Rows with negative keys are padded to a KiB. */
-private static Bytes row(long key, long value) { return Bytes.of(Arrays.copyOf(bytes(value), key < 0 ? 1_024 : Long.BYTES)); }
+        /** Rows with negative keys are padded to a KiB. */
+        private static Bytes row(long key, long value) {
+            return Bytes.of(Arrays.copyOf(bytes(value), key < 0 ? 1_024 : Long.BYTES));
+        }
     }
 
     private static byte[] bytes(long number) {

@@ -88,7 +88,10 @@ class SlowStartTest {
                     config.withValue("pekko.actor.provider", ConfigValueFactory.fromAnyRef("local")));
             try {
                 assertThatThrownBy(() -> Node.bound(
-                                "metrics", HOST, port, MetricsServer.bind(system, HOST, port, metrics, () -> true)))
+                                "metrics",
+                                HOST,
+                                port,
+                                MetricsServer.bind(system, HOST, port, metrics, () -> true, List::of)))
                         .isInstanceOf(UserError.class)
                         .hasMessageStartingWith("PORT_IN_USE: the metrics cannot listen at 127.0.0.1:" + port);
             } finally {

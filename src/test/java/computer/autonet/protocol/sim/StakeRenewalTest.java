@@ -1,54 +1,53 @@
 package computer.autonet.protocol.sim;
 
-import computer.autonet.protocol.overlay.ProviderStake;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import computer.autonet.base.Amount;
+import computer.autonet.base.Asset;
+import computer.autonet.base.BlobId;
+import computer.autonet.base.Hash;
+import computer.autonet.base.Identity;
+import computer.autonet.base.ProcessId;
+import computer.autonet.base.Tables;
+import computer.autonet.engine.stake.JurorPosition;
+import computer.autonet.engine.stake.ProviderRenewal;
+import computer.autonet.engine.stake.RenewalListener;
+import computer.autonet.engine.stake.StakeRenewal;
+import computer.autonet.engine.work.SoftmaxTrainer;
+import computer.autonet.engine.work.Stake;
+import computer.autonet.engine.work.Town;
 import computer.autonet.engine.work.training.Duties;
-import java.time.Duration;
 import computer.autonet.engine.work.training.Recipes;
-import computer.autonet.protocol.committee.CommitteeState;
+import computer.autonet.engine.work.training.WorkEvent;
+import computer.autonet.port.training.TrainingPlan;
 import computer.autonet.protocol.account.AccountCommand;
+import computer.autonet.protocol.account.AccountState;
+import computer.autonet.protocol.committee.CommitteeState;
+import computer.autonet.protocol.court.CourtCommand;
+import computer.autonet.protocol.court.CourtState;
+import computer.autonet.protocol.crypto.SigningKey;
+import computer.autonet.protocol.law.Law;
+import computer.autonet.protocol.law.Parameter;
+import computer.autonet.protocol.learning.Parameters;
+import computer.autonet.protocol.overlay.ProviderStake;
 import computer.autonet.protocol.project.PhaseTimes;
 import computer.autonet.protocol.project.ProjectCommand;
-import computer.autonet.protocol.project.ProjectTerms;
-import computer.autonet.base.Tables;
-import computer.autonet.base.Asset;
-import computer.autonet.base.Hash;
-import computer.autonet.engine.work.training.WorkEvent;
-import java.util.ArrayList;
-import computer.autonet.protocol.law.Parameter;
-import java.util.Map;
-import java.util.concurrent.CompletionStage;
-import computer.autonet.protocol.trial.CourtTerms;
-import computer.autonet.protocol.court.CourtCommand;
-import computer.autonet.protocol.law.Law;
-import org.junit.jupiter.api.Test;
-import computer.autonet.protocol.crypto.SigningKey;
-import computer.autonet.engine.stake.RenewalListener;
-import computer.autonet.base.BlobId;
-import computer.autonet.port.training.TrainingPlan;
-import java.util.List;
-import java.util.function.Supplier;
-import computer.autonet.engine.work.SoftmaxTrainer;
-import computer.autonet.engine.stake.JurorPosition;
-import java.util.HashMap;
-import computer.autonet.engine.work.Stake;
 import computer.autonet.protocol.project.ProjectState;
-import computer.autonet.base.Amount;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.util.stream.IntStream;
-import computer.autonet.engine.stake.ProviderRenewal;
-import computer.autonet.protocol.account.AccountState;
-import computer.autonet.base.Identity;
-import computer.autonet.protocol.learning.Parameters;
-import computer.autonet.protocol.court.CourtState;
-import computer.autonet.engine.stake.StakeRenewal;
-import computer.autonet.base.ProcessId;
-import computer.autonet.engine.work.Town;
-import java.util.Optional;
-import org.junit.jupiter.params.provider.ValueSource;
-import static org.assertj.core.api.Assertions.assertThat;
-import computer.autonet.protocol.account.Lock;
-import computer.autonet.protocol.project.Stage;
+import computer.autonet.protocol.project.ProjectTerms;
 import computer.autonet.protocol.role.Role;
+import computer.autonet.protocol.trial.CourtTerms;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Real engines under version 1 of the rules, over three years of virtual time. */
 class StakeRenewalTest {
@@ -62,8 +61,16 @@ class StakeRenewalTest {
     private static final List<Integer> COORDINATORS = List.of(5, 6, 7, 8);
     private static final int OTHER = 9;
 
-    private final World world = new World(1, IntStream.rangeClosed(0, OTHER).mapToObj(person -> key(person).identity()).toList(),
-            FUNDS, List.of(key(OWNER).identity()), World.Faults.NONE, Law.FIRST, true);
+    private final World world = new World(
+            1,
+            IntStream.rangeClosed(0, OTHER)
+                    .mapToObj(person -> key(person).identity())
+                    .toList(),
+            FUNDS,
+            List.of(key(OWNER).identity()),
+            World.Faults.NONE,
+            Law.FIRST,
+            true);
     private final Map<Hash, byte[]> blobs = new HashMap<>();
     private final List<WorkEvent> events = new ArrayList<>();
     private final List<String> lines = new ArrayList<>();
@@ -79,15 +86,38 @@ class StakeRenewalTest {
     }
 
     private List<ProcessId> submit(int person, AccountCommand command) {
-        return await(machine.client().submit(key(person), world.account(key(person).identity()), command)).created();
+        return await(machine.client()
+                        .submit(key(person), world.account(key(person).identity()), command))
+                .created();
     }
 
     private ProcessId createProject() {
-        byte[] model = Parameters.of(new SoftmaxTrainer(Runnable::run).initial(Town.MODEL, 0)).encode();
+        byte[] model = Parameters.of(new SoftmaxTrainer(Runnable::run).initial(Town.MODEL, 0))
+                .encode();
         blobs.put(BlobId.of(model).hash(), model);
-        var terms = new ProjectTerms("stripes", Recipes.toProject(new TrainingPlan(Town.MODEL, 7, 60, 64, 500_000, 6)), BlobId.of(model),
-                1, Amount.ofTokens(100), 2, 3, 1, List.of(key(PROPOSER).identity()), 5, PhaseTimes.each(120_000), false, 0, ProjectTerms.USUAL_SHARE, 0);
-        return submit(OWNER, new AccountCommand.Create(new ProjectCommand.Found(key(OWNER).identity(), terms), Amount.ofTokens(100), Asset.ATN)).get(0);
+        var terms = new ProjectTerms(
+                "stripes",
+                Recipes.toProject(new TrainingPlan(Town.MODEL, 7, 60, 64, 500_000, 6)),
+                BlobId.of(model),
+                1,
+                Amount.ofTokens(100),
+                2,
+                3,
+                1,
+                List.of(key(PROPOSER).identity()),
+                5,
+                PhaseTimes.each(120_000),
+                false,
+                0,
+                ProjectTerms.USUAL_SHARE,
+                0);
+        return submit(
+                        OWNER,
+                        new AccountCommand.Create(
+                                new ProjectCommand.Found(key(OWNER).identity(), terms),
+                                Amount.ofTokens(100),
+                                Asset.ATN))
+                .get(0);
     }
 
     private void run(long millis) {
@@ -117,11 +147,13 @@ class StakeRenewalTest {
     }
 
     private void startSolver(int person) {
-        machine.employ(engine -> engine.solver(key(person), project, Stake.USUAL, Town.stripes(person, 400), Duties.OWED));
+        machine.employ(
+                engine -> engine.solver(key(person), project, Stake.USUAL, Town.stripes(person, 400), Duties.OWED));
     }
 
     private void startCoordinators(List<Integer> people) {
-        people.forEach(person -> machine.employ(engine -> engine.coordinator(key(person), project, Stake.USUAL, Duties.OWED)));
+        people.forEach(
+                person -> machine.employ(engine -> engine.coordinator(key(person), project, Stake.USUAL, Duties.OWED)));
         settle();
     }
 
@@ -134,15 +166,24 @@ class StakeRenewalTest {
     }
 
     private AccountState account(int person) {
-        return world.read(world.account(key(person).identity()), AccountState.class).orElseThrow();
+        return world.read(world.account(key(person).identity()), AccountState.class)
+                .orElseThrow();
     }
 
     private void spendBalance(int person) {
-        submit(person, new AccountCommand.Transfer(key(OWNER).identity().address(), account(person).balance()));
+        submit(
+                person,
+                new AccountCommand.Transfer(
+                        key(OWNER).identity().address(), account(person).balance()));
     }
 
     private void lockProviderStake() {
-        submit(OTHER, ProviderStake.lock(world.genesis.networkId(), Law.FIRST.amount(Parameter.PROVIDER_STAKE), world.nowMillis() + 90 * DAY));
+        submit(
+                OTHER,
+                ProviderStake.lock(
+                        world.genesis.networkId(),
+                        Law.FIRST.amount(Parameter.PROVIDER_STAKE),
+                        world.nowMillis() + 90 * DAY));
         settle();
     }
 
@@ -183,11 +224,13 @@ class StakeRenewalTest {
         machine.crash(360 * DAY);
         world.skip(360 * DAY - 5_000);
         new Machine(world, blobs, 100, (who, role, event) -> {})
-                .employ(engine -> engine.solver(key(OTHER), project, Stake.USUAL, Town.stripes(OTHER, 400), Duties.OWED));
+                .employ(engine ->
+                        engine.solver(key(OTHER), project, Stake.USUAL, Town.stripes(OTHER, 400), Duties.OWED));
         run(600_000);
 
         assertThat(state().models()).as("%s", events).hasSize(1);
-        assertThat(IntStream.rangeClosed(PROPOSER, OTHER)).allMatch(person -> account(person).total().covers(FUNDS));
+        assertThat(IntStream.rangeClosed(PROPOSER, OTHER))
+                .allMatch(person -> account(person).total().covers(FUNDS));
     }
 
     @Test
@@ -198,8 +241,10 @@ class StakeRenewalTest {
         settle();
 
         assertThat(committee().electorate()).hasSize(4);
-        assertThat(COORDINATORS).allSatisfy(person -> assertThat(account(person).locks().values())
-                .hasSize(2).allMatch(lock -> lock.untilMillis() > world.nowMillis()));
+        assertThat(COORDINATORS)
+                .allSatisfy(person -> assertThat(account(person).locks().values())
+                        .hasSize(2)
+                        .allMatch(lock -> lock.untilMillis() > world.nowMillis()));
     }
 
     @Test
@@ -214,18 +259,31 @@ class StakeRenewalTest {
     void stake05AJurorStaysEligibleForThreeYearsAtACourtWithLongTrials() {
         var terms = new CourtTerms(3, Amount.ofTokens(1), Amount.ofTokens(6), 30 * DAY, DAY, DAY, DAY, 2);
         Identity juror = key(OTHER).identity();
-        ProcessId court = submit(OWNER, new AccountCommand.Create(new CourtCommand.Found(key(OWNER).identity(), "slow", terms))).get(0);
+        ProcessId court = submit(
+                        OWNER,
+                        new AccountCommand.Create(
+                                new CourtCommand.Found(key(OWNER).identity(), "slow", terms)))
+                .get(0);
         settle();
-        submit(OTHER, CourtCommand.lock(court, CourtCommand.Enlist.PURPOSE, FUNDS, world.nowMillis(), new CourtCommand.Enlist("model")));
+        submit(
+                OTHER,
+                CourtCommand.lock(
+                        court,
+                        CourtCommand.Enlist.PURPOSE,
+                        FUNDS,
+                        world.nowMillis(),
+                        new CourtCommand.Enlist("model")));
         var renewal = new StakeRenewal(machine.client(), key(OTHER), RenewalListener.printing(lines::add), () -> {});
-        Supplier<CourtState.Founded> state = () -> world.read(court, CourtState.Founded.class).orElseThrow();
+        Supplier<CourtState.Founded> state =
+                () -> world.read(court, CourtState.Founded.class).orElseThrow();
 
         days(3 * YEAR, () -> {
             for (int turn = 0; turn < 3; turn++) {
                 await(renewal.step(new JurorPosition(court, state.get(), juror, "model")));
                 settle();
             }
-            assertThat(Tables.at(state.get().jurors(), juror).untilMillis()).isGreaterThan(world.nowMillis() + terms.longestMillis());
+            assertThat(Tables.at(state.get().jurors(), juror).untilMillis())
+                    .isGreaterThan(world.nowMillis() + terms.longestMillis());
         });
 
         assertThat(lines).hasSize(3).allMatch(line -> line.startsWith("renewed the stake of 10000 ATN"));
@@ -246,12 +304,15 @@ class StakeRenewalTest {
             await(renewal.step());
             settle();
             Optional<Hash> place = await(renewal.step());
-            assertThat(ProviderStake.against(account(OTHER), world.genesis.networkId(), place, world.nowMillis())).isEmpty();
+            assertThat(ProviderStake.against(account(OTHER), world.genesis.networkId(), place, world.nowMillis()))
+                    .isEmpty();
         });
 
         assertThat(account(OTHER).total()).isEqualTo(total);
         assertThat(account(OTHER).locks()).hasSize(1);
         assertThat(lines).filteredOn(line -> line.startsWith("renewed")).hasSize(12);
-        assertThat(lines).filteredOn(line -> line.contains("INSUFFICIENT_FUNDS")).hasSize(spareMoney ? 0 : 12);
+        assertThat(lines)
+                .filteredOn(line -> line.contains("INSUFFICIENT_FUNDS"))
+                .hasSize(spareMoney ? 0 : 12);
     }
 }

@@ -191,9 +191,11 @@ final class World {
     }
 
     /** Jumps ahead without the polling in between; whatever was due meanwhile happens late. For a network at rest. */
-void skip(long millis) { nowMillis += millis; }
+    void skip(long millis) {
+        nowMillis += millis;
+    }
 
-/** Runs what is due until {@code untilMillis}; false if nothing is left to happen. */
+    /** Runs what is due until {@code untilMillis}; false if nothing is left to happen. */
     boolean step(long untilMillis) {
         Scheduled next = queue.peek();
         if (next == null || next.atMillis() > untilMillis) {

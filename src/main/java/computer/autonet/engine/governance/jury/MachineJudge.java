@@ -1,8 +1,5 @@
 package computer.autonet.engine.governance.jury;
 
-import computer.autonet.engine.stake.RenewalListener;
-import computer.autonet.engine.stake.StakeRenewal;
-import computer.autonet.engine.stake.JurorPosition;
 import computer.autonet.base.BlobId;
 import computer.autonet.base.Causes;
 import computer.autonet.base.Hash;
@@ -11,6 +8,9 @@ import computer.autonet.client.NetworkClient;
 import computer.autonet.client.PrivateEvidence;
 import computer.autonet.client.Readers;
 import computer.autonet.client.SealedContent;
+import computer.autonet.engine.stake.JurorPosition;
+import computer.autonet.engine.stake.RenewalListener;
+import computer.autonet.engine.stake.StakeRenewal;
 import computer.autonet.port.llm.Judge;
 import computer.autonet.port.llm.JudgeException;
 import computer.autonet.port.training.WorkStore;
@@ -51,7 +51,7 @@ public final class MachineJudge {
     private final Judge judge;
     private final WorkStore work;
     private final Consumer<String> told;
-private final StakeRenewal renewal;
+    private final StakeRenewal renewal;
 
     /** @param work keeps judgements until they are open */
     public MachineJudge(
@@ -62,7 +62,7 @@ private final StakeRenewal renewal;
         this.judge = judge;
         this.work = work;
         this.told = told;
-this.renewal = new StakeRenewal(client, key, RenewalListener.printing(told), () -> {});
+        this.renewal = new StakeRenewal(client, key, RenewalListener.printing(told), () -> {});
     }
 
     private <T> T await(CompletionStage<T> answer) {
@@ -73,7 +73,7 @@ this.renewal = new StakeRenewal(client, key, RenewalListener.printing(told), () 
     public void turn() {
         var founded = await(client.state(court, CourtState.Founded.class)).orElse(null);
         if (founded != null) {
-await(renewal.step(new JurorPosition(court, founded, key.identity(), judge.model())));
+            await(renewal.step(new JurorPosition(court, founded, key.identity(), judge.model())));
             founded.trials().values().stream()
                     .filter(docket -> !docket.over() && docket.seated().contains(key.identity()))
                     .forEach(docket -> {

@@ -11,12 +11,12 @@ public sealed interface WorkEvent {
     /** It locked its stake. */
     record Staked() implements WorkEvent {}
 
-/**
- * It replaced a stake that was about to expire (STAKE-05).
- *
- * @param purpose its role, or {@code committee}
- */
-record StakeRenewed(String purpose, Amount stake, long untilMillis) implements WorkEvent {}
+    /**
+     * It replaced a stake that was about to expire (STAKE-05).
+     *
+     * @param purpose its role, or {@code committee}
+     */
+    record StakeRenewed(String purpose, Amount stake, long untilMillis) implements WorkEvent {}
 
     /** A later law asks for more than it has staked, so it is not drawn any more (STAKE-01). */
     record StakeTooLow(Amount stake, Amount least) implements WorkEvent {}
