@@ -7,12 +7,12 @@ import computer.autonet.protocol.crypto.SaltShares;
 import computer.autonet.protocol.crypto.Sealing;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
-import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
 import java.util.Arrays;
@@ -85,12 +85,17 @@ public final class SealedContent {
         if (!isSealed(sealed)) {
             return new byte[0];
         }
-        int readers = new DataInputStream(sealed).readInt();
+        int readers = ByteBuffer.wrap(header(sealed, Integer.BYTES)).getInt();
         if (readers < 1 || readers > MOST_READERS) {
-            throw new IOException("it is sealed for " + readers + " readers");
+            throw new DamagedException("it is sealed for " + Integer.toUnsignedString(readers) + " readers");
         }
-        return sealed.readNBytes(SaltShares.size(readers));
-    }
+        return header(sealed, SaltShares.size(readers)); }
+
+private static byte[] header(InputStream sealed, int size) throws IOException {
+ byte[] bytes = sealed.readNBytes(size);
+ if (bytes.length < size) { throw new DamagedException("it ends within its header"); }
+ return bytes;
+}
 
     /**
      * Writes the content, if somebody has the salt that opens it.
@@ -106,15 +111,25 @@ public final class SealedContent {
             return false;
         }
         byte[] next = sealed.readNBytes(PART + Sealing.OVERHEAD);
-        for (long number = 0; next.length > 0; number++) {
+        if (next.length == 0) {
+// Even empty content has one part.
+throw new DamagedException("it ends after its header"); }
+for (long number = 0; next.length > 0; number++) {
             byte[] now = next;
             next = sealed.readNBytes(PART + Sealing.OVERHEAD);
             if (!(Sealing.open(salt.get().part(number, next.length == 0), now)
                     instanceof Sealing.Opened.Plaintext part)) {
-                throw new IOException("part " + number + " was changed, or parts are missing");
+                throw new DamagedException("part " + number + " was changed, or parts are missing");
             }
             plain.write(part.bytes());
         }
         return true;
     }
+
+/** The encrypted content is truncated or was changed; the streams themselves work. */
+public static final class DamagedException extends IOException {
+ private static final long serialVersionUID = 1;
+
+ private DamagedException(String cause) { super(cause); }
+}
 }

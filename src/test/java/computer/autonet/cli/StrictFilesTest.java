@@ -9,7 +9,6 @@ import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
 import computer.autonet.cli.common.CliException;
 import computer.autonet.cli.common.CommandJson;
-import computer.autonet.cli.governance.CharterCommands;
 import computer.autonet.cli.governance.CharterFile;
 import computer.autonet.cli.governance.PlanFile;
 import java.io.IOException;
@@ -35,7 +34,7 @@ class StrictFilesTest {
                         .charter(
                                 name -> new Identity(Hash.digest(name)),
                                 (kind, id) -> new ProcessId(kind, Hash.digest(id)));
-            case "votes" -> CharterCommands.votes(file);
+            
             default -> CommandJson.command(Kind.SOLVER, "Declare", text);
         }
     }
@@ -60,11 +59,6 @@ class StrictFilesTest {
         charter | {"electorate": "named",~"spending": {"ATN": []}}      | one value must stand there (line 2
         charter | {"electorate": "named",~"delegation": "yes"}          | 'yes' is neither true nor false (line 2
         charter | {"electorate": "named",~"delay": 7}                   | '7' is no value of this kind: write it as in 7d
-        votes   | [{"member": "a", "weight": 1,~"weight": 2}]           | 'weight' stands there twice (line 2
-        votes   | {"member": "a"}                                       | a list must stand there (line 1
-        votes   | [{"member": "a"},~{"weight": 1}]                      | a vote has no member (line 2
-        votes   | [{"member": "a", "ranking": ["x"]}]                   | 'x' is no value of this kind
-        votes   | [{"member": "a",~"wieght": 3}]                        | there is no field 'wieght'
         act     | {"capacity": 1,~"capacity": 2}                        | 'capacity' stands there twice (line 2
         act     | {"capacity": 1} {"capacity": 2}                       | something follows the end (line 1
         act     | {"capacity": null}                                    | null stands there (line 1

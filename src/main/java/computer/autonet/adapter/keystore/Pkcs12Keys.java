@@ -1,5 +1,8 @@
 package computer.autonet.adapter.keystore;
 
+import computer.autonet.port.file.BoundedInput;
+import computer.autonet.port.file.FileFormat;
+import computer.autonet.port.file.IoFailure;
 import computer.autonet.port.keys.KeyFiles;
 import computer.autonet.port.keys.KeysException;
 import computer.autonet.port.keys.KeysException.Reason;
@@ -33,6 +36,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Pkcs12Keys implements KeyFiles.Store {
     private static final String TYPE = "PKCS12";
+
+private static final int MAX_BYTES = 16 << 20;
 
     /** PKCS#12 libraries disagree about capitals in names. */
     private static final Pattern NAME = Pattern.compile("[a-z0-9][a-z0-9._-]{0,63}");
@@ -152,7 +157,7 @@ public final class Pkcs12Keys implements KeyFiles.Store {
         added.keySet().forEach(Pkcs12Keys::requireName);
         requireAscii("give the keystore an ASCII password with openssl pkcs12, or name another keystore");
         underLock(() -> {
-            KeyStore store = loaded(KeyStore.getInstance(TYPE), Files.readAllBytes(file));
+            KeyStore store = loaded(KeyStore.getInstance(TYPE), content());
             for (Map.Entry<String, SigningKey> one : added.entrySet()) {
                 put(store, one.getKey(), one.getValue());
             }
@@ -175,7 +180,7 @@ public final class Pkcs12Keys implements KeyFiles.Store {
         underLock(() -> {
             // Another program may have added a key.
             changed();
-            KeyStore store = loaded(KeyStore.getInstance(TYPE), Files.readAllBytes(file));
+            KeyStore store = loaded(KeyStore.getInstance(TYPE), content());
             for (String name : names()) {
                 store.deleteEntry(name);
                 after.put(store, name, signer(name));
@@ -206,8 +211,10 @@ public final class Pkcs12Keys implements KeyFiles.Store {
                 name, KeyForms.privateKey(key), password, new Certificate[] {KeyForms.certificate(name, key)});
     }
 
-    private SealedKeys read() throws IOException, GeneralSecurityException {
-        byte[] content = Files.readAllBytes(file);
+    private byte[] content() throws IOException { return BoundedInput.read(file, MAX_BYTES, "a keystore"); }
+
+private SealedKeys read() throws IOException, GeneralSecurityException {
+        byte[] content = content();
         Optional<SealedKeys> usual = SealedKeys.of(content, password);
         if (usual.isPresent()) {
             return usual.get();
@@ -274,14 +281,12 @@ public final class Pkcs12Keys implements KeyFiles.Store {
             return new KeysException(
                     Reason.FILE_MISSING, "there is no keystore at " + file, "create one or correct the path", cause);
         }
-        return new KeysException(
-                Reason.FILE_INACCESSIBLE,
-                "the keystore " + file + " cannot be read or written (" + cause + ")",
-                "check the owner and the permissions of the file and its folder",
-                cause);
-    }
+        IoFailure failure = IoFailure.of(cause, file);
+return new KeysException(Reason.FILE_INACCESSIBLE, "the keystore " + failure.cause(), failure.remedy(), cause); }
 
     private KeysException damaged(Exception cause) {
+Optional<FileFormat> other = FileFormat.of(file).filter(format -> format != FileFormat.PKCS12);
+if (other.isPresent()) { return new KeysException(Reason.FILE_DAMAGED, file + " is " + other.get().description(), "name a PKCS#12 keystore", cause); }
         return new KeysException(
                 Reason.FILE_DAMAGED, file + " is no intact PKCS#12 keystore", "restore it from a backup", cause);
     }

@@ -15,7 +15,6 @@ import java.security.KeyPairGenerator;
 import java.security.PrivateKey;
 import java.security.SecureRandom;
 import java.security.cert.Certificate;
-import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.security.interfaces.RSAPrivateKey;
 import java.security.interfaces.RSAPublicKey;
@@ -25,7 +24,6 @@ import java.util.ArrayList;
 import java.util.Date;
 import java.util.List;
 import java.util.regex.Pattern;
-import org.bouncycastle.asn1.pkcs.PrivateKeyInfo;
 import org.bouncycastle.asn1.x500.X500Name;
 import org.bouncycastle.asn1.x500.X500NameBuilder;
 import org.bouncycastle.asn1.x500.style.BCStyle;
@@ -40,8 +38,6 @@ import org.bouncycastle.cert.X509v3CertificateBuilder;
 import org.bouncycastle.cert.jcajce.JcaX509CertificateConverter;
 import org.bouncycastle.cert.jcajce.JcaX509CertificateHolder;
 import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
-import org.bouncycastle.openssl.PEMParser;
-import org.bouncycastle.openssl.jcajce.JcaPEMKeyConverter;
 import org.bouncycastle.operator.OperatorCreationException;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 import org.bouncycastle.util.io.pem.PemObject;
@@ -96,21 +92,12 @@ public final class TlsAuthority {
 
     /** Reads what {@link #create} wrote, also where {@code ca.crt} has further authorities by now. */
     public static TlsAuthority open(Path folder) throws IOException {
-        try (var certificates = Files.newInputStream(folder.resolve(CERTIFICATE));
-                var pem = new PEMParser(Files.newBufferedReader(folder.resolve(KEY)))) {
-            if (pem.readObject() instanceof PrivateKeyInfo secret
-                    && new JcaPEMKeyConverter().getPrivateKey(secret) instanceof RSAPrivateKey key) {
-                for (Certificate each : CertificateFactory.getInstance("X.509").generateCertificates(certificates)) {
-                    if (each.getPublicKey() instanceof RSAPublicKey known
-                            && known.getModulus().equals(key.getModulus())) {
-                        return new TlsAuthority(folder, (X509Certificate) each, key);
-                    }
-                }
-            }
-            throw new IOException(folder + " (" + CERTIFICATE + " has no certificate of " + KEY + ")");
-        } catch (GeneralSecurityException e) {
-            throw new IOException(folder + " (" + e.getMessage() + ")", e);
-        }
+        if (PemFiles.privateKey(folder.resolve(KEY)) instanceof RSAPrivateKey key) {
+ for (Certificate each : PemFiles.certificates(folder.resolve(CERTIFICATE))) {
+  if (each.getPublicKey() instanceof RSAPublicKey known && known.getModulus().equals(key.getModulus())) { return new TlsAuthority(folder, (X509Certificate) each, key); }
+ }
+}
+throw new IOException(folder + " (" + CERTIFICATE + " has no certificate of " + KEY + ")");
     }
 
     /**
@@ -138,7 +125,7 @@ public final class TlsAuthority {
             write(out.resolve("tls.key"), "PRIVATE KEY", pair.getPrivate().getEncoded(), true);
             write(out.resolve("tls.crt"), "CERTIFICATE", issued.getEncoded(), false);
             WholeFile.replace(
-                    out.resolve(CERTIFICATE), ByteBuffer.wrap(Files.readAllBytes(folder.resolve(CERTIFICATE))));
+                    out.resolve(CERTIFICATE), ByteBuffer.wrap(PemFiles.read(folder.resolve(CERTIFICATE))));
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("an authority signs a certificate", e);
         }

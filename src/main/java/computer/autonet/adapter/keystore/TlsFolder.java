@@ -1,15 +1,12 @@
 package computer.autonet.adapter.keystore;
 
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
-import java.security.PrivateKey;
 import java.security.cert.Certificate;
-import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
@@ -22,10 +19,6 @@ import java.util.stream.Stream;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
-import org.bouncycastle.asn1.pkcs.PrivateKeyInfo;
-import org.bouncycastle.openssl.PEMKeyPair;
-import org.bouncycastle.openssl.PEMParser;
-import org.bouncycastle.openssl.jcajce.JcaPEMKeyConverter;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -68,15 +61,11 @@ public final class TlsFolder implements Supplier<SSLContext> {
 
     /** When the first of the certificates ends that are shown from such a folder, as it stands now. */
     public static Instant end(Path folder) throws IOException {
-        try {
-            return Stream.of(certificates(folder.resolve("tls.crt")))
+        return Stream.of(PemFiles.certificates(folder.resolve("tls.crt")))
                     .map(certificate ->
                             ((X509Certificate) certificate).getNotAfter().toInstant())
                     .min(Comparator.naturalOrder())
                     .orElseThrow(() -> new IOException(folder + " has no certificate"));
-        } catch (GeneralSecurityException e) {
-            throw new IOException(folder + " (" + e.getMessage() + ")", e);
-        }
     }
 
     /** For the next connection. */
@@ -115,15 +104,15 @@ public final class TlsFolder implements Supplier<SSLContext> {
 
     private SSLContext read() throws IOException {
         try {
-            Certificate[] chain = certificates(folder.resolve("tls.crt"));
+            Certificate[] chain = PemFiles.certificates(folder.resolve("tls.crt"));
             KeyStore own = empty();
-            own.setKeyEntry("server", key(), IN_MEMORY, chain);
+            own.setKeyEntry("server", PemFiles.privateKey(folder.resolve("tls.key")), IN_MEMORY, chain);
             var keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
             keys.init(own, IN_MEMORY);
             KeyStore known = empty();
-            List<Certificate> authorities = new ArrayList<>(List.of(certificates(folder.resolve("ca.crt"))));
+            List<Certificate> authorities = new ArrayList<>(List.of(PemFiles.certificates(folder.resolve("ca.crt"))));
             if (callers.isPresent()) {
-                authorities.addAll(List.of(certificates(callers.get())));
+                authorities.addAll(List.of(PemFiles.certificates(callers.get())));
             }
             for (Certificate authority : authorities) {
                 known.setCertificateEntry("authority-" + known.size(), authority);
@@ -144,25 +133,5 @@ public final class TlsFolder implements Supplier<SSLContext> {
         return store;
     }
 
-    private static Certificate[] certificates(Path file) throws GeneralSecurityException, IOException {
-        try (InputStream in = Files.newInputStream(file)) {
-            return CertificateFactory.getInstance("X.509")
-                    .generateCertificates(in)
-                    .toArray(Certificate[]::new);
-        }
-    }
-
-    private PrivateKey key() throws IOException {
-        Path file = folder.resolve("tls.key");
-        try (var pem = new PEMParser(Files.newBufferedReader(file))) {
-            Object read = pem.readObject();
-            if (read instanceof PEMKeyPair pair) {
-                read = pair.getPrivateKeyInfo();
-            }
-            if (read instanceof PrivateKeyInfo secret) {
-                return new JcaPEMKeyConverter().getPrivateKey(secret);
-            }
-            throw new IOException(file + " has no private key without a password");
-        }
-    }
+    
 }

@@ -111,7 +111,7 @@ public final class AccountCommands implements Runnable {
                     @Nullable
                     String owner) {
         Hash hash =
-                keystore.owner(equipment.keyFiles(), owner == null ? keystore.onlyName(equipment.keyFiles()) : owner);
+                keystore.owner(equipment, gateway, owner == null ? keystore.onlyName(equipment.keyFiles()) : owner);
         try (Session session = gateway.open(equipment.connector())) {
             AccountState account = session.await(session.client().account(hash)).state();
             Report report = new Report()
@@ -202,7 +202,7 @@ public final class AccountCommands implements Runnable {
                     String amount) {
         Amount sum = asset.amount(amount);
         SigningKey key = signer.key(equipment.keyFiles());
-        Hash receiver = signer.owner(equipment.keyFiles(), to);
+        Hash receiver = signer.owner(equipment, gateway, to);
         try (Session session = gateway.open(equipment.connector())) {
             Receipt receipt = session.submit(key, new AccountCommand.Transfer(receiver, sum, asset.asset()));
             output.print(Reports.applied(receipt)
@@ -285,7 +285,7 @@ public final class AccountCommands implements Runnable {
             @Parameters(paramLabel = "LOCK", description = "Its number, as account show lists it.") long lock) {
         SigningKey key = signer.key(equipment.keyFiles());
         try (Session session = gateway.open(equipment.connector())) {
-            Hash whose = owner == null ? key.identity().address() : signer.owner(equipment.keyFiles(), owner);
+            Hash whose = owner == null ? key.identity().address() : signer.owner(equipment, gateway, owner);
             Receipt receipt = session.submit(key, session.account(whose), new AccountCommand.Withdraw(lock));
             output.print(Reports.applied(receipt).with("withdrawn", lock));
         }

@@ -14,6 +14,7 @@ import computer.autonet.cli.common.Report;
 import computer.autonet.cli.common.Reports;
 import computer.autonet.cli.common.Session;
 import computer.autonet.cli.common.SignerOptions;
+import computer.autonet.cli.common.TimeConverters;
 import computer.autonet.protocol.account.AccountCommand;
 import computer.autonet.protocol.account.AccountState;
 import computer.autonet.protocol.account.Mandate;
@@ -96,11 +97,11 @@ public final class MandateCommands implements Runnable {
                     @Nullable
                     String only,
             @Option(
-                            names = "--days",
+                            names = "--days", converter = TimeConverters.Days.class,
                             defaultValue = "30",
                             paramLabel = "N",
                             description = "How long it is valid from now (default: ${DEFAULT-VALUE}).")
-                    int days,
+                    long days,
             @Option(
                             names = "--depth",
                             defaultValue = "0",
@@ -118,8 +119,8 @@ public final class MandateCommands implements Runnable {
             principal.require();
         }
         SigningKey key = signer.key(equipment.keyFiles());
-        Hash holder = signer.owner(equipment.keyFiles(), to);
-        Optional<Hash> receiver = Optional.ofNullable(only).map(text -> signer.owner(equipment.keyFiles(), text));
+        Hash holder = signer.owner(equipment, gateway, to);
+        Optional<Hash> receiver = Optional.ofNullable(only).map(text -> signer.owner(equipment, gateway, text));
         try (Session session = gateway.open(equipment.connector())) {
             Hash owner = principal.owner(signer, equipment.keyFiles());
             AccountState account =
@@ -175,7 +176,7 @@ public final class MandateCommands implements Runnable {
             @Mixin GatewayOptions gateway,
             @Mixin KeystoreOptions keystore,
             @Parameters(paramLabel = "OWNER", description = "A name in the keystore or an address.") String owner) {
-        Hash hash = keystore.owner(equipment.keyFiles(), owner);
+        Hash hash = keystore.owner(equipment, gateway, owner);
         try (Session session = gateway.open(equipment.connector())) {
             AccountState account = session.await(session.client().account(hash)).state();
             List<Report> rows = new ArrayList<>();
@@ -234,7 +235,7 @@ public final class MandateCommands implements Runnable {
         Amount sum = asset.amount(amount);
         principal.require();
         SigningKey key = signer.key(equipment.keyFiles());
-        Hash receiver = signer.owner(equipment.keyFiles(), to);
+        Hash receiver = signer.owner(equipment, gateway, to);
         try (Session session = gateway.open(equipment.connector())) {
             Hash owner = principal.owner(signer, equipment.keyFiles());
             Receipt receipt = session.submit(

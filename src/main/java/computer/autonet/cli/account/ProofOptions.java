@@ -4,13 +4,13 @@ import computer.autonet.base.Bytes;
 import computer.autonet.base.ProcessId;
 import computer.autonet.base.Tables;
 import computer.autonet.cli.common.CliException;
+import computer.autonet.cli.common.OutputFile;
 import computer.autonet.cli.common.Parse;
 import computer.autonet.cli.common.Report;
 import computer.autonet.cli.common.Session;
 import computer.autonet.codec.CodecException;
 import computer.autonet.codec.StateProof;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -49,10 +49,9 @@ final class ProofOptions {
                         ? prove(session, account, "domain.assets", Tables.keyBytes(Parse.asset(asset)))
                         : prove(session, account, "", Bytes.EMPTY);
         try {
-            Files.write(file, proof.encode().toArray());
+            OutputFile.writeBytes(file, proof.encode().toArray());
         } catch (IOException e) {
-            throw CliException.users(
-                    "PROOF_UNWRITABLE", file + " cannot be written", "name a file in a folder of yours");
+            throw CliException.io("PROOF_UNWRITABLE", file, e);
         }
         report.with("proof", file).with("root", proof.check().root());
     }

@@ -6,7 +6,6 @@ import computer.autonet.cli.common.CliContext;
 import computer.autonet.cli.common.GatewayLogSource;
 import computer.autonet.cli.common.GatewayOptions;
 import computer.autonet.cli.common.OutputOptions;
-import computer.autonet.cli.common.Parse;
 import computer.autonet.cli.common.Reports;
 import computer.autonet.cli.common.Session;
 import java.nio.file.Path;
@@ -53,7 +52,7 @@ public final class ExportCommand implements Callable<Integer> {
             var source = new GatewayLogSource(session);
             var exporter = new Exporter(source, output::progress);
             List<ProcessId> selected =
-                    processes.stream().map(Parse::process).distinct().toList();
+                    processes.stream().map(session::process).distinct().toList();
             output.print(
                     Reports.exported(out, selected.isEmpty() ? exporter.write(out) : exporter.write(out, selected)));
         }

@@ -8,10 +8,11 @@ import computer.autonet.cli.common.OutputOptions;
 import computer.autonet.cli.common.Report;
 import computer.autonet.codec.CodecException;
 import computer.autonet.codec.StateProof;
+import computer.autonet.port.file.BoundedInput;
+import computer.autonet.port.file.FileFormat;
 import computer.autonet.protocol.account.AccountState;
 import computer.autonet.protocol.process.ProcessState;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.concurrent.Callable;
@@ -33,7 +34,9 @@ import picocli.CommandLine.Parameters;
             "Exit 0: it holds. 1: it does not. 2: the file cannot be read."
         })
 public final class VerifyProofCommand implements Callable<Integer> {
-    @Mixin
+    private static final int MAX_PROOF_BYTES = 16 << 20;
+
+@Mixin
     OutputOptions output = new OutputOptions();
 
     @Option(
@@ -53,7 +56,7 @@ public final class VerifyProofCommand implements Callable<Integer> {
             throw CliException.users("ROOT_INVALID", "'" + root + "' is no state root", "give 64 digits from 0 to f");
         }
         try {
-            StateProof proof = StateProof.decode(Bytes.of(Files.readAllBytes(file)));
+            StateProof proof = StateProof.decode(Bytes.of(BoundedInput.read(file, MAX_PROOF_BYTES, "a proof")));
             StateProof.Shown shown = proof.check();
             if (!shown.root().equals(Hash.ofHex(root))) {
                 return fails("it is of a state with the root " + shown.root());
@@ -61,10 +64,9 @@ public final class VerifyProofCommand implements Callable<Integer> {
             output.print(report(proof, shown));
             return 0;
         } catch (CodecException e) {
-            return fails(String.valueOf(e.getMessage()));
+            return fails(FileFormat.of(file).map(format -> file + " is " + format.description()).orElse(String.valueOf(e.getMessage())));
         } catch (IOException e) {
-            throw CliException.users(
-                    "PROOF_UNREADABLE", file + " cannot be read", "name a file that account show --proof wrote");
+            throw CliException.io("PROOF_UNREADABLE", file, e);
         }
     }
 

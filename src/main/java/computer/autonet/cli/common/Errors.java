@@ -3,6 +3,7 @@ package computer.autonet.cli.common;
 import computer.autonet.audit.ExportException;
 import computer.autonet.base.Causes;
 import computer.autonet.base.TerminalText;
+import computer.autonet.client.Failures;
 import computer.autonet.client.RefusedException;
 import computer.autonet.client.UnreachableException;
 import computer.autonet.codec.EarlierReleaseException;
@@ -86,10 +87,10 @@ public final class Errors implements IExecutionExceptionHandler, IParameterExcep
 
     private static Optional<CliException> explainIo(Throwable cause) {
         if (cause instanceof UnreachableException) {
-            return Optional.of(CliException.ours(
-                    "UNAVAILABLE",
-                    IoFailure.withoutJavaNames(String.valueOf(cause.getMessage())),
-                    "try again, or ask another node with --gateway"));
+            String what = IoFailure.withoutJavaNames(String.valueOf(cause.getMessage()));
+// A node that answered has given the remedy that fits.
+boolean advised = cause.getCause() != null && Failures.said(cause.getCause()).isPresent();
+return Optional.of(advised ? CliException.worded(CliException.OURS, "UNAVAILABLE: " + what) : CliException.ours("UNAVAILABLE", what, "try again, or ask another node with --gateway"));
         }
         if (cause instanceof InvalidPathException path) {
             return Optional.of(

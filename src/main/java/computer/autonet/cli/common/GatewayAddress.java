@@ -4,6 +4,8 @@ import computer.autonet.base.HostPort;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
 import computer.autonet.client.Trust;
+import computer.autonet.port.file.BoundedInput;
+import computer.autonet.port.file.IoFailure;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -16,6 +18,9 @@ import picocli.CommandLine.Option;
 /** The gateway to connect to. From a comma-separated list, the first reachable one is used. */
 @Topic("Gateway")
 public final class GatewayAddress {
+private static final int MAX_PEM_BYTES = 4 << 20;
+
+
     @Option(
             names = "--gateway",
             paramLabel = "HOST:PORT",
@@ -74,17 +79,19 @@ public final class GatewayAddress {
         }
         SSLContext trusting;
         try {
-            trusting = Trust.in(Path.of(authority));
+            BoundedInput.requireSize(Path.of(authority), MAX_PEM_BYTES, "a PEM file");
+trusting = Trust.in(Path.of(authority));
         } catch (IOException e) {
             throw CliException.users(
-                    "CA_UNREADABLE", "--ca " + authority + ": " + e.getMessage(), "name a PEM file with certificates");
+                    "CA_UNREADABLE", "--ca " + authority + ": " + IoFailure.reason(e), "name a PEM file with certificates");
         }
         try {
-            return Optional.of(own.isPresent() ? Trust.in(Path.of(authority), own) : trusting);
+            if (own.isPresent()) { for (String name : List.of("tls.key", "tls.crt")) { BoundedInput.requireSize(own.get().resolve(name), MAX_PEM_BYTES, "a PEM file"); } }
+return Optional.of(own.isPresent() ? Trust.in(Path.of(authority), own) : trusting);
         } catch (IOException e) {
             throw CliException.users(
                     "CERTIFICATE_UNREADABLE",
-                    "--client-certificate " + certificate + ": " + e.getMessage(),
+                    "--client-certificate " + certificate + ": " + IoFailure.of(e).cause(),
                     "name a folder with tls.crt and its tls.key (PKCS #8 without a password)");
         }
     }

@@ -22,7 +22,10 @@ public final class GivenFlags {
         this.parsed = last;
     }
 
-    /** Refuses the dependent flags unless {@code needed} is given too. Spelling out a default value is harmless. */
+    /** Whether the user typed this flag. */
+public boolean has(String flag) { return parsed.hasMatchedOption(flag); }
+
+/** Refuses the dependent flags unless {@code needed} is given too. Spelling out a default value is harmless. */
     public GivenFlags onlyWith(String needed, String... dependent) {
         for (String flag : dependent) {
             OptionSpec given = parsed.matchedOption(flag);

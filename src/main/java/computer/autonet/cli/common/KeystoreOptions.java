@@ -57,7 +57,7 @@ public final class KeystoreOptions {
 
     private KeyFiles.Store openAnew(KeyFiles files) {
         requireHome();
-        if (!Files.exists(keystore)) {
+        if (Files.notExists(keystore)) {
             throw CliException.users(
                     "FILE_MISSING",
                     "there is no keystore at " + keystore,
@@ -94,13 +94,20 @@ public final class KeystoreOptions {
         if (text.contains(":")) {
             return Parse.process(text).hash();
         }
-        return HEX.matcher(text).matches()
+        if (Session.isShort(text) && ProgramState.id(text).isEmpty() && !open(files).names().contains(text)) {
+ // Anyone can make a key whose address starts with eight given digits.
+ throw CliException.users("NAME_UNKNOWN", "'" + text + "' is neither a name in " + keystore + " nor a whole address", "write all 64 digits, as --json prints them");
+}
+return HEX.matcher(text).matches()
                 ? Hash.ofHex(text)
                 : ProgramState.id(text)
                         .orElseGet(() -> signer(files, text).identity().address());
     }
 
-    /** The only identity that the keystore holds. */
+    /** An owner that may also be a short process id, which the gateway completes. */
+public Hash owner(CliContext context, GatewayOptions gateway, String text) { return owner(context.keyFiles(), gateway.completeOwner(context.connector(), text)); }
+
+/** The only identity that the keystore holds. */
     public String onlyName(KeyFiles files) {
         List<String> names = open(files).names();
         if (names.size() != 1) {
@@ -109,4 +116,6 @@ public final class KeystoreOptions {
         }
         return names.get(0);
     }
+
+
 }

@@ -38,7 +38,7 @@ public final class Parse {
             throw CliException.users(
                     "ID_INVALID",
                     "'" + text + "' names no process",
-                    "write KIND:HEX with all 64 digits, as --json prints it; most commands also take the first eight");
+                    "write KIND:HEX with all 64 digits, as --json prints it, or with at least the first eight");
         }
     }
 
@@ -141,7 +141,7 @@ public final class Parse {
             throw CliException.users(
                     "ID_INVALID",
                     "'" + text + "' names no blob",
-                    "write the 64 hexadecimal digits that blob put printed, or the CID");
+                    "write the 64 hexadecimal digits that blob put or --json prints, or the CID");
         }
     }
 

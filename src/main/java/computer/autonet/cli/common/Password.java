@@ -31,7 +31,7 @@ public final class Password {
             } catch (TextFile.NoTextException e) {
                 throw CliException.users("PASSWORD_UNREADABLE", e.found(), e.remedy());
             } catch (IOException e) {
-                throw CliException.users("PASSWORD_MISSING", file + " cannot be read", "name a readable " + flag);
+                throw CliException.io("PASSWORD_MISSING", file, e);
             }
         }
         Optional<String> set = Optional.ofNullable(System.getenv(variable));

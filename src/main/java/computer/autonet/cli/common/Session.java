@@ -22,6 +22,8 @@ import computer.autonet.protocol.process.Code;
 import computer.autonet.protocol.process.Command;
 import computer.autonet.protocol.process.Existence;
 import computer.autonet.protocol.process.Receipt;
+import computer.autonet.protocol.program.ProgramRules;
+import computer.autonet.protocol.program.ProgramState;
 import computer.autonet.v1.GetNetworkRequest;
 import computer.autonet.v1.ListProcessesRequest;
 import computer.autonet.v1.ReadEntriesRequest;
@@ -44,6 +46,8 @@ import java.util.regex.Pattern;
 public final class Session implements AutoCloseable {
     /** An id that is not whole, with at least as many digits as tables show. */
     private static final Pattern SHORT = Pattern.compile("([a-z0-9-]+:)?[0-9a-fA-F]{8,63}");
+
+private static final Pattern SHORT_PROGRAM = Pattern.compile("prog[A-Za-z0-9_-]{4,38}");
 
     /** CLI-05: the pauses between questions for a process that is not there, three seconds in all. */
     private static final List<Integer> PAUSES_MILLIS = List.of(25, 50, 100, 200, 400, 800, 1_500);
@@ -200,7 +204,7 @@ public final class Session implements AutoCloseable {
     }
 
     /** The one process that a short id matches. */
-    ProcessId only(String text, Predicate<ProcessId> matches) {
+    private ProcessId only(String text, Predicate<ProcessId> matches) {
         List<ProcessId> found = soon(() -> Optional.of(matching(matches)).filter(ids -> !ids.isEmpty()))
                 .orElse(List.of());
         if (found.size() == 1) {
@@ -235,7 +239,17 @@ public final class Session implements AutoCloseable {
         return process(named);
     }
 
-    /** The account of an identity or, as escrow, of a process. */
+    /** A program by its id or the start of it, in ao's spelling or in hexadecimal digits. */
+public ProcessId program(String text) {
+ if (SHORT_PROGRAM.matcher(text).matches()) {
+  return only(text, id -> id.kind() == ProgramRules.KIND && ProgramState.text(id.hash()).startsWith(text));
+ }
+ return isShortProgram(text) ? process(ProgramRules.KIND, text) : Parse.program(text);
+}
+
+static boolean isShortProgram(String text) { return ProgramState.id(text).isEmpty() && (isShort(text) || SHORT_PROGRAM.matcher(text).matches()); }
+
+/** The account of an identity or, as escrow, of a process. */
     public ProcessId account(Hash owner) {
         return await(client.network()).owned(Kind.ACCOUNT, owner);
     }

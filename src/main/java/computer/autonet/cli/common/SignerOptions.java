@@ -28,7 +28,10 @@ public final class SignerOptions {
         return keystore.owner(files, text);
     }
 
-    /** The name in the keystore. */
+    /** An owner that may also be a short process id, which the gateway completes. */
+public Hash owner(CliContext context, GatewayOptions gateway, String text) { return keystore.owner(context, gateway, text); }
+
+/** The name in the keystore. */
     public String name() {
         return name;
     }

@@ -6,24 +6,22 @@ import computer.autonet.base.Identity;
 import computer.autonet.base.ProcessId;
 import computer.autonet.cli.common.CliException;
 import computer.autonet.cli.common.OutputOptions;
-import computer.autonet.cli.common.Parse;
 import computer.autonet.cli.common.Report;
-import computer.autonet.cli.common.TextFile;
-import computer.autonet.codec.StrictJson;
+import computer.autonet.cli.governance.VotesFile.WeightedVote;
 import computer.autonet.protocol.charter.Charter;
 import computer.autonet.protocol.charter.Count;
+import computer.autonet.protocol.charter.Procedure;
 import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.law.Unit;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.math.BigInteger;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.IntFunction;
 import java.util.function.Predicate;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -50,7 +48,7 @@ public final class CharterCommands implements Runnable {
 
     /** Whom a name means does not matter before there is an organisation. */
     private static Identity anybody(String name) {
-        return new Identity(Hash.digest(name));
+        return new Identity(Hash.digest(name.strip().toLowerCase(Locale.ROOT)));
     }
 
     private static Charter charter(String file) {
@@ -84,7 +82,7 @@ public final class CharterCommands implements Runnable {
         return 0;
     }
 
-    record Cast(String member, Amount weight, List<Integer> ranking) {}
+    
 
     @Command(
             name = "simulate",
@@ -93,7 +91,10 @@ public final class CharterCommands implements Runnable {
                 "Say what a charter would have decided with some votes, and who could have decided alone.",
                 "The votes are a JSON list: [{\"member\": \"ann\", \"weight\": 100, \"ranking\": [1]}, ...].",
                 "A ranking names alternatives, the best first; 0 is none of them; none at all abstains.",
-                "Where jurors decide, the votes are theirs."
+                "weight is the amount that a member has locked, where the electorate has stakes.",
+"With the electorate members, each vote lists its \"organisations\": [\"a\", ...].",
+"Where members approve, a ranking lists all that a member approves.",
+"Where jurors decide, the votes are theirs."
             },
             footer = "Example: autonet charter simulate ours.json --votes votes.json")
     int simulate(
@@ -102,19 +103,9 @@ public final class CharterCommands implements Runnable {
                     Path votes,
             @Parameters(paramLabel = "FILE", description = "A charter.") String file) {
         Charter charter = charter(file);
-        List<Cast> cast = votes(votes);
-        int alternatives = cast.stream()
-                .flatMap(vote -> vote.ranking().stream())
-                .mapToInt(Integer::intValue)
-                .max()
-                .orElse(1);
-        var piles = new TreeMap<String, Amount>();
-        Amount all = Amount.ZERO;
-        for (Cast vote : cast) {
-            all = all.plus(vote.weight());
-            piles.merge(Count.pile(vote.ranking()), vote.weight(), Amount::plus);
-        }
-        Count count = Count.of(piles, Math.max(1, alternatives));
+        List<WeightedVote> cast = VotesFile.read(votes, charter, output::progress);
+Amount all = weight(cast, vote -> true);
+Count count = charter.procedure() instanceof Procedure.Approval ? approvals(cast) : runOff(cast);
         boolean adopted = charter.procedure().adopts(count, all);
         output.print(new Report()
                 .with("decision", adopted ? "alternative " + count.winner() : "none")
@@ -135,47 +126,29 @@ public final class CharterCommands implements Runnable {
                                 .longValueExact());
     }
 
-    public static List<Cast> votes(Path file) {
-        try {
-            return StrictJson.read(TextFile.read(file)).items().stream()
-                    .map(vote -> new Cast(
-                            vote.object(Set.of("member", "weight", "ranking"))
-                                    .field("member")
-                                    .map(StrictJson::string)
-                                    .orElseThrow(() -> vote.wrong("a vote has no member")),
-                            vote.field("weight", "1", CharterCommands::weight),
-                            ranking(vote)))
-                    .toList();
-        } catch (IllegalArgumentException e) {
-            throw CliException.users(
-                    "VOTES_INVALID",
-                    file + ": " + e.getMessage(),
-                    "write a list of votes, each with a member, a whole weight, and a ranking of 0 to "
-                            + Count.MAX_ALTERNATIVES);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-    }
+    private static Count runOff(List<WeightedVote> cast) {
+ int alternatives = cast.stream().flatMap(vote -> vote.ranking().stream()).reduce(1, Math::max);
+ var piles = new TreeMap<String, Amount>();
+ cast.forEach(vote -> piles.merge(Count.pile(vote.ranking()), vote.weight(), Amount::plus));
+ return Count.of(piles, alternatives);
+}
 
-    private static Amount weight(String text) {
-        if (!text.matches("[0-9]{1,30}")) {
-            throw new IllegalArgumentException("'" + text + "' is no whole weight");
-        }
-        return new Amount(new BigInteger(text));
-    }
+/** CHARTER-09: each listed proposal gets a member's whole weight, and the most approved one competes with 0. */
+private static Count approvals(List<WeightedVote> cast) {
+ IntFunction<Amount> approval = number -> weight(cast, vote -> vote.ranking().contains(number));
+ int leading = 1;
+ for (int number = 2; number <= Count.MAX_ALTERNATIVES; number++) {
+  if (!approval.apply(leading).covers(approval.apply(number))) { leading = number; }
+ }
+ return new Count(leading, approval.apply(leading), approval.apply(0), weight(cast, vote -> vote.ranking().isEmpty()));
+}
 
-    private static List<Integer> ranking(StrictJson vote) {
-        List<Integer> ranking = vote.items("ranking").stream()
-                .map(alternative -> alternative.as(Parse::number))
-                .toList();
-        if (!Count.isRanking(ranking, Count.MAX_ALTERNATIVES)) {
-            throw vote.wrong(ranking + " is no ranking");
-        }
-        return ranking;
-    }
+private static Amount weight(List<WeightedVote> cast, Predicate<WeightedVote> counts) {
+ return cast.stream().filter(counts).map(WeightedVote::weight).reduce(Amount.ZERO, Amount::plus);
+}
 
     /** How few could decide if the others stayed away, how few could stop all others, and what that would take. */
-    private static List<Report> weaknesses(Charter charter, List<Cast> cast, Amount all) {
+    private static List<Report> weaknesses(Charter charter, List<WeightedVote> cast, Amount all) {
         List<Report> found = new ArrayList<>();
         found.add(new Report()
                 .with("what", "fewest who decide if the others stay away")
@@ -195,16 +168,17 @@ public final class CharterCommands implements Runnable {
     }
 
     /** How many of the heaviest members it takes until their weight is enough. */
-    private static String fewest(List<Cast> cast, Amount all, Predicate<Amount> enough) {
-        List<Cast> heaviest = cast.stream()
-                .sorted(Comparator.comparing(Cast::weight).reversed())
+    private static String fewest(List<WeightedVote> cast, Amount all, Predicate<Amount> enough) {
+        List<WeightedVote> heaviest = cast.stream()
+                .sorted(Comparator.comparing(WeightedVote::weight).reversed())
                 .toList();
         Amount sum = Amount.ZERO;
         int few = 0;
         while (few < heaviest.size() && !enough.test(sum)) {
             sum = sum.plus(heaviest.get(few++).weight());
         }
-        return few + " of " + cast.size() + ", with " + share(sum, all);
+        if (!enough.test(sum)) { return "not even all " + cast.size(); }
+return few + " of " + cast.size() + ", with " + share(sum, all);
     }
 
     private static boolean stops(Charter charter, Amount weight, Amount all) {

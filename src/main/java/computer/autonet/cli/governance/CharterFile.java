@@ -10,19 +10,22 @@ import computer.autonet.cli.common.Parse;
 import computer.autonet.cli.common.Report;
 import computer.autonet.cli.common.TextFile;
 import computer.autonet.codec.StrictJson;
+import computer.autonet.port.file.FileFormat;
 import computer.autonet.protocol.charter.Charter;
 import computer.autonet.protocol.charter.Deposit;
 import computer.autonet.protocol.charter.Electorate;
 import computer.autonet.protocol.charter.Procedure;
 import computer.autonet.protocol.charter.VetoRight;
 import computer.autonet.protocol.law.Unit;
+import computer.autonet.protocol.message.DataItem;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -80,12 +83,14 @@ public final class CharterFile {
      */
     public static CharterFile read(String name, Map<String, String> changed) {
         try {
-            var json = StrictJson.read(BUILT_IN.contains(name) ? builtIn(name) : TextFile.read(Path.of(name)));
-            return new CharterFile(name, json.with(changed, "--set").object(FIELDS));
+            var json = StrictJson.read(content(name));
+StrictJson fields = json.with(changed, "--set").object(FIELDS);
+IgnoredCharterFields.find(json, fields, changed.keySet()).ifPresent(why -> { throw invalid(name, why, "remove the field"); });
+return new CharterFile(name, fields);
         } catch (IllegalArgumentException e) {
             throw invalid(name, String.valueOf(e.getMessage()), "write it as charter show circle does");
         } catch (IOException e) {
-            if (!Files.exists(Path.of(name))) {
+            if (e instanceof NoSuchFileException) {
                 throw CliException.users(
                         "FILE_MISSING", "there is no charter at " + name, "name a file, or one of " + BUILT_IN);
             }
@@ -104,7 +109,16 @@ public final class CharterFile {
         }
     }
 
-    private static CliException invalid(String name, String what, String remedy) {
+    private static String content(String name) throws IOException {
+ Path file = Path.of(name);
+ if (!BUILT_IN.contains(name)) { return TextFile.readJson(file, DataItem.DEFAULT_MAX_SIZE, "a charter"); }
+ if (FileFormat.of(file).equals(Optional.of(FileFormat.JSON)) && !TextFile.read(file).equals(builtIn(name))) {
+  throw invalid(name, "both a file and a built-in charter have this name", "write ./" + name + ", or rename the file");
+ }
+ return builtIn(name);
+}
+
+private static CliException invalid(String name, String what, String remedy) {
         return CliException.users("CHARTER_INVALID", name + ": " + what, remedy);
     }
 
@@ -113,7 +127,7 @@ public final class CharterFile {
     }
 
     private long parsed(String field, Unit unit, String otherwise) {
-        return fields.field(field, otherwise, unit::parse);
+        return fields.field(field, otherwise, unit::parseUnambiguous);
     }
 
     /** A list, or one text with commas. */
@@ -127,7 +141,16 @@ public final class CharterFile {
                 .orElse(List.of());
     }
 
-    private static boolean flag(String text) {
+    /** Compares what the entries mean, since a name and an address can be one person. */
+private <T> List<T> distinct(String field, Function<String, T> meaning) {
+ Set<T> values = new LinkedHashSet<>();
+ for (String entry : texts(field)) {
+  if (!values.add(meaning.apply(entry))) { throw invalid(name, field + " names '" + entry + "' twice", "name each once"); }
+ }
+ return List.copyOf(values);
+}
+
+private static boolean flag(String text) {
         if (!text.equals("true") && !text.equals("false")) {
             throw new IllegalArgumentException("'" + text + "' is neither true nor false");
         }
@@ -151,8 +174,8 @@ public final class CharterFile {
                     spending(),
                     parsed("spending-period", Unit.TIME, "30d"),
                     veto(people),
-                    texts("topics"),
-                    texts("moderators").stream().map(people).toList());
+                    distinct("topics", Function.identity()),
+                    distinct("moderators", people));
         } catch (IllegalArgumentException e) {
             throw invalid(name, String.valueOf(e.getMessage()), "see docs/spec/charter.md");
         }
@@ -163,7 +186,7 @@ public final class CharterFile {
     }
 
     private Electorate electorate(Function<String, Identity> people, BiFunction<Kind, String, ProcessId> processes) {
-        List<Identity> registrars = texts("registrars").stream().map(people).toList();
+        List<Identity> registrars = distinct("registrars", people);
         String electorate = text("electorate", "");
         return switch (electorate) {
             case "stakers" -> new Electorate.Stakers(deposit());
@@ -220,7 +243,7 @@ public final class CharterFile {
             } else {
                 value.fields().forEach((name, limit) -> {
                     Asset asset = Asset.parse(name);
-                    spending.put(asset, limit.as(asset::parseAmount));
+                    if (spending.put(asset, limit.as(asset::parseAmount)) != null) { throw limit.wrong("spending names " + asset + " twice"); }
                 });
             }
         });
@@ -228,7 +251,7 @@ public final class CharterFile {
     }
 
     private Optional<VetoRight> veto(Function<String, Identity> people) {
-        List<Identity> holders = texts("veto").stream().map(people).toList();
+        List<Identity> holders = distinct("veto", people);
         return holders.isEmpty()
                 ? Optional.empty()
                 : Optional.of(new VetoRight(

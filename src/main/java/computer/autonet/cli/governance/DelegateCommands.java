@@ -97,7 +97,7 @@ public final class DelegateCommands implements Runnable {
         long millis = Parse.time("--time", time).toMillis();
         long millionths;
         try {
-            millionths = Unit.SHARE.parse(share);
+            millionths = Unit.SHARE.parseUnambiguous(share);
         } catch (IllegalArgumentException e) {
             throw new ParameterException(spec.commandLine(), "--share: " + e.getMessage(), e);
         }

@@ -15,6 +15,7 @@ import computer.autonet.cli.common.Reports;
 import computer.autonet.cli.common.Session;
 import computer.autonet.cli.common.SignerOptions;
 import computer.autonet.cli.storage.EncryptedFiles;
+import computer.autonet.port.file.BoundedInput;
 import computer.autonet.protocol.court.CourtCommand;
 import computer.autonet.protocol.court.CourtRules;
 import computer.autonet.protocol.court.CourtState;
@@ -28,7 +29,6 @@ import computer.autonet.protocol.trial.TrialState;
 import computer.autonet.protocol.trial.TrialState.Stage;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -53,6 +53,10 @@ import picocli.CommandLine.Spec;
         mixinStandardHelpOptions = true,
         description = "Have jurors decide a question, such as who gets a sum; bring evidence, vote, appeal.")
 public final class JuryCommands implements Runnable {
+/** The largest blob that jurors' clients read whole. */
+private static final int MAX_EXHIBIT_BYTES = 256 << 20;
+
+
     private final CliContext equipment;
 
     @Spec
@@ -114,13 +118,14 @@ public final class JuryCommands implements Runnable {
             throw new ParameterException(
                     spec.commandLine(), "everybody could read --text: bring it as evidence, with jury evidence");
         }
-        Amount disputed = Parse.amount(sum);
+        if (rulings != null && rulings.containsKey("none")) { throw new ParameterException(spec.commandLine(), "a ruling cannot be called none, which is the vote of a juror who cannot tell"); }
+Amount disputed = Parse.amount(sum);
         SigningKey key = signer.key(equipment.keyFiles());
         List<Ruling> possible = new ArrayList<>();
         payees(worker, rulings)
                 .forEach((ruling, payee) -> possible.add(new Ruling(
                         ruling,
-                        payee.isBlank() ? Optional.empty() : Optional.of(signer.owner(equipment.keyFiles(), payee)))));
+                        payee.isBlank() ? Optional.empty() : Optional.of(signer.owner(equipment, gateway, payee)))));
         try (Session session = gateway.open(equipment.connector())) {
             ProcessId id = session.process(CourtRules.KIND, court);
             CourtState.Founded state = CourtCommands.founded(session, id);
@@ -260,7 +265,7 @@ public final class JuryCommands implements Runnable {
             @Parameters(index = "0", paramLabel = "ID", description = "The trial.") String trial,
             @Parameters(index = "1", paramLabel = "TEXT", description = "What it shows.") String text) {
         return act(output, gateway, signer, trial, (session, key, id, state) -> {
-            Optional<byte[]> content = file == null ? Optional.empty() : Optional.of(Files.readAllBytes(file));
+            Optional<byte[]> content = file == null ? Optional.empty() : Optional.of(BoundedInput.read(file, MAX_EXHIBIT_BYTES, "an exhibit"));
             if (state.matter().confidential()) {
                 return new PrivateTrial(session, key, id, state).bring(text, content);
             }

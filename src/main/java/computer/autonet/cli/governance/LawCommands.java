@@ -170,7 +170,8 @@ public final class LawCommands implements Runnable {
         if (changes != null) {
             changes.forEach((label, value) -> values.put(label, parsed(label, value)));
         }
-        boolean change = changes != null || governor != null || court != null;
+        if (text != null && !reason.isBlank()) { throw new ParameterException(spec.commandLine(), "--reason has no effect with --text: put it into the text"); }
+boolean change = changes != null || governor != null || court != null;
         if (change == (text != null)) {
             throw new ParameterException(
                     spec.commandLine(),
@@ -220,7 +221,7 @@ public final class LawCommands implements Runnable {
             return Parameter.ofLabel(label)
                     .orElseThrow(() -> Law.unknown(label))
                     .unit()
-                    .parse(value);
+                    .parseUnambiguous(value);
         } catch (IllegalArgumentException e) {
             throw CliException.users(
                     "PARAMETER_INVALID",

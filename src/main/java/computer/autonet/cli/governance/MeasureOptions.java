@@ -3,6 +3,7 @@ package computer.autonet.cli.governance;
 import computer.autonet.base.Asset;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
+import computer.autonet.cli.common.GivenFlags;
 import computer.autonet.cli.common.Parse;
 import computer.autonet.cli.common.Session;
 import computer.autonet.cli.common.Topic;
@@ -104,7 +105,12 @@ final class MeasureOptions {
     @Nullable
     String court;
 
-    /** What changes the constitution, if that is wanted. */
+    /** Refuses flags that the proposal would leave out. */
+static void requireEffective(GivenFlags flags) {
+ flags.onlyWith("--pay", "--asset").onlyWith("--enter", "--stake", "--skill").onlyWith("--ratify", "--governor", "--court").onlyWith("--instruct", "--action", "--tag", "--data").eachNameOnce("--pay");
+}
+
+/** What changes the constitution, if that is wanted. */
     Optional<Measure> ratified(Session session, String title, String text) {
         if (!ratify) {
             return Optional.empty();
@@ -148,10 +154,10 @@ final class MeasureOptions {
     }
 
     /** @param letter what a program is told */
-    List<Measure> measures(Function<String, Hash> owners, MessageOptions letter) {
+    List<Measure> measures(Session session, Function<String, Hash> owners, MessageOptions letter) {
         List<Measure> measures = new ArrayList<>();
         if (program != null) {
-            measures.add(new Measure.Instruct(Parse.program(program), letter.marked(), letter.data()));
+            measures.add(new Measure.Instruct(session.program(program), letter.marked(), letter.data()));
         }
         if (pay != null) {
             Asset paid = Parse.asset(asset);

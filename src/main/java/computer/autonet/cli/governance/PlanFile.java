@@ -6,6 +6,7 @@ import computer.autonet.cli.common.Parse;
 import computer.autonet.cli.common.TextFile;
 import computer.autonet.codec.StrictJson;
 import computer.autonet.protocol.law.Unit;
+import computer.autonet.protocol.message.DataItem;
 import computer.autonet.protocol.problem.Goal;
 import computer.autonet.protocol.problem.Numbers;
 import computer.autonet.protocol.problem.Piece;
@@ -23,6 +24,10 @@ import java.util.Set;
 
 /** Parses a problem's plan from the JSON format in docs/spec/problem.md. */
 public final class PlanFile {
+/** Four times the message that carries a problem, which leaves room for JSON syntax. */
+static final int MAX_BYTES = 4 * DataItem.DEFAULT_MAX_SIZE;
+
+
     private static final Set<String> FIELDS =
             Set.of("title", "text", "pieces", "reducer", "teams", "stake", "work", "reveal", "within", "goal");
     private static final Set<String> PIECE_FIELDS =
@@ -33,12 +38,12 @@ public final class PlanFile {
     private PlanFile() {}
 
     public static Plan read(Path path) {
-        if (!Files.isRegularFile(path)) {
+        if (Files.notExists(path)) {
             throw CliException.users(
                     "FILE_MISSING", "there is no file " + path, "write one as docs/spec/problem.md says");
         }
         try {
-            Plan plan = plan(StrictJson.read(TextFile.read(path)).object(FIELDS));
+            Plan plan = plan(StrictJson.read(TextFile.readJson(path, MAX_BYTES, "a problem")).object(FIELDS));
             plan.unfit().ifPresent(unfit -> {
                 throw invalid(path, unfit.detail(), unfit.remedy());
             });

@@ -5,6 +5,7 @@ import computer.autonet.base.Bytes;
 import computer.autonet.base.Hash;
 import computer.autonet.base.ProcessId;
 import computer.autonet.cli.common.CliException;
+import computer.autonet.cli.common.OutputFile;
 import computer.autonet.cli.common.Program;
 import computer.autonet.cli.common.Report;
 import computer.autonet.cli.common.Reports;
@@ -51,7 +52,7 @@ record PrivateTrial(Session session, SigningKey key, ProcessId id, TrialState.Op
                 .with(
                         "next",
                         Program.called() + " jury disclose " + id.brief()
-                                + " when jurors seal their votes, or they cannot read it");
+                                + " --as NAME when jurors seal their votes, or they cannot read it");
     }
 
     private Receipt bring(byte[] exhibit, List<Bytes> parties) {
@@ -72,7 +73,7 @@ record PrivateTrial(Session session, SigningKey key, ProcessId id, TrialState.Op
             throw CliException.users(
                     "KEY_MISSING",
                     "none of the jurors has a registered encryption key",
-                    "let them run " + Program.called() + " key register --use encryption");
+                    "let them run " + Program.called() + " key register --use encryption --as NAME");
         }
         byte[] keys = evidence().keysFor(readers);
         BlobId blob = session.await(session.client().putBlob(key, keys));
@@ -93,7 +94,7 @@ record PrivateTrial(Session session, SigningKey key, ProcessId id, TrialState.Op
             Optional<PrivateEvidence.Shown> exhibit = contents.get(number - 1);
             Path file = folder.resolve("exhibit-" + number);
             if (exhibit.isPresent()) {
-                Files.write(file, exhibit.get().content());
+                OutputFile.write(file, draft -> { OutputFile.makePrivate(Files.write(draft, exhibit.get().content())); return draft; });
             }
             exhibits.add(new Report()
                     .with("party", state.evidence().get(number - 1).party())

@@ -8,6 +8,7 @@ import computer.autonet.base.ProcessId;
 import computer.autonet.cli.common.CliContext;
 import computer.autonet.cli.common.CliException;
 import computer.autonet.cli.common.GatewayOptions;
+import computer.autonet.cli.common.GivenFlags;
 import computer.autonet.cli.common.OutputOptions;
 import computer.autonet.cli.common.Parse;
 import computer.autonet.cli.common.Program;
@@ -34,7 +35,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -345,7 +345,8 @@ public final class ProblemCommands implements Runnable {
             throw new ParameterException(
                     spec.commandLine(), "give the numbers, or --program, or --model with --input: one of the three");
         }
-        Optional<Numbers> own = Optional.ofNullable(numbers).map(ProblemCommands::numbers);
+        new GivenFlags(spec).onlyWith("--model", "--input", "--round");
+Optional<Numbers> own = Optional.ofNullable(numbers).map(ProblemCommands::numbersOrFile);
         SigningKey key = signer.key(equipment.keyFiles());
         try (Session session = gateway.open(equipment.connector())) {
             ProcessId id = session.process(ProblemRules.KIND, problem);
@@ -392,20 +393,21 @@ public final class ProblemCommands implements Runnable {
         return 0;
     }
 
-    static Numbers numbers(String text) {
-        Path file = Path.of(text);
-        try {
-            String written = Files.isRegularFile(file) ? TextFile.read(file) : text;
-            return new Numbers(Arrays.stream(written.strip().split("[\\s,]+", -1))
-                    .map(Long::valueOf)
-                    .toList());
-        } catch (NumberFormatException e) {
-            throw CliException.users(
-                    "NUMBERS_INVALID",
-                    "'" + text + "' are no whole numbers, and no file that has them",
-                    "write them as in 3,-5,8");
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-    }
+    private static Numbers numbersOrFile(String argument) {
+ Path file = Path.of(argument);
+ try { return numbers(Files.isRegularFile(file) ? TextFile.read(file, PlanFile.MAX_BYTES, "an answer") : argument); }
+ catch (IOException e) { throw new UncheckedIOException(e); }
+}
+
+/** Never opens a file: the text may be the output of a stranger's program (CLI-07). */
+static Numbers numbers(String text) {
+ List<Long> values = new ArrayList<>();
+ for (String word : text.strip().split("[\\s,]+", -1)) {
+  try { values.add(Long.valueOf(word)); }
+  catch (NumberFormatException e) {
+   throw CliException.users("NUMBERS_INVALID", String.format("'%.80s' is not a whole number", word), "write numbers as in 3,-5,8, or name an existing file that has them");
+  }
+ }
+ return new Numbers(values);
+}
 }

@@ -6,6 +6,7 @@ import computer.autonet.base.ProcessId;
 import computer.autonet.cli.common.CliContext;
 import computer.autonet.cli.common.CliException;
 import computer.autonet.cli.common.GatewayOptions;
+import computer.autonet.cli.common.GivenFlags;
 import computer.autonet.cli.common.OutputOptions;
 import computer.autonet.cli.common.Parse;
 import computer.autonet.cli.common.Program;
@@ -34,6 +35,7 @@ import computer.autonet.protocol.proposal.ProposalRules;
 import computer.autonet.protocol.proposal.ProposalState;
 import computer.autonet.protocol.proposal.Remark;
 import computer.autonet.protocol.trial.CourtTerms;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -113,14 +115,13 @@ public final class ProposalCommands implements Runnable {
                     List<String> choices,
             @Parameters(paramLabel = "ID", description = "The organisation.") String dao) {
         SigningKey key = signer.key(equipment.keyFiles());
-        List<Measure> wanted = measures.measures(who -> signer.owner(equipment.keyFiles(), who), letter);
-        if (choices != null && (!wanted.isEmpty() || measures.enter != null || measures.charter != null)) {
+        MeasureOptions.requireEffective(new GivenFlags(spec));
+try (Session session = gateway.open(equipment.connector())) { List<Measure> wanted = measures.measures(session, who -> signer.owner(equipment, gateway, who), letter);
+            measures.ratified(session, title, text).ifPresent(wanted::add);
+            wanted.addAll(measures.asked(session, who -> signer.owner(equipment, gateway, who))); if (choices != null && !wanted.isEmpty()) {
             throw new ParameterException(
                     spec.commandLine(), "--choice makes a poll, from which nothing follows: leave out the rest");
         }
-        try (Session session = gateway.open(equipment.connector())) {
-            measures.ratified(session, title, text).ifPresent(wanted::add);
-            wanted.addAll(measures.asked(session, who -> signer.owner(equipment.keyFiles(), who)));
             List<Alternative> alternatives = choices == null
                     ? List.of(new Alternative("", wanted))
                     : choices.stream()
@@ -529,14 +530,14 @@ public final class ProposalCommands implements Runnable {
                     String within,
             @Parameters(paramLabel = "ID", description = "The proposal.") String proposal)
             throws InterruptedException {
-        long end = System.nanoTime() + Parse.time("--within", within).toNanos();
+        Duration patience = Parse.time("--within", within); long began = System.nanoTime();
         try (Session session = gateway.open(equipment.connector())) {
             ProcessId id = session.process(ProposalRules.KIND, proposal);
             ProposalState.Put put = read(session, id);
             String told = "";
             while (!(put instanceof ProposalState.Closed)) {
                 String stage = ProposalReport.stage(put);
-                if (System.nanoTime() - end >= 0) {
+                if (Duration.ofNanos(System.nanoTime() - began).compareTo(patience) >= 0) {
                     throw CliException.ours("NOT_YET", stage, "give the command again, or wait longer with --within");
                 }
                 if (!stage.equals(told)) {

@@ -7,7 +7,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import computer.autonet.base.Tables;
 import computer.autonet.cli.common.CliContext;
 import computer.autonet.cli.common.CliException;
-import computer.autonet.cli.common.Parse;
 import computer.autonet.cli.common.Session;
 import computer.autonet.cli.common.Topic;
 import computer.autonet.cli.program.ProgramReport;
@@ -77,7 +76,7 @@ final class SolverOptions {
     }
 
     private static Numbers byProgram(Session session, String program, Posed problem, long number) {
-        JsonNode reply = new RemoteProgram(session, Parse.program(program))
+        JsonNode reply = new RemoteProgram(session, session.program(program))
                 .ask(
                         List.of(new Tag("Action", "Solve"), new Tag("Piece", Long.toString(number))),
                         told(problem, number).toString());

@@ -2,7 +2,9 @@ package computer.autonet.cli.program;
 
 import computer.autonet.base.Bytes;
 import computer.autonet.base.Hash;
+import computer.autonet.cli.common.CliException;
 import computer.autonet.cli.common.Topic;
+import computer.autonet.port.file.BoundedInput;
 import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.message.DataItem;
 import computer.autonet.protocol.message.Tag;
@@ -10,7 +12,6 @@ import computer.autonet.protocol.program.Post;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.ArrayList;
@@ -36,7 +37,7 @@ public final class MessageOptions {
 
     List<Tag> tags() {
         List<Tag> all = new ArrayList<>();
-        if (action != null) {
+        if (action != null) { if (!tags.getOrDefault("Action", action).equals(action)) { throw CliException.users("USAGE", "--action and --tag Action differ", "give one of them"); }
             all.add(new Tag("Action", action));
         }
         tags.forEach((name, value) -> all.add(new Tag(name, value)));
@@ -53,7 +54,7 @@ public final class MessageOptions {
 
     static Bytes file(Path path) {
         try {
-            return Bytes.of(Files.readAllBytes(path));
+            return Bytes.of(BoundedInput.read(path, DataItem.DEFAULT_MAX_SIZE, "a message"));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -75,9 +76,12 @@ public final class MessageOptions {
      * @param target absent: it founds a program
      */
     static DataItem item(SigningKey key, Optional<Hash> target, List<Tag> own, Bytes data) {
-        return DataItem.sign(
-                key, target, Optional.of(anchor()), marked(target.isPresent() ? "Message" : "Process", own), data);
-    }
+        List<Tag> all = marked(target.isPresent() ? "Message" : "Process", own);
+try { return DataItem.sign(key, target, Optional.of(anchor()), all, data); }
+catch (IllegalArgumentException e) {
+ String[] flaw = String.valueOf(e.getMessage()).split(": ", 2);
+ throw CliException.users(flaw.length == 2 ? flaw[0] : "USAGE", flaw[flaw.length - 1]);
+} }
 
     /** Drawn, so that the same content can be sent twice. */
     private static Bytes anchor() {
@@ -93,4 +97,12 @@ public final class MessageOptions {
         tags.addAll(own);
         return tags;
     }
+
+/** The content for a dry run, which travels as JSON text. */
+String dataAsText() {
+ Bytes content = data();
+ String decoded = new String(content.toArray(), StandardCharsets.UTF_8);
+ if (!text(decoded).equals(content)) { throw CliException.users("FILE_UNREADABLE", "--data is not in UTF-8, and a dry run takes only text", "save it as UTF-8, or use program send"); }
+ return decoded;
+}
 }

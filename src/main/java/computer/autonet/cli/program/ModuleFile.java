@@ -5,17 +5,26 @@ import computer.autonet.base.Bytes;
 import computer.autonet.cli.common.CliException;
 import computer.autonet.port.Evaluator;
 import computer.autonet.port.Evaluators;
+import computer.autonet.port.file.BoundedInput;
+import computer.autonet.port.file.FileFormat;
 import computer.autonet.protocol.program.Run;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.Optional;
 
 /** Reads a WebAssembly module from a user's file. */
 final class ModuleFile {
-    private ModuleFile() {}
+    /** Checking a module takes several copies of it in memory. */
+private static final int MAX_BYTES = 32 << 20;
+
+private ModuleFile() {}
 
     /** Its bytes, unless the machine that runs programs would refuse them. */
     static Bytes read(Path file) {
-        Bytes module = MessageOptions.file(file);
+        FileFormat.of(file).filter(format -> format != FileFormat.WASM).ifPresent(format -> { throw CliException.users("MODULE_UNUSABLE", file + " is " + format.description(), "name a WebAssembly module"); });
+Bytes module;
+try { module = Bytes.of(BoundedInput.read(file, MAX_BYTES, "a module")); } catch (IOException e) { throw new UncheckedIOException(e); }
         String unfit = Evaluators.of(Run.FUNCTION)
                 .map(machine -> (String) machine.evaluate(module, NoShelf.NONE))
                 .orElse("");

@@ -3,8 +3,10 @@ package computer.autonet.cli.program;
 import computer.autonet.base.BlobId;
 import computer.autonet.base.Bytes;
 import computer.autonet.base.Kind;
+import computer.autonet.cli.common.CliException;
 import computer.autonet.cli.common.Session;
 import computer.autonet.codec.Ids;
+import computer.autonet.port.file.FileFormat;
 import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.message.DataItem;
 import computer.autonet.protocol.message.Tag;
@@ -14,13 +16,17 @@ import computer.autonet.v1.GetModelRequest;
 import computer.autonet.v1.GetNetworkRequest;
 import computer.autonet.v1.Model;
 import computer.autonet.v1.Recipe;
+import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 
 /** The module, source and tags from which a program is created. */
 final class NewProgram {
-    private NewProgram() {}
+    private static final byte[] BYTE_ORDER_MARK = {(byte) 0xef, (byte) 0xbb, (byte) 0xbf};
+
+private NewProgram() {}
 
     /**
      * The signed item that founds it.
@@ -56,4 +62,16 @@ final class NewProgram {
                 shape.getCols(),
                 shape.getClasses());
     }
+
+/** Reads Lua source, without the byte order mark that some editors write. */
+static Bytes luaSource(Path file) {
+ Optional<FileFormat> other = FileFormat.of(file);
+ if (other.isPresent()) {
+  throw CliException.users("FILE_UNREADABLE", file + " is " + other.get().description(), other.get() == FileFormat.WASM ? "store it with program publish, and spawn it with --module" : "name Lua source in UTF-8");
+ }
+ byte[] source = MessageOptions.file(file).toArray();
+ int mark = BYTE_ORDER_MARK.length;
+ boolean marked = Arrays.equals(Arrays.copyOf(source, mark), BYTE_ORDER_MARK);
+ return Bytes.of(marked ? Arrays.copyOfRange(source, mark, source.length) : source);
+}
 }

@@ -11,6 +11,7 @@ import computer.autonet.cli.common.CliContext;
 import computer.autonet.cli.common.CliException;
 import computer.autonet.cli.common.EntryReport;
 import computer.autonet.cli.common.GatewayOptions;
+import computer.autonet.cli.common.GivenFlags;
 import computer.autonet.cli.common.OutputOptions;
 import computer.autonet.cli.common.Parse;
 import computer.autonet.cli.common.Program;
@@ -161,12 +162,12 @@ public final class ProgramCommands implements Runnable {
                     @Nullable
                     Path source) {
         SigningKey key = signer.key(equipment.keyFiles());
-        Optional<Bytes> code = Optional.ofNullable(source).map(MessageOptions::file);
+        Optional<Bytes> code = Optional.ofNullable(source).map(module == null ? NewProgram::luaSource : MessageOptions::file);
         List<Tag> own = new ArrayList<>();
         if (tags != null) {
             tags.forEach((name, value) -> own.add(new Tag(name, value)));
         }
-        if (cron != null) {
+        if (cron != null) { if (tags != null && tags.containsKey("Cron-Interval")) { throw new ParameterException(spec.commandLine(), "give --cron or --tag Cron-Interval, not both"); }
             own.add(new Tag("Cron-Interval", Parse.pace(cron)));
             own.add(new Tag("Cron-Tag-Action", "Cron"));
         }
@@ -215,8 +216,9 @@ public final class ProgramCommands implements Runnable {
                     String pay,
             @Mixin AssetOptions asset,
             @Parameters(paramLabel = "ID", description = "The program.") String program) {
-        ProcessId id = Parse.program(program);
-        Optional<Money> money = Optional.ofNullable(pay).map(sum -> new Money(asset.asset(), asset.amount(sum)));
+        ProcessId id = gateway.program(equipment.connector(), program);
+        new GivenFlags(spec).onlyWith("--pay", "--asset");
+Optional<Money> money = Optional.ofNullable(pay).map(sum -> new Money(asset.asset(), asset.amount(sum)));
         SigningKey key = signer.key(equipment.keyFiles());
         if (money.isPresent()) {
             try (Session session = gateway.open(equipment.connector())) {
@@ -263,8 +265,8 @@ public final class ProgramCommands implements Runnable {
             @Mixin MessageOptions letter,
             @Parameters(paramLabel = "ID", description = "The program.") String program) {
         try (Session session = gateway.open(equipment.connector())) {
-            JsonNode reply = new RemoteProgram(session, Parse.program(program))
-                    .ask(letter.tags(), new String(letter.data().toArray(), StandardCharsets.UTF_8));
+            JsonNode reply = new RemoteProgram(session, session.program(program))
+                    .ask(letter.tags(), letter.dataAsText());
             output.print(ProgramReport.told(new Report(), reply));
         }
         return 0;
@@ -289,10 +291,10 @@ public final class ProgramCommands implements Runnable {
                     String other,
             @Parameters(index = "0", paramLabel = "ID", description = "The program that is to take it.") String program,
             @Parameters(index = "1", paramLabel = "MESSAGE", description = "The message's id.") String message) {
-        ProcessId id = Parse.program(program);
+        ProcessId id = gateway.program(equipment.connector(), program);
         Hash wanted = Parse.message(message);
         try (Session session = gateway.open(equipment.connector())) {
-            DataItem sent = new RemoteProgram(session, Parse.program(other))
+            DataItem sent = new RemoteProgram(session, session.program(other))
                     .signed(wanted)
                     .orElseThrow(() -> CliException.users(
                             "NO_SUCH_MESSAGE", "nobody has signed " + message + " for " + other, "check both ids"));
@@ -312,7 +314,7 @@ public final class ProgramCommands implements Runnable {
             @Mixin GatewayOptions gateway,
             @Parameters(index = "0", paramLabel = "ID", description = "The program.") String program,
             @Parameters(index = "1", paramLabel = "MESSAGE", description = "Its id, or its number.") String message) {
-        ProcessId id = Parse.program(program);
+        ProcessId id = gateway.program(equipment.connector(), program);
         Optional<Hash> named = Parse.isMessageNumber(message) ? Optional.empty() : Optional.of(Parse.message(message));
         try (Session session = gateway.open(equipment.connector())) {
             var remote = new RemoteProgram(session, id);
@@ -339,7 +341,7 @@ public final class ProgramCommands implements Runnable {
                     int limit,
             @Parameters(paramLabel = "ID", description = "The program.") String program) {
         try (Session session = gateway.open(equipment.connector())) {
-            output.print(ProgramReport.listed(new RemoteProgram(session, Parse.program(program)).lastAnswers(limit)));
+            output.print(ProgramReport.listed(new RemoteProgram(session, session.program(program)).lastAnswers(limit)));
         }
         return 0;
     }
@@ -362,7 +364,7 @@ public final class ProgramCommands implements Runnable {
             @Parameters(index = "1", arity = "0..1", paramLabel = "MESSAGE", description = "Its id, or its number.")
                     @Nullable
                     String message) {
-        ProcessId id = Parse.program(program);
+        ProcessId id = gateway.program(equipment.connector(), program);
         try (Session session = gateway.open(equipment.connector())) {
             var remote = new RemoteProgram(session, id);
             remote.state();
@@ -399,7 +401,7 @@ public final class ProgramCommands implements Runnable {
                     Long from,
             @Option(names = "--no-follow", description = "Print what there is, and end.") boolean once,
             @Parameters(paramLabel = "ID", description = "The program.") String program) {
-        ProcessId id = Parse.program(program);
+        ProcessId id = gateway.program(equipment.connector(), program);
         try (Session session = gateway.open(equipment.connector())) {
             new RemoteProgram(session, id).state();
             long first = from == null ? 0 : from;
@@ -431,7 +433,7 @@ public final class ProgramCommands implements Runnable {
             @Mixin GatewayOptions gateway,
             @Parameters(paramLabel = "ID", description = "The program.") String program) {
         try (Session session = gateway.open(equipment.connector())) {
-            ProcessId id = Parse.program(program);
+            ProcessId id = session.program(program);
             ProgramState state = new RemoteProgram(session, id).state();
             AccountState account =
                     session.await(session.client().account(state.self())).state();
@@ -450,7 +452,7 @@ public final class ProgramCommands implements Runnable {
             @Mixin GatewayOptions gateway,
             @Parameters(paramLabel = "ID", description = "The program.") String program) {
         try (Session session = gateway.open(equipment.connector())) {
-            output.print(ProgramReport.trust(new RemoteProgram(session, Parse.program(program)).state()));
+            output.print(ProgramReport.trust(new RemoteProgram(session, session.program(program)).state()));
         }
         return 0;
     }
@@ -467,7 +469,7 @@ public final class ProgramCommands implements Runnable {
             @Parameters(index = "0", paramLabel = "ID", description = "The program.") String program,
             @Parameters(index = "1", paramLabel = "AMOUNT", description = "In ATN, such as 2.5.") String amount) {
         Amount sum = Parse.amount(amount);
-        ProcessId id = Parse.program(program);
+        ProcessId id = gateway.program(equipment.connector(), program);
         SigningKey key = signer.key(equipment.keyFiles());
         try (Session session = gateway.open(equipment.connector())) {
             new RemoteProgram(session, id).state();
@@ -495,9 +497,9 @@ public final class ProgramCommands implements Runnable {
                     long number) {
         try (Session session = gateway.open(equipment.connector())) {
             var trace = new MessageTrace(session);
-            List<Report> hops = trace.of(Parse.program(program), number);
+            List<Report> hops = trace.of(session.program(program), number);
             output.print(new Report()
-                    .with("causes", trace.causes(Parse.program(program), number))
+                    .with("causes", trace.causes(session.program(program), number))
                     .with("hops", hops));
         }
         return 0;
@@ -518,7 +520,7 @@ public final class ProgramCommands implements Runnable {
             @Mixin SignerOptions signer,
             @Option(names = "--no-follow", description = "Attest what waits now, and end.") boolean once,
             @Parameters(paramLabel = "ID", description = "The program.") String program) {
-        ProcessId id = Parse.program(program);
+        ProcessId id = gateway.program(equipment.connector(), program);
         SigningKey key = signer.key(equipment.keyFiles());
         try (Session session = gateway.open(equipment.connector())) {
             var attester = new Attester(session, key, id, output);
@@ -546,7 +548,7 @@ public final class ProgramCommands implements Runnable {
             @Option(names = "--out", required = true, paramLabel = "DIR", description = "A new or empty folder.")
                     Path out,
             @Parameters(paramLabel = "ID", description = "The program.") String program) {
-        ProcessId id = Parse.program(program);
+        ProcessId id = gateway.program(equipment.connector(), program);
         try (Session session = gateway.open(equipment.connector())) {
             var remote = new RemoteProgram(session, id);
             remote.state();
@@ -568,7 +570,7 @@ public final class ProgramCommands implements Runnable {
             @Mixin GatewayOptions gateway,
             @Mixin SignerOptions signer,
             @Option(names = "--program", paramLabel = "ID", description = "One that exists.") @Nullable String existing,
-            @Parameters(arity = "0..1", paramLabel = "FILE", description = "Its source.") @Nullable Path source) {
+            @Parameters(arity = "0..1", paramLabel = "FILE", description = "Its source.") @Nullable Path source) { if (existing != null && source != null) { throw new ParameterException(spec.commandLine(), "give FILE for a new program or --program, not both"); }
         SigningKey key = signer.key(equipment.keyFiles());
         try (Session session = gateway.open(equipment.connector())) {
             ProcessId program;
@@ -577,12 +579,12 @@ public final class ProgramCommands implements Runnable {
                         session,
                         key,
                         Optional.empty(),
-                        Optional.ofNullable(source).map(MessageOptions::file),
+                        Optional.ofNullable(source).map(NewProgram::luaSource),
                         List.of());
                 program = session.await(session.client().submit(item)).process();
                 new RemoteProgram(session, program).answer(item.id());
             } else {
-                program = Parse.program(existing);
+                program = session.program(existing);
             }
             output.progress("program " + ProgramState.text(program.hash()) + "; end with Ctrl-D");
             var lines = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));

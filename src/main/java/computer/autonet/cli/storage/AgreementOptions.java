@@ -46,7 +46,7 @@ final class AgreementOptions {
             names = "--period",
             paramLabel = "TIME",
             defaultValue = "1d",
-            description = "In hours, days or years (default: ${DEFAULT-VALUE}).")
+            description = "Such as 12h or 1w (default: ${DEFAULT-VALUE}).")
     String period = "";
 
     long periodMillis() {

@@ -10,14 +10,19 @@ import computer.autonet.cli.common.CliContext;
 import computer.autonet.cli.common.CliException;
 import computer.autonet.cli.common.FileIds;
 import computer.autonet.cli.common.GatewayOptions;
+import computer.autonet.cli.common.GivenFlags;
 import computer.autonet.cli.common.KeystoreOptions;
 import computer.autonet.cli.common.OutputFile;
 import computer.autonet.cli.common.OutputOptions;
 import computer.autonet.cli.common.Parse;
+import computer.autonet.cli.common.Program;
 import computer.autonet.cli.common.Report;
+import computer.autonet.cli.common.ScratchFolder;
 import computer.autonet.cli.common.Session;
 import computer.autonet.cli.common.SignerOptions;
 import computer.autonet.codec.Ids;
+import computer.autonet.port.file.IoFailure;
+import computer.autonet.port.file.UnusableFileException;
 import computer.autonet.protocol.agreement.AgreementTerms;
 import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.storage.Policy;
@@ -28,7 +33,6 @@ import computer.autonet.v1.StatBlobRequest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -101,7 +105,7 @@ public final class BlobCommands implements Runnable {
             List<Report> rows = new ArrayList<>();
             Amount locked = Amount.ZERO;
             for (AgreementGroup group :
-                    AgreementGroup.of(ids.stream().map(id -> known(session, id)).toList())) {
+                    AgreementGroup.of(ids.stream().map(id -> who.preferred(known(session, id))).toList())) {
                 int shards = group.kept().size();
                 AgreementTerms terms = offer.terms(session, group, periodMillis);
                 long until = terms.endMillis(who.network().nowMillis());
@@ -131,7 +135,8 @@ public final class BlobCommands implements Runnable {
             description = {
                 "Have a file spread over nodes.",
                 "With --policy K+M it is cut into K+M shards, of which any K give it back.",
-                "If it is broken off, the same command sends only what the node does not have yet.",
+                "Putting a file again never shortens the time for which it is kept.",
+"If it is broken off, the same command sends only what the node does not have yet.",
                 "If --gateway names several with commas and one ends meanwhile, all is sent to the next."
             },
             footer = "Example: autonet blob put model.bin --as alice --policy 4+1 --keep 30d")
@@ -159,7 +164,7 @@ public final class BlobCommands implements Runnable {
                             names = "--keep",
                             paramLabel = "TIME",
                             defaultValue = "30d",
-                            description = "For how long, in hours, days or years (default: ${DEFAULT-VALUE}).")
+                            description = "For how long, such as 12h, 30d or 2y (default: ${DEFAULT-VALUE}).")
                     String keep,
             @Option(
                             names = "--encrypt-to",
@@ -179,16 +184,14 @@ public final class BlobCommands implements Runnable {
                 return 0;
             }
             List<Bytes> keys = keys(gateway, signer, readers);
-            Path sealed = Files.createTempFile("autonet-", ".sealed");
-            try {
+            try (var scratch = ScratchFolder.temporary()) { Path sealed = scratch.path().resolve("encrypted");
                 EncryptedFiles.seal(file, sealed, keys, equipment.compression());
                 output.print(put(output, gateway, signer, sealed, spread, time)
                         .with("encrypted to", Report.count(keys.size(), "reader")));
-            } finally {
-                Files.delete(sealed);
-            }
+            } catch (UnusableFileException e) { throw e; } catch (IOException e) {
+ throw CliException.users("FILE_NOT_WRITTEN", "the encrypted copy cannot be written in " + System.getProperty("java.io.tmpdir") + ": " + IoFailure.reason(e), "name another folder with JAVA_TOOL_OPTIONS=-Djava.io.tmpdir=DIR"); }
         } catch (IOException e) {
-            throw CliException.users("FILE_UNREADABLE", file + " cannot be read (" + e + ")", "name another file");
+            throw CliException.io("FILE_UNREADABLE", file, e);
         }
         return 0;
     }
@@ -213,7 +216,9 @@ public final class BlobCommands implements Runnable {
         long size = Files.size(file);
         SigningKey key = signer.key(equipment.keyFiles());
         return FileTransfer.run(gateway, equipment.connector(), output, (session, transfer) -> {
-            Bytes signed = BlobOwner.of(session, key).keep(id, size, spread.apply(session, size), time);
+            BlobOwner who = BlobOwner.of(session, key);
+long until = keepUntil(output, who, forms(session, id), time, false);
+Bytes signed = who.keep(id, size, spread.apply(session, size), until);
             return BlobReport.of(transfer.put(id, file, size, signed).getSpread());
         });
     }
@@ -265,7 +270,8 @@ public final class BlobCommands implements Runnable {
         if (base != null) {
             Parse.readable(base);
         }
-        try {
+        SigningKey key = reader == null ? null : keystore.signer(equipment.keyFiles(), reader);
+try {
             Report got = OutputFile.write(out, file -> {
                 Report fetched = FileTransfer.run(gateway, equipment.connector(), output, (session, transfer) -> {
                     Report report = new Report().with("blob", id);
@@ -276,10 +282,9 @@ public final class BlobCommands implements Runnable {
                     }
                     return report.with("fetched bytes", transfer.movedBytes()).with("file", out);
                 });
-                if (reader != null) {
-                    try (Session session = gateway.open(equipment.connector())) {
+                if (key != null) { try (Session session = gateway.open(equipment.connector())) {
                         EncryptedFiles.open(
-                                session, keystore.signer(equipment.keyFiles(), reader), file, equipment.compression());
+                                session, key, file, equipment.compression());
                     }
                 } else if (layer == null && EncryptedFiles.isSealed(file)) {
                     fetched.with("encrypted", "--open-as NAME decrypts it for whom it is written to");
@@ -288,8 +293,7 @@ public final class BlobCommands implements Runnable {
             });
             output.print(got, out);
         } catch (IOException e) {
-            throw CliException.users(
-                    "FILE_NOT_WRITTEN", out + " cannot be written (" + e + ")", "choose another --out");
+            throw CliException.io("FILE_NOT_WRITTEN", out, e);
         }
         return 0;
     }
@@ -312,18 +316,15 @@ public final class BlobCommands implements Runnable {
         try {
             Report exported = OutputFile.write(car, file -> {
                 Path plain = file.resolveSibling(file.getFileName() + ".blob");
-                Path unfinished = file.resolveSibling(file.getFileName() + ".part");
+                
                 long size = FileTransfer.run(
                         gateway, equipment.connector(), output, (session, transfer) -> transfer.get(id, plain));
-                String root = CarFile.write(plain, unfinished);
-                Files.move(unfinished, file, StandardCopyOption.REPLACE_EXISTING);
-                Files.delete(plain);
+                String root = CarFile.write(plain, file);
                 return BlobReport.archived(id, root, size, car);
             });
             output.print(exported, car);
         } catch (IOException e) {
-            throw CliException.users(
-                    "FILE_NOT_WRITTEN", car + " cannot be written (" + e + ")", "choose another --car");
+            throw CliException.io("FILE_NOT_WRITTEN", car, e);
         }
         return 0;
     }
@@ -344,20 +345,29 @@ public final class BlobCommands implements Runnable {
         return 0;
     }
 
-    private static SpreadBlob known(Session session, BlobId id) {
-        return session
-                .await(session.gateway()
-                        .statBlob(StatBlobRequest.newBuilder()
-                                .setId(Ids.bytes(id.hash()))
-                                .build()))
-                .getBlobsList()
-                .stream()
-                .findFirst()
-                .orElseThrow(() -> CliException.users(
-                        "NO_SUCH_BLOB",
-                        "no node keeps blob " + id + " as shards",
-                        "check the id; what rounds store is kept whole, and only blob get finds it"));
-    }
+    /** The blob under each policy by which it is stored. */
+private static List<SpreadBlob> forms(Session session, BlobId id) {
+ var request = StatBlobRequest.newBuilder().setId(Ids.bytes(id.hash())).build();
+ return session.await(session.gateway().statBlob(request)).getBlobsList();
+}
+
+private static List<SpreadBlob> known(Session session, BlobId id) {
+ List<SpreadBlob> forms = forms(session, id);
+ if (forms.isEmpty()) {
+  throw CliException.users("NO_SUCH_BLOB", "no node keeps blob " + id + " as shards", "check the id; what rounds store is kept whole, and only blob get finds it");
+ }
+ return forms;
+}
+
+/** CLI-13: an owner's latest claim replaces the earlier one, so a shorter time must be asked for explicitly. */
+private static long keepUntil(OutputOptions output, BlobOwner who, List<SpreadBlob> forms, Duration time, boolean mayShorten) {
+ long wanted = who.network().nowMillis() + time.toMillis();
+ long promised = forms.stream().mapToLong(who::claimedUntil).max().orElse(0);
+ if (wanted >= promised) { return wanted; }
+ Instant end = Instant.ofEpochMilli(promised);
+ output.progress(mayShorten ? "it was to be kept until " + end + "; that time is shortened" : "it stays until " + end + " as before; blob pin with --keep shortens that");
+ return mayShorten ? wanted : promised;
+}
 
     @Command(
             name = "list",
@@ -398,15 +408,17 @@ public final class BlobCommands implements Runnable {
                             names = "--keep",
                             paramLabel = "TIME",
                             defaultValue = "30d",
-                            description = "For how long, in hours, days or years (default: ${DEFAULT-VALUE}).")
+                            description = "For how long, such as 12h, 30d or 2y (default: ${DEFAULT-VALUE}).")
                     String keep) {
         BlobId id = Parse.blob(blob);
         Duration time = Parse.time("--keep", keep);
         try (Session session = gateway.open(equipment.connector())) {
-            SpreadBlob there = known(session, id);
-            BlobOwner who = owner(session, signer);
-            Bytes signed = who.keep(id, there.getSize(), AgreementGroup.policy(there), time);
-            output.print(BlobReport.of(who.prolong(signed)));
+            List<SpreadBlob> forms = known(session, id);
+BlobOwner who = owner(session, signer);
+long until = keepUntil(output, who, forms, time, new GivenFlags(spec).has("--keep"));
+List<SpreadBlob> own = forms.stream().filter(who::claims).toList();
+output.print(BlobReport.of((own.isEmpty() ? forms.subList(0, 1) : own).stream()
+  .map(form -> who.prolong(who.keep(id, form.getSize(), AgreementGroup.policy(form), until))).toList()));
         }
         return 0;
     }
@@ -427,9 +439,9 @@ public final class BlobCommands implements Runnable {
         BlobId id = Parse.blob(blob);
         try (Session session = gateway.open(equipment.connector())) {
             BlobOwner who = owner(session, signer);
-            if (!who.claims(known(session, id))) {
+            if (known(session, id).stream().noneMatch(who::claims)) {
                 throw CliException.users(
-                        "NO_SUCH_BLOB", "blob " + id + " is not kept for " + signer.name(), "see 'autonet blob list'");
+                        "NO_SUCH_BLOB", "blob " + id + " is not kept for " + signer.name(), "see " + Program.called() + " blob list --as " + signer.name());
             }
             who.release(id);
             output.print(
@@ -456,7 +468,7 @@ public final class BlobCommands implements Runnable {
             var request =
                     RepairBlobRequest.newBuilder().setId(Ids.bytes(id.hash())).build();
             output.print(BlobReport.of(
-                    session.await(session.gateway().repairBlob(request)).getBlobs(0)));
+                    session.await(session.gateway().repairBlob(request)).getBlobsList()));
         }
         return 0;
     }

@@ -14,7 +14,7 @@ import computer.autonet.protocol.storage.Policy;
 import computer.autonet.v1.ProlongBlobRequest;
 import computer.autonet.v1.ReleaseBlobRequest;
 import computer.autonet.v1.SpreadBlob;
-import java.time.Duration;
+import java.util.List;
 
 /**
  * Signs an owner's requests to store or release blobs.
@@ -26,9 +26,9 @@ record BlobOwner(Session session, SigningKey key, NetworkInfo network) {
         return new BlobOwner(session, key, session.await(session.client().network()));
     }
 
-    /** The signed wish that a blob be kept for so long from now on. */
-    Bytes keep(BlobId blob, long size, Policy policy, Duration time) {
-        return sign(Wish.spread(blob, size, policy, network.nowMillis() + time.toMillis()));
+    /** The signed wish that a blob be kept until this time. */
+    Bytes keep(BlobId blob, long size, Policy policy, long untilMillis) {
+        return sign(Wish.spread(blob, size, policy, untilMillis));
     }
 
     private Bytes sign(Wish wish) {
@@ -53,7 +53,7 @@ record BlobOwner(Session session, SigningKey key, NetworkInfo network) {
                                 new BlobId(Ids.hash(blob.getId())),
                                 blob.getSize(),
                                 AgreementGroup.policy(blob),
-                                untilMillis + terms.periodMillis())
+                                Math.max(claimedUntil(blob), untilMillis + terms.periodMillis()))
                         .paidBy(agreement.hash());
                 var unused = prolong(sign(wish));
             }
@@ -66,10 +66,15 @@ record BlobOwner(Session session, SigningKey key, NetworkInfo network) {
     }
 
     boolean claims(SpreadBlob blob) {
-        return blob.getClaimsList().stream()
-                .anyMatch(claim ->
-                        Ids.hash(claim.getOwner()).equals(key.identity().address()));
-    }
+        return claimedUntil(blob) > 0; }
+
+/** When this owner's claim ends; 0 without one. */
+long claimedUntil(SpreadBlob blob) {
+ return blob.getClaimsList().stream().filter(claim -> Ids.hash(claim.getOwner()).equals(key.identity().address())).mapToLong(SpreadBlob.Claim::getUntilMillis).max().orElse(0);
+}
+
+/** The form of a blob that this owner claims, or else the first. */
+SpreadBlob preferred(List<SpreadBlob> forms) { return forms.stream().filter(this::claims).findFirst().orElse(forms.get(0)); }
 
     void release(BlobId blob) {
         Bytes signed = StorageCodec.signRelease(key, network.id(), blob, network.nowMillis());

@@ -3,6 +3,7 @@ package computer.autonet.cli.storage;
 import computer.autonet.base.Bytes;
 import computer.autonet.base.Hash;
 import computer.autonet.cli.common.CliException;
+import computer.autonet.cli.common.OutputFile;
 import computer.autonet.cli.common.Program;
 import computer.autonet.cli.common.Session;
 import computer.autonet.client.Readers;
@@ -29,12 +30,12 @@ public final class EncryptedFiles {
                 .orElseThrow(() -> CliException.users(
                         "KEY_MISSING",
                         owner + " has no registered encryption key",
-                        "let its owner run " + Program.called() + " key register --use encryption"));
+                        "let its owner run " + Program.called() + " key register --use encryption --as NAME"));
     }
 
+    /** @param sealed in a private folder, because compressed plain text is written beside it */
     static void seal(Path plain, Path sealed, List<Bytes> readers, Compression compression) throws IOException {
-        // Nobody else on this machine may read it.
-        Path packed = Files.createTempFile("autonet-", ".packed");
+        Path packed = sealed.resolveSibling(sealed.getFileName() + ".packed");
         try {
             Path content = PackedFile.pack(plain, packed, compression) ? packed : plain;
             try (InputStream in = new BufferedInputStream(Files.newInputStream(content));
@@ -68,12 +69,13 @@ public final class EncryptedFiles {
             if (!opened) {
                 throw CliException.users(
                         "NOT_A_READER",
-                        file + " is encrypted, and not to " + reader.identity().brief(),
+                        "the blob is encrypted, and not to " + reader.identity().brief(),
                         "name a reader's key with --open-as");
             }
             PackedFile.unpack(plain, compression);
-            Files.move(plain, file, StandardCopyOption.REPLACE_EXISTING);
-        } finally {
+            OutputFile.makePrivate(plain); Files.move(plain, file, StandardCopyOption.REPLACE_EXISTING);
+        } catch (SealedContent.DamagedException e) {
+ throw CliException.users("FILE_DAMAGED", "the blob cannot be decrypted: " + e.getMessage(), "ask its owner to put it again"); } finally {
             Files.deleteIfExists(plain);
         }
     }

@@ -42,6 +42,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
 import java.util.NoSuchElementException;
+import java.util.Objects;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -83,7 +84,8 @@ public final class FileTransfer {
         while (true) {
             try (Session session = gateway.openPatiently(connector)) {
                 return work.with(session, new FileTransfer(session, output, gateway.timeout(), moved));
-            } catch (CliException | UnreachableException e) {
+            } catch (UncheckedIOException e) { throw Objects.requireNonNull(e.getCause());
+} catch (CliException | UnreachableException e) {
                 HostPort gone = gateway.gateway.address();
                 if (e instanceof CliException no && !no.isUnanswered() || !gateway.gateway.next()) {
                     throw e;
@@ -156,27 +158,33 @@ public final class FileTransfer {
     /** Goes on where a broken transfer ended; the file has its name only when it is whole and right. */
     long get(BlobId id, Path file) throws IOException {
         Path part = OutputFile.resumable(file);
-        long there = Files.exists(part) ? Files.size(part) : 0;
-        if (there > 0) {
-            output.progress("going on after " + mebi(there) + " MiB in " + part);
-        }
-        try (OutputStream out = Files.newOutputStream(part, StandardOpenOption.CREATE, StandardOpenOption.APPEND)) {
-            fetch(id, there, 0, out);
-        } finally {
-            // Of what never came nothing stays behind.
-            if (Files.size(part) == 0 && moved.get() == 0 && !FileIds.of(part).equals(id)) {
-                Files.delete(part);
-            }
-        }
-        if (!FileIds.of(part).equals(id)) {
-            Files.delete(part);
-            throw CliException.ours(
-                    "BLOB_DAMAGED", "what came is not blob " + id, "get it again; nothing of it was kept");
-        }
-        long size = Files.size(part);
-        Files.move(part, file, StandardCopyOption.REPLACE_EXISTING);
-        return size;
-    }
+        boolean resumes = Files.exists(part) && Files.size(part) > 0;
+if (resumes) { output.progress("going on after " + mebi(Files.size(part)) + " MiB in " + part); }
+boolean intact = complete(id, part);
+if (!intact && resumes) {
+ output.progress(part + " was not the start of this blob; fetching all of it");
+ intact = complete(id, part);
+}
+if (!intact) {
+ throw CliException.ours("BLOB_DAMAGED", "what came is not blob " + id, "get it again; nothing of it was kept");
+}
+long size = Files.size(part);
+Files.move(part, file, StandardCopyOption.REPLACE_EXISTING);
+return size;
+}
+
+/** Appends the rest of a blob. Returns false, and deletes the file, if the result has another hash. */
+private boolean complete(BlobId id, Path part) throws IOException {
+ try (OutputStream out = Files.newOutputStream(part, StandardOpenOption.CREATE, StandardOpenOption.APPEND)) {
+  fetch(id, Files.size(part), 0, out);
+ } catch (RuntimeException e) {
+  if (Files.size(part) == 0) { Files.delete(part); }
+  throw e;
+ }
+ boolean intact = FileIds.of(part).equals(id);
+ if (!intact) { Files.delete(part); }
+ return intact;
+}
 
     /** What has come from the node so far. */
     public long movedBytes() {
@@ -211,14 +219,19 @@ public final class FileTransfer {
     /** Some bytes of a blob, which nobody can check without the others. */
     byte[] part(BlobId id, long firstByte, long size) {
         var bytes = new ByteArrayOutputStream();
-        fetch(id, firstByte, size, bytes);
-        if (bytes.size() != size) {
+        fetchExactly(id, firstByte, size, bytes);
+return bytes.toByteArray();
+}
+
+/** No hash covers a range, so its length is the only sign of a truncated source (CLI-08). */
+private void fetchExactly(BlobId id, long firstByte, long size, OutputStream out) {
+long before = moved.get();
+if (size > 0) { fetch(id, firstByte, size, out); }
+if (moved.get() - before != size) {
             throw CliException.users(
                     "BLOB_TOO_SHORT",
-                    "blob " + id + " ends before byte " + (firstByte + size),
-                    "check the id; this is not the file that you expect");
-        }
-        return bytes.toByteArray();
+                    "blob " + id + " ends before byte " + Long.toUnsignedString(firstByte + size),
+                    "check the id, and whether the file was complete when it was stored"); }
     }
 
     /**
@@ -229,17 +242,11 @@ public final class FileTransfer {
     int layer(BlobId id, String name, Path file) throws IOException {
         byte[] header = part(id, TensorFile.LENGTH_BYTES, TensorFile.headerSize(part(id, 0, TensorFile.LENGTH_BYTES)));
         List<TensorFile.Tensor> tensors = TensorFile.read(header).layer(name);
-        Path part = OutputFile.resumable(file);
-        try (OutputStream out = Files.newOutputStream(part)) {
-            out.write(TensorFile.head(tensors));
-            for (TensorFile.Tensor tensor : tensors) {
-                if (tensor.size() > 0) {
-                    fetch(id, tensor.from(), tensor.size(), out);
-                }
-            }
-        }
-        Files.move(part, file, StandardCopyOption.REPLACE_EXISTING);
-        return tensors.size();
+try (OutputStream out = Files.newOutputStream(file)) {
+ out.write(TensorFile.head(tensors));
+ for (TensorFile.Tensor tensor : tensors) { fetchExactly(id, tensor.from(), tensor.size(), out); }
+}
+return tensors.size();
     }
 
     /**

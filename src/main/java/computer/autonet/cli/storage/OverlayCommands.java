@@ -26,6 +26,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
+import picocli.CommandLine.TypeConversionException;
 
 /** {@code autonet overlay}: inspects and simulates peer-to-peer routing. */
 @Command(
@@ -215,7 +216,8 @@ public final class OverlayCommands implements Runnable {
     static final class Percent implements ITypeConverter<Integer> {
         @Override
         public Integer convert(String text) {
-            return Integer.valueOf(text.endsWith("%") ? text.substring(0, text.length() - 1) : text);
+            if (!text.matches("[+-]?[0-9]{1,9}%?")) { throw new TypeConversionException("'" + text + "' is not a whole percentage, such as 10%"); }
+return Integer.valueOf(text.endsWith("%") ? text.substring(0, text.length() - 1) : text);
         }
     }
 

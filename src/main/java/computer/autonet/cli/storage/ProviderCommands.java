@@ -4,10 +4,12 @@ import computer.autonet.base.Amount;
 import computer.autonet.base.HostPort;
 import computer.autonet.base.Identity;
 import computer.autonet.base.ProcessId;
+import computer.autonet.base.TerminalText;
 import computer.autonet.cli.common.CliContext;
 import computer.autonet.cli.common.CliException;
 import computer.autonet.cli.common.GatewayOptions;
 import computer.autonet.cli.common.KeystoreOptions;
+import computer.autonet.cli.common.OutputFile;
 import computer.autonet.cli.common.OutputOptions;
 import computer.autonet.cli.common.Parse;
 import computer.autonet.cli.common.Program;
@@ -28,6 +30,7 @@ import computer.autonet.protocol.overlay.ProviderStake;
 import computer.autonet.v1.GetOverlayRequest;
 import computer.autonet.v1.OverlayNode;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -108,7 +111,7 @@ public final class ProviderCommands implements Runnable {
                             names = "--keep",
                             paramLabel = "TIME",
                             defaultValue = "90d",
-                            description = "For how long, in hours, days or years (default: ${DEFAULT-VALUE}).")
+                            description = "For how long, such as 12h, 30d or 2y (default: ${DEFAULT-VALUE}).")
                     String keep,
             @Option(
                             names = "--address",
@@ -141,15 +144,15 @@ public final class ProviderCommands implements Runnable {
             Amount locked = stake == null
                     ? session.await(session.client().law()).amount(Parameter.PROVIDER_STAKE)
                     : Parse.amount(stake);
-            Files.writeString(
-                    out, """
-                    # Start it with: %s provider run --as %s --gateway HOST:PORT
+            String settings = """
+                    # Start it with: %s provider run --config %s --as %s --gateway HOST:PORT
                     autonet {
                       data-dir = "provider-data"
                       gateway { host = "%s", port = %d }
                       overlay { capacity = "%s", least-pay = "%s" }
                     }
-                    """.formatted(Program.called(), signer.name(), at.host(), at.port(), capacity, least));
+                    """.formatted(Program.called(), TerminalText.escape(Program.word(out.toString())), signer.name(), at.host(), at.port(), capacity, least);
+OutputFile.writeBytes(out, settings.getBytes(StandardCharsets.UTF_8));
             try {
                 var unused = session.submit(key, ProviderStake.lock(network.id(), locked, until));
             } catch (RuntimeException e) {
@@ -231,7 +234,7 @@ public final class ProviderCommands implements Runnable {
                     @Nullable
                     String owner) {
         try (Session session = gateway.open(equipment.connector())) {
-            Identity keeper = owner == null ? node(session) : new Identity(keystore.owner(equipment.keyFiles(), owner));
+            Identity keeper = owner == null ? node(session) : new Identity(keystore.owner(equipment, gateway, owner));
             AccountState account =
                     session.await(session.client().account(keeper.address())).state();
             var network = session.await(session.client().network());

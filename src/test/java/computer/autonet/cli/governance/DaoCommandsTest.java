@@ -456,13 +456,13 @@ class DaoCommandsTest extends AtAShell {
              {"member": "ben", "weight": 30, "ranking": [0]},
              {"member": "cem", "weight": 10}]
             """);
-        assertThat(ok("charter", "simulate", file.toString(), "--votes", votes.toString())
+        assertThat(ok("charter", "simulate", "stakers", "--votes", votes.toString())
                         .out())
                 .containsPattern("decision +alternative 1")
                 .containsPattern("for +60%")
                 .containsPattern("fewest who decide if the others stay away +1 of 3, with 60%")
                 .containsPattern("fewest who stop what all others want +1 of 3, with 60%")
-                .containsPattern("members who can decide alone +1");
+                .containsPattern("members who can decide alone +2");
         // Where members approve, more want that nothing changes than want the first.
         Files.writeString(votes, """
             [{"member": "ann", "weight": 40, "ranking": [1]}, {"member": "ben", "weight": 30, "ranking": [0]},

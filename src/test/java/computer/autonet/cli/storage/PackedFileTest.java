@@ -10,6 +10,8 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -64,4 +66,14 @@ class PackedFileTest {
         PackedFile.unpack(packed, ZSTD);
         assertThat(packed).hasBinaryContent(random);
     }
+
+@Test
+void cli08AnUncompressedPartMustHaveItsExactLength() throws IOException {
+ Path file = packed(100, new byte[100]);
+ byte[] whole = Files.readAllBytes(file);
+ for (int length : List.of(whole.length - 1, whole.length + 1)) {
+  Files.write(file, Arrays.copyOf(whole, length));
+  assertThatThrownBy(() -> PackedFile.unpack(file, ZSTD)).hasMessageStartingWith("FILE_DAMAGED");
+ }
+}
 }
