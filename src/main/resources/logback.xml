@@ -3,6 +3,7 @@
   log file (app.LogFile). AUTONET_LOG=WARN (or INFO, DEBUG) brings everything of that level to the terminal, too.
 -->
 <configuration>
+  <conversionRule conversionWord="msg" class="computer.autonet.app.log.EscapedMessage"/>
   <appender name="ours" class="ch.qos.logback.core.ConsoleAppender">
     <target>System.err</target>
     <filter class="ch.qos.logback.classic.filter.ThresholdFilter">

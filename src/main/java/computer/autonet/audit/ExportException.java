@@ -1,5 +1,6 @@
 package computer.autonet.audit;
 
+import computer.autonet.port.file.IoFailure;
 import java.io.IOException;
 import java.nio.file.Path;
 
@@ -17,7 +18,8 @@ public final class ExportException extends RuntimeException {
 
     static ExportException unwritable(Path place, IOException cause) {
         return new ExportException(
-                place + " cannot be written: " + cause.getMessage() + "; make room there, or name another place",
+                place + " cannot be written: " + IoFailure.reason(cause) + "; "
+                        + IoFailure.of(cause, place).remedy(),
                 cause);
     }
 }

@@ -89,13 +89,16 @@ public final class SealedContent {
         if (readers < 1 || readers > MOST_READERS) {
             throw new DamagedException("it is sealed for " + Integer.toUnsignedString(readers) + " readers");
         }
-        return header(sealed, SaltShares.size(readers)); }
+        return header(sealed, SaltShares.size(readers));
+    }
 
-private static byte[] header(InputStream sealed, int size) throws IOException {
- byte[] bytes = sealed.readNBytes(size);
- if (bytes.length < size) { throw new DamagedException("it ends within its header"); }
- return bytes;
-}
+    private static byte[] header(InputStream sealed, int size) throws IOException {
+        byte[] bytes = sealed.readNBytes(size);
+        if (bytes.length < size) {
+            throw new DamagedException("it ends within its header");
+        }
+        return bytes;
+    }
 
     /**
      * Writes the content, if somebody has the salt that opens it.
@@ -112,9 +115,10 @@ private static byte[] header(InputStream sealed, int size) throws IOException {
         }
         byte[] next = sealed.readNBytes(PART + Sealing.OVERHEAD);
         if (next.length == 0) {
-// Even empty content has one part.
-throw new DamagedException("it ends after its header"); }
-for (long number = 0; next.length > 0; number++) {
+            // Even empty content has one part.
+            throw new DamagedException("it ends after its header");
+        }
+        for (long number = 0; next.length > 0; number++) {
             byte[] now = next;
             next = sealed.readNBytes(PART + Sealing.OVERHEAD);
             if (!(Sealing.open(salt.get().part(number, next.length == 0), now)
@@ -126,10 +130,12 @@ for (long number = 0; next.length > 0; number++) {
         return true;
     }
 
-/** The encrypted content is truncated or was changed; the streams themselves work. */
-public static final class DamagedException extends IOException {
- private static final long serialVersionUID = 1;
+    /** The encrypted content is truncated or was changed; the streams themselves work. */
+    public static final class DamagedException extends IOException {
+        private static final long serialVersionUID = 1;
 
- private DamagedException(String cause) { super(cause); }
-}
+        private DamagedException(String cause) {
+            super(cause);
+        }
+    }
 }

@@ -128,7 +128,10 @@ public final class Problems {
     }
 
     private static Problem problem(TrainingException training) {
-        String detail = String.valueOf(training.getMessage());
+        // Its message also has a code and the remedy, which the problem states itself.
+        String detail = String.valueOf(training.getMessage())
+                .replace(training.reason() + ": ", "")
+                .replace("; " + training.remedy(), "");
         return switch (training.reason()) {
             case TRAINER_BUSY -> Problem.of(Code.FULL, detail, training.remedy());
             case EXAMPLES_MISMATCH, EXAMPLES_MALFORMED -> Problem.of(Code.INVALID_ARGUMENT, detail, training.remedy());

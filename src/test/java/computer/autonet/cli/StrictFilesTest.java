@@ -34,7 +34,7 @@ class StrictFilesTest {
                         .charter(
                                 name -> new Identity(Hash.digest(name)),
                                 (kind, id) -> new ProcessId(kind, Hash.digest(id)));
-            
+
             default -> CommandJson.command(Kind.SOLVER, "Declare", text);
         }
     }

@@ -5,6 +5,7 @@ import static computer.autonet.port.BlobException.Reason.FAILED;
 import computer.autonet.base.BlobId;
 import computer.autonet.base.Causes;
 import computer.autonet.port.BlobException;
+import computer.autonet.port.file.IoFailure;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.concurrent.Callable;
@@ -55,7 +56,7 @@ final class BlobUpload implements Flow.Subscriber<byte[]> {
 
     @Override
     public void onError(Throwable cause) {
-        fail(new BlobException(FAILED, "the sender stopped early (" + cause + "); send it again", cause));
+        fail(new BlobException(FAILED, "the sender stopped early (" + IoFailure.reason(cause) + ")", cause));
     }
 
     @Override

@@ -36,8 +36,7 @@ final class BlobWriter implements AutoCloseable {
         written += chunk.remaining();
         // BLOB-04.
         if (written > maxBytes) {
-            throw new BlobException(
-                    TOO_LARGE, "a blob has at most " + maxBytes + " bytes here; split it, or raise the store's limit");
+            throw new BlobException(TOO_LARGE, "a blob has at most " + maxBytes + " bytes here");
         }
         sha.update(chunk.duplicate());
         while (chunk.hasRemaining()) {

@@ -94,8 +94,7 @@ final class CheckedParts extends InputStream {
             byte[] read = file.readNBytes(PART);
             if (!Hash.digest(read).equals(parts.get(next))) {
                 removal.run();
-                throw new BlobException(
-                        DAMAGED, "a copy of blob " + id + " changed on disk and was deleted; get it again");
+                throw new BlobException(DAMAGED, "a copy of blob " + id + " changed on disk and was deleted");
             }
             next++;
             at -= part.length;

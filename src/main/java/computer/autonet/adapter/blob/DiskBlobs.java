@@ -8,6 +8,7 @@ import static computer.autonet.port.BlobException.Reason.TOO_LARGE;
 import computer.autonet.base.BlobId;
 import computer.autonet.port.BlobException;
 import computer.autonet.port.Blobs;
+import computer.autonet.port.file.IoFailure;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -121,8 +122,7 @@ public final class DiskBlobs implements Blobs, AutoCloseable {
                 long size = Files.size(file);
                 if (size > limit) {
                     throw new BlobException(
-                            TOO_LARGE,
-                            "blob " + id + " has " + size + " bytes, at most " + limit + " fit here; stream it");
+                            TOO_LARGE, "blob " + id + " has " + size + " bytes, at most " + limit + " fit here");
                 }
                 return stream.readAllBytes();
             } catch (NoSuchFileException e) {
@@ -132,7 +132,7 @@ public final class DiskBlobs implements Blobs, AutoCloseable {
     }
 
     private static BlobException absent(BlobId id) {
-        return new BlobException(ABSENT, "no blob " + id + " here; ask another node or store it again");
+        return new BlobException(ABSENT, "no blob " + id + " here");
     }
 
     @Override
@@ -195,12 +195,11 @@ public final class DiskBlobs implements Blobs, AutoCloseable {
                     answer.completeExceptionally(e);
                 } catch (Exception e) {
                     answer.completeExceptionally(new BlobException(
-                            FAILED, "the disk or the sender failed (" + e + "); look at the disk, then try again", e));
+                            FAILED, "the disk or the sender failed (" + IoFailure.reason(e) + ")", e));
                 }
             });
         } catch (RejectedExecutionException e) {
-            answer.completeExceptionally(
-                    new BlobException(BUSY, "the disk is busy or the store is closed; try again in a second", e));
+            answer.completeExceptionally(new BlobException(BUSY, "the disk is busy or the store is closed", e));
         }
         return answer;
     }

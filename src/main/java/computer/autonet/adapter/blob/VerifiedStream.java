@@ -40,9 +40,7 @@ final class VerifiedStream extends FilterInputStream {
         } else if (read < 0 && !ended) {
             if (!id.equals(new BlobId(Hash.of(sha.digest())))) {
                 files.quarantine(id);
-                throw new BlobException(
-                        DAMAGED,
-                        "the bytes of blob " + id + " changed on disk and were set aside; fetch it from another node");
+                throw new BlobException(DAMAGED, "the bytes of blob " + id + " changed on disk and were set aside");
             }
             ended = true;
         }

@@ -24,7 +24,7 @@ public final class WholeFile {
 
     private WholeFile() {}
 
-    /** When this returns, a crash leaves the new content. */
+    /** When this returns, a crash leaves the new content. An existing file keeps its mode. */
     public static void replace(Path file, ByteBuffer... content) throws IOException {
         replace(file, new FileAttribute<?>[0], content);
     }
@@ -42,6 +42,9 @@ public final class WholeFile {
         try {
             try (FileChannel out = FileChannel.open(
                     draft, Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE), attributes)) {
+                if (attributes.length == 0 && hasModes(absolute) && Files.exists(absolute)) {
+                    Files.setPosixFilePermissions(draft, Files.getPosixFilePermissions(absolute));
+                }
                 for (ByteBuffer part : content) {
                     while (part.hasRemaining()) {
                         out.write(part);
@@ -77,10 +80,14 @@ public final class WholeFile {
 
     /** For files that only their owner reads, where the file system knows owners. */
     public static FileAttribute<?>[] ownerOnly(Path file) {
-        return file.getFileSystem().supportedFileAttributeViews().contains("posix")
+        return hasModes(file)
                 ? new FileAttribute<?>[] {
                     PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"))
                 }
                 : new FileAttribute<?>[0];
+    }
+
+    private static boolean hasModes(Path file) {
+        return file.getFileSystem().supportedFileAttributeViews().contains("posix");
     }
 }

@@ -17,32 +17,38 @@ import org.bouncycastle.openssl.jcajce.JcaPEMKeyConverter;
 
 /** Reads certificates and keys from PEM files of bounded size. */
 final class PemFiles {
- private static final int MAX_BYTES = 4 << 20;
+    private static final int MAX_BYTES = 4 << 20;
 
- private PemFiles() {}
+    private PemFiles() {}
 
- static byte[] read(Path file) throws IOException { return BoundedInput.read(file, MAX_BYTES, "a PEM file"); }
+    static byte[] read(Path file) throws IOException {
+        return BoundedInput.read(file, MAX_BYTES, "a PEM file");
+    }
 
- static Certificate[] certificates(Path file) throws IOException {
-  byte[] content = read(file);
-  try {
-   return CertificateFactory.getInstance("X.509").generateCertificates(new ByteArrayInputStream(content)).toArray(Certificate[]::new);
-  } catch (GeneralSecurityException e) {
-   throw new IOException(file + " has no intact certificate", e);
-  }
- }
+    static Certificate[] certificates(Path file) throws IOException {
+        byte[] content = read(file);
+        try {
+            return CertificateFactory.getInstance("X.509")
+                    .generateCertificates(new ByteArrayInputStream(content))
+                    .toArray(Certificate[]::new);
+        } catch (GeneralSecurityException e) {
+            throw new IOException(file + " has no intact certificate", e);
+        }
+    }
 
- static PrivateKey privateKey(Path file) throws IOException {
-  String text = new String(read(file), StandardCharsets.US_ASCII);
-  try (var pem = new PEMParser(new StringReader(text))) {
-   // openssl writes the parameters of an EC key before the key.
-   for (Object next = pem.readObject(); next != null; next = pem.readObject()) {
-    Object key = next instanceof PEMKeyPair pair ? pair.getPrivateKeyInfo() : next;
-    if (key instanceof PrivateKeyInfo secret) { return new JcaPEMKeyConverter().getPrivateKey(secret); }
-   }
-  } catch (IOException | IllegalStateException e) {
-   throw new IOException(file + " has a damaged or truncated key", e);
-  }
-  throw new IOException(file + " has no private key without a password");
- }
+    static PrivateKey privateKey(Path file) throws IOException {
+        String text = new String(read(file), StandardCharsets.US_ASCII);
+        try (var pem = new PEMParser(new StringReader(text))) {
+            // openssl writes the parameters of an EC key before the key.
+            for (Object next = pem.readObject(); next != null; next = pem.readObject()) {
+                Object key = next instanceof PEMKeyPair pair ? pair.getPrivateKeyInfo() : next;
+                if (key instanceof PrivateKeyInfo secret) {
+                    return new JcaPEMKeyConverter().getPrivateKey(secret);
+                }
+            }
+        } catch (IOException | IllegalStateException e) {
+            throw new IOException(file + " has a damaged or truncated key", e);
+        }
+        throw new IOException(file + " has no private key without a password");
+    }
 }

@@ -37,7 +37,7 @@ import org.jspecify.annotations.Nullable;
 public final class Pkcs12Keys implements KeyFiles.Store {
     private static final String TYPE = "PKCS12";
 
-private static final int MAX_BYTES = 16 << 20;
+    private static final int MAX_BYTES = 16 << 20;
 
     /** PKCS#12 libraries disagree about capitals in names. */
     private static final Pattern NAME = Pattern.compile("[a-z0-9][a-z0-9._-]{0,63}");
@@ -211,9 +211,11 @@ private static final int MAX_BYTES = 16 << 20;
                 name, KeyForms.privateKey(key), password, new Certificate[] {KeyForms.certificate(name, key)});
     }
 
-    private byte[] content() throws IOException { return BoundedInput.read(file, MAX_BYTES, "a keystore"); }
+    private byte[] content() throws IOException {
+        return BoundedInput.read(file, MAX_BYTES, "a keystore");
+    }
 
-private SealedKeys read() throws IOException, GeneralSecurityException {
+    private SealedKeys read() throws IOException, GeneralSecurityException {
         byte[] content = content();
         Optional<SealedKeys> usual = SealedKeys.of(content, password);
         if (usual.isPresent()) {
@@ -282,11 +284,15 @@ private SealedKeys read() throws IOException, GeneralSecurityException {
                     Reason.FILE_MISSING, "there is no keystore at " + file, "create one or correct the path", cause);
         }
         IoFailure failure = IoFailure.of(cause, file);
-return new KeysException(Reason.FILE_INACCESSIBLE, "the keystore " + failure.cause(), failure.remedy(), cause); }
+        return new KeysException(Reason.FILE_INACCESSIBLE, "the keystore " + failure.cause(), failure.remedy(), cause);
+    }
 
     private KeysException damaged(Exception cause) {
-Optional<FileFormat> other = FileFormat.of(file).filter(format -> format != FileFormat.PKCS12);
-if (other.isPresent()) { return new KeysException(Reason.FILE_DAMAGED, file + " is " + other.get().description(), "name a PKCS#12 keystore", cause); }
+        Optional<FileFormat> other = FileFormat.of(file).filter(format -> format != FileFormat.PKCS12);
+        if (other.isPresent()) {
+            return new KeysException(
+                    Reason.FILE_DAMAGED, file + " is " + other.get().description(), "name a PKCS#12 keystore", cause);
+        }
         return new KeysException(
                 Reason.FILE_DAMAGED, file + " is no intact PKCS#12 keystore", "restore it from a backup", cause);
     }

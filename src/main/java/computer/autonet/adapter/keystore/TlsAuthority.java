@@ -93,11 +93,14 @@ public final class TlsAuthority {
     /** Reads what {@link #create} wrote, also where {@code ca.crt} has further authorities by now. */
     public static TlsAuthority open(Path folder) throws IOException {
         if (PemFiles.privateKey(folder.resolve(KEY)) instanceof RSAPrivateKey key) {
- for (Certificate each : PemFiles.certificates(folder.resolve(CERTIFICATE))) {
-  if (each.getPublicKey() instanceof RSAPublicKey known && known.getModulus().equals(key.getModulus())) { return new TlsAuthority(folder, (X509Certificate) each, key); }
- }
-}
-throw new IOException(folder + " (" + CERTIFICATE + " has no certificate of " + KEY + ")");
+            for (Certificate each : PemFiles.certificates(folder.resolve(CERTIFICATE))) {
+                if (each.getPublicKey() instanceof RSAPublicKey known
+                        && known.getModulus().equals(key.getModulus())) {
+                    return new TlsAuthority(folder, (X509Certificate) each, key);
+                }
+            }
+        }
+        throw new IOException(folder + " (" + CERTIFICATE + " has no certificate of " + KEY + ")");
     }
 
     /**
@@ -124,8 +127,7 @@ throw new IOException(folder + " (" + CERTIFICATE + " has no certificate of " + 
             Files.createDirectories(out);
             write(out.resolve("tls.key"), "PRIVATE KEY", pair.getPrivate().getEncoded(), true);
             write(out.resolve("tls.crt"), "CERTIFICATE", issued.getEncoded(), false);
-            WholeFile.replace(
-                    out.resolve(CERTIFICATE), ByteBuffer.wrap(PemFiles.read(folder.resolve(CERTIFICATE))));
+            WholeFile.replace(out.resolve(CERTIFICATE), ByteBuffer.wrap(PemFiles.read(folder.resolve(CERTIFICATE))));
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("an authority signs a certificate", e);
         }

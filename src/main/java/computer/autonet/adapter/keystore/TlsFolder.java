@@ -62,10 +62,10 @@ public final class TlsFolder implements Supplier<SSLContext> {
     /** When the first of the certificates ends that are shown from such a folder, as it stands now. */
     public static Instant end(Path folder) throws IOException {
         return Stream.of(PemFiles.certificates(folder.resolve("tls.crt")))
-                    .map(certificate ->
-                            ((X509Certificate) certificate).getNotAfter().toInstant())
-                    .min(Comparator.naturalOrder())
-                    .orElseThrow(() -> new IOException(folder + " has no certificate"));
+                .map(certificate ->
+                        ((X509Certificate) certificate).getNotAfter().toInstant())
+                .min(Comparator.naturalOrder())
+                .orElseThrow(() -> new IOException(folder + " has no certificate"));
     }
 
     /** For the next connection. */
@@ -132,6 +132,4 @@ public final class TlsFolder implements Supplier<SSLContext> {
         store.load(null, null);
         return store;
     }
-
-    
 }

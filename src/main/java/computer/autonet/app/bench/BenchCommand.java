@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import computer.autonet.app.settings.UserError;
 import computer.autonet.cli.common.OutputOptions;
+import computer.autonet.cli.common.TimeConverters;
 import computer.autonet.protocol.law.Unit;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -82,10 +83,11 @@ public final class BenchCommand implements Callable<Integer> {
 
     @Option(
             names = "--seconds",
+            converter = TimeConverters.Seconds.class,
             paramLabel = "N",
             defaultValue = "10",
             description = "How long each is measured, 1 to 120, after a warm-up (default: ${DEFAULT-VALUE}).")
-    private int seconds = 10;
+    private long seconds = 10;
 
     @Option(
             names = "--phase",
@@ -113,7 +115,7 @@ public final class BenchCommand implements Callable<Integer> {
             System.err.println("measuring " + measurement.name());
             Path scratch = Files.createTempDirectory("autonet-bench");
             try {
-                SortedMap<String, Object> figures = measurement.measure(scratch, seconds);
+                SortedMap<String, Object> figures = measurement.measure(scratch, (int) seconds);
                 results.put(measurement.name(), figures);
                 if (!output.json()) {
                     figures.forEach((name, figure) -> System.out.println(

@@ -8,6 +8,7 @@ import computer.autonet.app.settings.UserError;
 import computer.autonet.cli.common.CliException;
 import computer.autonet.cli.common.OutputOptions;
 import computer.autonet.cli.common.Password;
+import computer.autonet.cli.common.TimeConverters;
 import computer.autonet.port.ChainException;
 import computer.autonet.port.ChainException.Reason;
 import computer.autonet.port.keys.KeysException;
@@ -111,6 +112,7 @@ public final class ChainDeployCommand implements Callable<Integer> {
     @Option(
             names = "--poll-millis",
             paramLabel = "MILLIS",
+            converter = TimeConverters.Millis.class,
             defaultValue = "4000",
             description = "How often the chain is asked (default: ${DEFAULT-VALUE}).")
     long pollMillis = 4000;

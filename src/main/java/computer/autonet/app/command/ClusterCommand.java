@@ -9,6 +9,7 @@ import computer.autonet.base.Kind;
 import computer.autonet.cli.common.CliException;
 import computer.autonet.cli.common.OutputOptions;
 import computer.autonet.cli.common.Report;
+import computer.autonet.cli.common.TimeConverters;
 import computer.autonet.client.Failures;
 import computer.autonet.client.RemoteOperator;
 import computer.autonet.v1.ClusterMember;
@@ -252,6 +253,7 @@ public final class ClusterCommand implements Runnable {
             @Option(
                             names = "--timeout",
                             paramLabel = "SECONDS",
+                            converter = TimeConverters.Seconds.class,
                             defaultValue = "120",
                             description = "How long to wait at most (default: ${DEFAULT-VALUE}).")
                     long timeoutSeconds)

@@ -2,6 +2,7 @@ package computer.autonet.app.command;
 
 import computer.autonet.app.settings.UserError;
 import computer.autonet.base.Hash;
+import computer.autonet.port.file.IoFailure;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -46,8 +47,7 @@ record KnownCertificate(Path folder) {
             Files.writeString(next, certificate + "\n");
             Files.move(next, file(), StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
         } catch (IOException e) {
-            throw new UserError(
-                    "DIR_NOT_WRITABLE", folder + " cannot be written (" + e + ")", "name another --work-dir");
+            throw new UserError("DIR_NOT_WRITABLE", IoFailure.of(e, folder) + ", or name another --work-dir", e);
         }
     }
 }

@@ -18,6 +18,7 @@ import computer.autonet.codec.GenesisCodec;
 import computer.autonet.codec.KnownVersions;
 import computer.autonet.codec.LawCodec;
 import computer.autonet.codec.UnknownVersionException;
+import computer.autonet.port.file.IoFailure;
 import computer.autonet.protocol.genesis.Genesis;
 import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.law.Parameter;
@@ -206,7 +207,7 @@ public final class NetworkCommand {
         } catch (IOException e) {
             throw new UserError(
                     "AUTHORITY_MISSING",
-                    "no authority is in " + e.getMessage(),
+                    "no authority can be read: " + IoFailure.of(e).cause(),
                     "name the folder that " + Program.called() + " network create wrote, where the authority's key is",
                     e);
         }
@@ -250,6 +251,8 @@ public final class NetworkCommand {
                 new TreeMap<>(LawCodec.toText(KnownVersions.latest().with(Parameter.BEACON_TIME, BEACON_MILLIS)));
         text.putAll(parameters);
         try {
+            parameters.forEach((label, value) ->
+                    Parameter.ofLabel(label).ifPresent(known -> known.unit().parseUnambiguous(value)));
             return LawCodec.fromText(text);
         } catch (UnknownVersionException e) {
             throw new UserError("VERSION_UNKNOWN", "--law: " + e.found(), e.remedy(), e);

@@ -22,8 +22,11 @@ import computer.autonet.codec.CodecException;
 import computer.autonet.codec.EarlierReleaseException;
 import computer.autonet.codec.GenesisCodec;
 import computer.autonet.codec.UnknownVersionException;
+import computer.autonet.port.file.IoFailure;
+import computer.autonet.port.file.UnusableFileException;
 import computer.autonet.protocol.genesis.Genesis;
 import java.io.IOException;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
@@ -176,14 +179,16 @@ public final class NodeCommand implements Callable<Integer> {
                             + " network create --out DIR");
         }
         try {
-            return GenesisCodec.fromJson(TextFile.read(Path.of(file)));
-        } catch (TextFile.NoTextException e) {
+            return GenesisCodec.fromJson(TextFile.readJson(Path.of(file), TextFile.MAX_BYTES, "a genesis"));
+        } catch (UnusableFileException e) {
             throw new UserError("GENESIS_INVALID", e.found(), e.remedy(), e);
         } catch (IOException e) {
             throw new UserError(
                     "GENESIS_MISSING",
-                    file + " cannot be read",
-                    "make it with " + Program.called() + " network create --out DIR",
+                    IoFailure.of(e, Path.of(file)).cause(),
+                    e instanceof NoSuchFileException
+                            ? "make it with " + Program.called() + " network create --out DIR"
+                            : IoFailure.of(e).remedy(),
                     e);
         } catch (EarlierReleaseException e) {
             throw new EarlierReleaseException(file);

@@ -110,8 +110,7 @@ public final class AccountCommands implements Runnable {
                             description = "A name in the keystore, an address, or project:HEX.")
                     @Nullable
                     String owner) {
-        Hash hash =
-                keystore.owner(equipment, gateway, owner == null ? keystore.onlyName(equipment.keyFiles()) : owner);
+        Hash hash = keystore.owner(equipment, gateway, owner == null ? keystore.onlyName(equipment.keyFiles()) : owner);
         try (Session session = gateway.open(equipment.connector())) {
             AccountState account = session.await(session.client().account(hash)).state();
             Report report = new Report()

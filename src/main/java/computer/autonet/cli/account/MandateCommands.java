@@ -97,7 +97,8 @@ public final class MandateCommands implements Runnable {
                     @Nullable
                     String only,
             @Option(
-                            names = "--days", converter = TimeConverters.Days.class,
+                            names = "--days",
+                            converter = TimeConverters.Days.class,
                             defaultValue = "30",
                             paramLabel = "N",
                             description = "How long it is valid from now (default: ${DEFAULT-VALUE}).")

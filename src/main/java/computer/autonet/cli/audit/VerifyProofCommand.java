@@ -36,7 +36,7 @@ import picocli.CommandLine.Parameters;
 public final class VerifyProofCommand implements Callable<Integer> {
     private static final int MAX_PROOF_BYTES = 16 << 20;
 
-@Mixin
+    @Mixin
     OutputOptions output = new OutputOptions();
 
     @Option(
@@ -64,7 +64,9 @@ public final class VerifyProofCommand implements Callable<Integer> {
             output.print(report(proof, shown));
             return 0;
         } catch (CodecException e) {
-            return fails(FileFormat.of(file).map(format -> file + " is " + format.description()).orElse(String.valueOf(e.getMessage())));
+            return fails(FileFormat.of(file)
+                    .map(format -> file + " is " + format.description())
+                    .orElse(String.valueOf(e.getMessage())));
         } catch (IOException e) {
             throw CliException.io("PROOF_UNREADABLE", file, e);
         }

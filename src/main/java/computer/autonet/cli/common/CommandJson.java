@@ -16,6 +16,7 @@ import computer.autonet.codec.Json;
 import computer.autonet.codec.KindCodec;
 import computer.autonet.codec.StrictJson;
 import computer.autonet.codec.Vocabulary;
+import computer.autonet.port.file.IoFailure;
 import computer.autonet.protocol.process.Command;
 import computer.autonet.v1.AnyCommand;
 import java.util.Base64;
@@ -47,7 +48,10 @@ public final class CommandJson {
             throw CliException.users(
                     "ACT_INVALID",
                     "'" + text + "' is no " + action + ": "
-                            + String.valueOf(e.getMessage()).lines().findFirst().orElse(""),
+                            + IoFailure.withoutJavaNames(String.valueOf(e.getMessage()))
+                                    .lines()
+                                    .findFirst()
+                                    .orElse(""),
                     "write the JSON of the message that autonet/v1/" + kind + ".proto gives it");
         }
         throw unknown(kind, action, commands);

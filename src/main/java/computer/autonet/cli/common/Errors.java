@@ -88,9 +88,13 @@ public final class Errors implements IExecutionExceptionHandler, IParameterExcep
     private static Optional<CliException> explainIo(Throwable cause) {
         if (cause instanceof UnreachableException) {
             String what = IoFailure.withoutJavaNames(String.valueOf(cause.getMessage()));
-// A node that answered has given the remedy that fits.
-boolean advised = cause.getCause() != null && Failures.said(cause.getCause()).isPresent();
-return Optional.of(advised ? CliException.worded(CliException.OURS, "UNAVAILABLE: " + what) : CliException.ours("UNAVAILABLE", what, "try again, or ask another node with --gateway"));
+            // A node that answered has given the remedy that fits.
+            boolean advised =
+                    cause.getCause() != null && Failures.said(cause.getCause()).isPresent();
+            return Optional.of(
+                    advised
+                            ? CliException.worded(CliException.OURS, "UNAVAILABLE: " + what)
+                            : CliException.ours("UNAVAILABLE", what, "try again, or ask another node with --gateway"));
         }
         if (cause instanceof InvalidPathException path) {
             return Optional.of(

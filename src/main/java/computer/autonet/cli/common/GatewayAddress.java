@@ -18,8 +18,7 @@ import picocli.CommandLine.Option;
 /** The gateway to connect to. From a comma-separated list, the first reachable one is used. */
 @Topic("Gateway")
 public final class GatewayAddress {
-private static final int MAX_PEM_BYTES = 4 << 20;
-
+    private static final int MAX_PEM_BYTES = 4 << 20;
 
     @Option(
             names = "--gateway",
@@ -80,18 +79,25 @@ private static final int MAX_PEM_BYTES = 4 << 20;
         SSLContext trusting;
         try {
             BoundedInput.requireSize(Path.of(authority), MAX_PEM_BYTES, "a PEM file");
-trusting = Trust.in(Path.of(authority));
+            trusting = Trust.in(Path.of(authority));
         } catch (IOException e) {
             throw CliException.users(
-                    "CA_UNREADABLE", "--ca " + authority + ": " + IoFailure.reason(e), "name a PEM file with certificates");
+                    "CA_UNREADABLE",
+                    "--ca " + authority + ": " + IoFailure.reason(e),
+                    "name a PEM file with certificates");
         }
         try {
-            if (own.isPresent()) { for (String name : List.of("tls.key", "tls.crt")) { BoundedInput.requireSize(own.get().resolve(name), MAX_PEM_BYTES, "a PEM file"); } }
-return Optional.of(own.isPresent() ? Trust.in(Path.of(authority), own) : trusting);
+            if (own.isPresent()) {
+                for (String name : List.of("tls.key", "tls.crt")) {
+                    BoundedInput.requireSize(own.get().resolve(name), MAX_PEM_BYTES, "a PEM file");
+                }
+            }
+            return Optional.of(own.isPresent() ? Trust.in(Path.of(authority), own) : trusting);
         } catch (IOException e) {
             throw CliException.users(
                     "CERTIFICATE_UNREADABLE",
-                    "--client-certificate " + certificate + ": " + IoFailure.of(e).cause(),
+                    "--client-certificate " + certificate + ": "
+                            + IoFailure.of(e).cause(),
                     "name a folder with tls.crt and its tls.key (PKCS #8 without a password)");
         }
     }

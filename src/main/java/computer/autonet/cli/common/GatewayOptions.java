@@ -43,15 +43,23 @@ public final class GatewayOptions {
         return connector.connect(gateway, Duration.ofSeconds(timeoutSeconds));
     }
 
-/** The program with this id. Only a short id needs a connection, to look it up (CLI-12). */
-public ProcessId program(Connector connector, String text) {
- if (!Session.isShortProgram(text)) { return Parse.program(text); }
- try (Session session = open(connector)) { return session.program(text); }
-}
+    /** The program with this id. Only a short id needs a connection, to look it up (CLI-12). */
+    public ProcessId program(Connector connector, String text) {
+        if (!Session.isShortProgram(text)) {
+            return Parse.program(text);
+        }
+        try (Session session = open(connector)) {
+            return session.program(text);
+        }
+    }
 
-/** Completes an owner that is a short process id, such as {@code project:1234abcd}; any other stays as it is. */
-String completeOwner(Connector connector, String text) {
- if (!text.contains(":") || !Session.isShort(text)) { return text; }
- try (Session session = open(connector)) { return session.process(text).toString(); }
-}
+    /** Completes an owner that is a short process id, such as {@code project:1234abcd}; any other stays as it is. */
+    String completeOwner(Connector connector, String text) {
+        if (!text.contains(":") || !Session.isShort(text)) {
+            return text;
+        }
+        try (Session session = open(connector)) {
+            return session.process(text).toString();
+        }
+    }
 }

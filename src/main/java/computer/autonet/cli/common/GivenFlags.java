@@ -23,9 +23,11 @@ public final class GivenFlags {
     }
 
     /** Whether the user typed this flag. */
-public boolean has(String flag) { return parsed.hasMatchedOption(flag); }
+    public boolean has(String flag) {
+        return parsed.hasMatchedOption(flag);
+    }
 
-/** Refuses the dependent flags unless {@code needed} is given too. Spelling out a default value is harmless. */
+    /** Refuses the dependent flags unless {@code needed} is given too. Spelling out a default value is harmless. */
     public GivenFlags onlyWith(String needed, String... dependent) {
         for (String flag : dependent) {
             OptionSpec given = parsed.matchedOption(flag);

@@ -94,20 +94,27 @@ public final class KeystoreOptions {
         if (text.contains(":")) {
             return Parse.process(text).hash();
         }
-        if (Session.isShort(text) && ProgramState.id(text).isEmpty() && !open(files).names().contains(text)) {
- // Anyone can make a key whose address starts with eight given digits.
- throw CliException.users("NAME_UNKNOWN", "'" + text + "' is neither a name in " + keystore + " nor a whole address", "write all 64 digits, as --json prints them");
-}
-return HEX.matcher(text).matches()
+        if (Session.isShort(text)
+                && ProgramState.id(text).isEmpty()
+                && !open(files).names().contains(text)) {
+            // Anyone can make a key whose address starts with eight given digits.
+            throw CliException.users(
+                    "NAME_UNKNOWN",
+                    "'" + text + "' is neither a name in " + keystore + " nor a whole address",
+                    "write all 64 digits, as --json prints them");
+        }
+        return HEX.matcher(text).matches()
                 ? Hash.ofHex(text)
                 : ProgramState.id(text)
                         .orElseGet(() -> signer(files, text).identity().address());
     }
 
     /** An owner that may also be a short process id, which the gateway completes. */
-public Hash owner(CliContext context, GatewayOptions gateway, String text) { return owner(context.keyFiles(), gateway.completeOwner(context.connector(), text)); }
+    public Hash owner(CliContext context, GatewayOptions gateway, String text) {
+        return owner(context.keyFiles(), gateway.completeOwner(context.connector(), text));
+    }
 
-/** The only identity that the keystore holds. */
+    /** The only identity that the keystore holds. */
     public String onlyName(KeyFiles files) {
         List<String> names = open(files).names();
         if (names.size() != 1) {
@@ -116,6 +123,4 @@ public Hash owner(CliContext context, GatewayOptions gateway, String text) { ret
         }
         return names.get(0);
     }
-
-
 }

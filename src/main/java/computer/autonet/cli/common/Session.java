@@ -47,7 +47,7 @@ public final class Session implements AutoCloseable {
     /** An id that is not whole, with at least as many digits as tables show. */
     private static final Pattern SHORT = Pattern.compile("([a-z0-9-]+:)?[0-9a-fA-F]{8,63}");
 
-private static final Pattern SHORT_PROGRAM = Pattern.compile("prog[A-Za-z0-9_-]{4,38}");
+    private static final Pattern SHORT_PROGRAM = Pattern.compile("prog[A-Za-z0-9_-]{4,38}");
 
     /** CLI-05: the pauses between questions for a process that is not there, three seconds in all. */
     private static final List<Integer> PAUSES_MILLIS = List.of(25, 50, 100, 200, 400, 800, 1_500);
@@ -240,16 +240,22 @@ private static final Pattern SHORT_PROGRAM = Pattern.compile("prog[A-Za-z0-9_-]{
     }
 
     /** A program by its id or the start of it, in ao's spelling or in hexadecimal digits. */
-public ProcessId program(String text) {
- if (SHORT_PROGRAM.matcher(text).matches()) {
-  return only(text, id -> id.kind() == ProgramRules.KIND && ProgramState.text(id.hash()).startsWith(text));
- }
- return isShortProgram(text) ? process(ProgramRules.KIND, text) : Parse.program(text);
-}
+    public ProcessId program(String text) {
+        if (SHORT_PROGRAM.matcher(text).matches()) {
+            return only(
+                    text,
+                    id -> id.kind() == ProgramRules.KIND
+                            && ProgramState.text(id.hash()).startsWith(text));
+        }
+        return isShortProgram(text) ? process(ProgramRules.KIND, text) : Parse.program(text);
+    }
 
-static boolean isShortProgram(String text) { return ProgramState.id(text).isEmpty() && (isShort(text) || SHORT_PROGRAM.matcher(text).matches()); }
+    static boolean isShortProgram(String text) {
+        return ProgramState.id(text).isEmpty()
+                && (isShort(text) || SHORT_PROGRAM.matcher(text).matches());
+    }
 
-/** The account of an identity or, as escrow, of a process. */
+    /** The account of an identity or, as escrow, of a process. */
     public ProcessId account(Hash owner) {
         return await(client.network()).owned(Kind.ACCOUNT, owner);
     }

@@ -29,9 +29,11 @@ public final class SignerOptions {
     }
 
     /** An owner that may also be a short process id, which the gateway completes. */
-public Hash owner(CliContext context, GatewayOptions gateway, String text) { return keystore.owner(context, gateway, text); }
+    public Hash owner(CliContext context, GatewayOptions gateway, String text) {
+        return keystore.owner(context, gateway, text);
+    }
 
-/** The name in the keystore. */
+    /** The name in the keystore. */
     public String name() {
         return name;
     }

@@ -82,8 +82,6 @@ public final class CharterCommands implements Runnable {
         return 0;
     }
 
-    
-
     @Command(
             name = "simulate",
             mixinStandardHelpOptions = true,
@@ -92,9 +90,9 @@ public final class CharterCommands implements Runnable {
                 "The votes are a JSON list: [{\"member\": \"ann\", \"weight\": 100, \"ranking\": [1]}, ...].",
                 "A ranking names alternatives, the best first; 0 is none of them; none at all abstains.",
                 "weight is the amount that a member has locked, where the electorate has stakes.",
-"With the electorate members, each vote lists its \"organisations\": [\"a\", ...].",
-"Where members approve, a ranking lists all that a member approves.",
-"Where jurors decide, the votes are theirs."
+                "With the electorate members, each vote lists its \"organisations\": [\"a\", ...].",
+                "Where members approve, a ranking lists all that a member approves.",
+                "Where jurors decide, the votes are theirs."
             },
             footer = "Example: autonet charter simulate ours.json --votes votes.json")
     int simulate(
@@ -104,8 +102,8 @@ public final class CharterCommands implements Runnable {
             @Parameters(paramLabel = "FILE", description = "A charter.") String file) {
         Charter charter = charter(file);
         List<WeightedVote> cast = VotesFile.read(votes, charter, output::progress);
-Amount all = weight(cast, vote -> true);
-Count count = charter.procedure() instanceof Procedure.Approval ? approvals(cast) : runOff(cast);
+        Amount all = weight(cast, vote -> true);
+        Count count = charter.procedure() instanceof Procedure.Approval ? approvals(cast) : runOff(cast);
         boolean adopted = charter.procedure().adopts(count, all);
         output.print(new Report()
                 .with("decision", adopted ? "alternative " + count.winner() : "none")
@@ -127,25 +125,33 @@ Count count = charter.procedure() instanceof Procedure.Approval ? approvals(cast
     }
 
     private static Count runOff(List<WeightedVote> cast) {
- int alternatives = cast.stream().flatMap(vote -> vote.ranking().stream()).reduce(1, Math::max);
- var piles = new TreeMap<String, Amount>();
- cast.forEach(vote -> piles.merge(Count.pile(vote.ranking()), vote.weight(), Amount::plus));
- return Count.of(piles, alternatives);
-}
+        int alternatives =
+                cast.stream().flatMap(vote -> vote.ranking().stream()).reduce(1, Math::max);
+        var piles = new TreeMap<String, Amount>();
+        cast.forEach(vote -> piles.merge(Count.pile(vote.ranking()), vote.weight(), Amount::plus));
+        return Count.of(piles, alternatives);
+    }
 
-/** CHARTER-09: each listed proposal gets a member's whole weight, and the most approved one competes with 0. */
-private static Count approvals(List<WeightedVote> cast) {
- IntFunction<Amount> approval = number -> weight(cast, vote -> vote.ranking().contains(number));
- int leading = 1;
- for (int number = 2; number <= Count.MAX_ALTERNATIVES; number++) {
-  if (!approval.apply(leading).covers(approval.apply(number))) { leading = number; }
- }
- return new Count(leading, approval.apply(leading), approval.apply(0), weight(cast, vote -> vote.ranking().isEmpty()));
-}
+    /** CHARTER-09: each listed proposal gets a member's whole weight, and the most approved one competes with 0. */
+    private static Count approvals(List<WeightedVote> cast) {
+        IntFunction<Amount> approval =
+                number -> weight(cast, vote -> vote.ranking().contains(number));
+        int leading = 1;
+        for (int number = 2; number <= Count.MAX_ALTERNATIVES; number++) {
+            if (!approval.apply(leading).covers(approval.apply(number))) {
+                leading = number;
+            }
+        }
+        return new Count(
+                leading,
+                approval.apply(leading),
+                approval.apply(0),
+                weight(cast, vote -> vote.ranking().isEmpty()));
+    }
 
-private static Amount weight(List<WeightedVote> cast, Predicate<WeightedVote> counts) {
- return cast.stream().filter(counts).map(WeightedVote::weight).reduce(Amount.ZERO, Amount::plus);
-}
+    private static Amount weight(List<WeightedVote> cast, Predicate<WeightedVote> counts) {
+        return cast.stream().filter(counts).map(WeightedVote::weight).reduce(Amount.ZERO, Amount::plus);
+    }
 
     /** How few could decide if the others stayed away, how few could stop all others, and what that would take. */
     private static List<Report> weaknesses(Charter charter, List<WeightedVote> cast, Amount all) {
@@ -177,8 +183,10 @@ private static Amount weight(List<WeightedVote> cast, Predicate<WeightedVote> co
         while (few < heaviest.size() && !enough.test(sum)) {
             sum = sum.plus(heaviest.get(few++).weight());
         }
-        if (!enough.test(sum)) { return "not even all " + cast.size(); }
-return few + " of " + cast.size() + ", with " + share(sum, all);
+        if (!enough.test(sum)) {
+            return "not even all " + cast.size();
+        }
+        return few + " of " + cast.size() + ", with " + share(sum, all);
     }
 
     private static boolean stops(Charter charter, Amount weight, Amount all) {

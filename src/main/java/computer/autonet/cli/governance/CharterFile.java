@@ -84,9 +84,11 @@ public final class CharterFile {
     public static CharterFile read(String name, Map<String, String> changed) {
         try {
             var json = StrictJson.read(content(name));
-StrictJson fields = json.with(changed, "--set").object(FIELDS);
-IgnoredCharterFields.find(json, fields, changed.keySet()).ifPresent(why -> { throw invalid(name, why, "remove the field"); });
-return new CharterFile(name, fields);
+            StrictJson fields = json.with(changed, "--set").object(FIELDS);
+            IgnoredCharterFields.find(json, fields, changed.keySet()).ifPresent(why -> {
+                throw invalid(name, why, "remove the field");
+            });
+            return new CharterFile(name, fields);
         } catch (IllegalArgumentException e) {
             throw invalid(name, String.valueOf(e.getMessage()), "write it as charter show circle does");
         } catch (IOException e) {
@@ -110,15 +112,21 @@ return new CharterFile(name, fields);
     }
 
     private static String content(String name) throws IOException {
- Path file = Path.of(name);
- if (!BUILT_IN.contains(name)) { return TextFile.readJson(file, DataItem.DEFAULT_MAX_SIZE, "a charter"); }
- if (FileFormat.of(file).equals(Optional.of(FileFormat.JSON)) && !TextFile.read(file).equals(builtIn(name))) {
-  throw invalid(name, "both a file and a built-in charter have this name", "write ./" + name + ", or rename the file");
- }
- return builtIn(name);
-}
+        Path file = Path.of(name);
+        if (!BUILT_IN.contains(name)) {
+            return TextFile.readJson(file, DataItem.DEFAULT_MAX_SIZE, "a charter");
+        }
+        if (FileFormat.of(file).equals(Optional.of(FileFormat.JSON))
+                && !TextFile.read(file).equals(builtIn(name))) {
+            throw invalid(
+                    name,
+                    "both a file and a built-in charter have this name",
+                    "write ./" + name + ", or rename the file");
+        }
+        return builtIn(name);
+    }
 
-private static CliException invalid(String name, String what, String remedy) {
+    private static CliException invalid(String name, String what, String remedy) {
         return CliException.users("CHARTER_INVALID", name + ": " + what, remedy);
     }
 
@@ -142,15 +150,17 @@ private static CliException invalid(String name, String what, String remedy) {
     }
 
     /** Compares what the entries mean, since a name and an address can be one person. */
-private <T> List<T> distinct(String field, Function<String, T> meaning) {
- Set<T> values = new LinkedHashSet<>();
- for (String entry : texts(field)) {
-  if (!values.add(meaning.apply(entry))) { throw invalid(name, field + " names '" + entry + "' twice", "name each once"); }
- }
- return List.copyOf(values);
-}
+    private <T> List<T> distinct(String field, Function<String, T> meaning) {
+        Set<T> values = new LinkedHashSet<>();
+        for (String entry : texts(field)) {
+            if (!values.add(meaning.apply(entry))) {
+                throw invalid(name, field + " names '" + entry + "' twice", "name each once");
+            }
+        }
+        return List.copyOf(values);
+    }
 
-private static boolean flag(String text) {
+    private static boolean flag(String text) {
         if (!text.equals("true") && !text.equals("false")) {
             throw new IllegalArgumentException("'" + text + "' is neither true nor false");
         }
@@ -243,7 +253,9 @@ private static boolean flag(String text) {
             } else {
                 value.fields().forEach((name, limit) -> {
                     Asset asset = Asset.parse(name);
-                    if (spending.put(asset, limit.as(asset::parseAmount)) != null) { throw limit.wrong("spending names " + asset + " twice"); }
+                    if (spending.put(asset, limit.as(asset::parseAmount)) != null) {
+                        throw limit.wrong("spending names " + asset + " twice");
+                    }
                 });
             }
         });

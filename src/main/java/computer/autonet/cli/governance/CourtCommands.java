@@ -133,7 +133,8 @@ public final class CourtCommands implements Runnable {
                             "next",
                             models == 0
                                     ? Program.called() + " court enlist " + court.brief() + " --as JUROR"
-                                    : Program.called() + " judge serve --court " + court.hash() + " --as JUDGE --endpoint URL --model NAME"));
+                                    : Program.called() + " judge serve --court " + court.hash()
+                                            + " --as JUDGE --endpoint URL --model NAME"));
         }
         return 0;
     }

@@ -53,9 +53,8 @@ import picocli.CommandLine.Spec;
         mixinStandardHelpOptions = true,
         description = "Have jurors decide a question, such as who gets a sum; bring evidence, vote, appeal.")
 public final class JuryCommands implements Runnable {
-/** The largest blob that jurors' clients read whole. */
-private static final int MAX_EXHIBIT_BYTES = 256 << 20;
-
+    /** The largest blob that jurors' clients read whole. */
+    private static final int MAX_EXHIBIT_BYTES = 256 << 20;
 
     private final CliContext equipment;
 
@@ -118,8 +117,11 @@ private static final int MAX_EXHIBIT_BYTES = 256 << 20;
             throw new ParameterException(
                     spec.commandLine(), "everybody could read --text: bring it as evidence, with jury evidence");
         }
-        if (rulings != null && rulings.containsKey("none")) { throw new ParameterException(spec.commandLine(), "a ruling cannot be called none, which is the vote of a juror who cannot tell"); }
-Amount disputed = Parse.amount(sum);
+        if (rulings != null && rulings.containsKey("none")) {
+            throw new ParameterException(
+                    spec.commandLine(), "a ruling cannot be called none, which is the vote of a juror who cannot tell");
+        }
+        Amount disputed = Parse.amount(sum);
         SigningKey key = signer.key(equipment.keyFiles());
         List<Ruling> possible = new ArrayList<>();
         payees(worker, rulings)
@@ -265,7 +267,9 @@ Amount disputed = Parse.amount(sum);
             @Parameters(index = "0", paramLabel = "ID", description = "The trial.") String trial,
             @Parameters(index = "1", paramLabel = "TEXT", description = "What it shows.") String text) {
         return act(output, gateway, signer, trial, (session, key, id, state) -> {
-            Optional<byte[]> content = file == null ? Optional.empty() : Optional.of(BoundedInput.read(file, MAX_EXHIBIT_BYTES, "an exhibit"));
+            Optional<byte[]> content = file == null
+                    ? Optional.empty()
+                    : Optional.of(BoundedInput.read(file, MAX_EXHIBIT_BYTES, "an exhibit"));
             if (state.matter().confidential()) {
                 return new PrivateTrial(session, key, id, state).bring(text, content);
             }

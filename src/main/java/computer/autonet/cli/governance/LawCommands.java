@@ -170,8 +170,11 @@ public final class LawCommands implements Runnable {
         if (changes != null) {
             changes.forEach((label, value) -> values.put(label, parsed(label, value)));
         }
-        if (text != null && !reason.isBlank()) { throw new ParameterException(spec.commandLine(), "--reason has no effect with --text: put it into the text"); }
-boolean change = changes != null || governor != null || court != null;
+        if (text != null && !reason.isBlank()) {
+            throw new ParameterException(
+                    spec.commandLine(), "--reason has no effect with --text: put it into the text");
+        }
+        boolean change = changes != null || governor != null || court != null;
         if (change == (text != null)) {
             throw new ParameterException(
                     spec.commandLine(),

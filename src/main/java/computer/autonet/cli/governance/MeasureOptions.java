@@ -106,11 +106,15 @@ final class MeasureOptions {
     String court;
 
     /** Refuses flags that the proposal would leave out. */
-static void requireEffective(GivenFlags flags) {
- flags.onlyWith("--pay", "--asset").onlyWith("--enter", "--stake", "--skill").onlyWith("--ratify", "--governor", "--court").onlyWith("--instruct", "--action", "--tag", "--data").eachNameOnce("--pay");
-}
+    static void requireEffective(GivenFlags flags) {
+        flags.onlyWith("--pay", "--asset")
+                .onlyWith("--enter", "--stake", "--skill")
+                .onlyWith("--ratify", "--governor", "--court")
+                .onlyWith("--instruct", "--action", "--tag", "--data")
+                .eachNameOnce("--pay");
+    }
 
-/** What changes the constitution, if that is wanted. */
+    /** What changes the constitution, if that is wanted. */
     Optional<Measure> ratified(Session session, String title, String text) {
         if (!ratify) {
             return Optional.empty();

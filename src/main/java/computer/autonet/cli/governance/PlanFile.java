@@ -24,9 +24,8 @@ import java.util.Set;
 
 /** Parses a problem's plan from the JSON format in docs/spec/problem.md. */
 public final class PlanFile {
-/** Four times the message that carries a problem, which leaves room for JSON syntax. */
-static final int MAX_BYTES = 4 * DataItem.DEFAULT_MAX_SIZE;
-
+    /** Four times the message that carries a problem, which leaves room for JSON syntax. */
+    static final int MAX_BYTES = 4 * DataItem.DEFAULT_MAX_SIZE;
 
     private static final Set<String> FIELDS =
             Set.of("title", "text", "pieces", "reducer", "teams", "stake", "work", "reveal", "within", "goal");
@@ -43,7 +42,8 @@ static final int MAX_BYTES = 4 * DataItem.DEFAULT_MAX_SIZE;
                     "FILE_MISSING", "there is no file " + path, "write one as docs/spec/problem.md says");
         }
         try {
-            Plan plan = plan(StrictJson.read(TextFile.readJson(path, MAX_BYTES, "a problem")).object(FIELDS));
+            Plan plan = plan(StrictJson.read(TextFile.readJson(path, MAX_BYTES, "a problem"))
+                    .object(FIELDS));
             plan.unfit().ifPresent(unfit -> {
                 throw invalid(path, unfit.detail(), unfit.remedy());
             });

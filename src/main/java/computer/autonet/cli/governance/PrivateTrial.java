@@ -94,7 +94,10 @@ record PrivateTrial(Session session, SigningKey key, ProcessId id, TrialState.Op
             Optional<PrivateEvidence.Shown> exhibit = contents.get(number - 1);
             Path file = folder.resolve("exhibit-" + number);
             if (exhibit.isPresent()) {
-                OutputFile.write(file, draft -> { OutputFile.makePrivate(Files.write(draft, exhibit.get().content())); return draft; });
+                OutputFile.write(file, draft -> {
+                    OutputFile.makePrivate(Files.write(draft, exhibit.get().content()));
+                    return draft;
+                });
             }
             exhibits.add(new Report()
                     .with("party", state.evidence().get(number - 1).party())

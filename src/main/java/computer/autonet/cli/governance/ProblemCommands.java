@@ -346,7 +346,7 @@ public final class ProblemCommands implements Runnable {
                     spec.commandLine(), "give the numbers, or --program, or --model with --input: one of the three");
         }
         new GivenFlags(spec).onlyWith("--model", "--input", "--round");
-Optional<Numbers> own = Optional.ofNullable(numbers).map(ProblemCommands::numbersOrFile);
+        Optional<Numbers> own = Optional.ofNullable(numbers).map(ProblemCommands::numbersOrFile);
         SigningKey key = signer.key(equipment.keyFiles());
         try (Session session = gateway.open(equipment.connector())) {
             ProcessId id = session.process(ProblemRules.KIND, problem);
@@ -394,20 +394,27 @@ Optional<Numbers> own = Optional.ofNullable(numbers).map(ProblemCommands::number
     }
 
     private static Numbers numbersOrFile(String argument) {
- Path file = Path.of(argument);
- try { return numbers(Files.isRegularFile(file) ? TextFile.read(file, PlanFile.MAX_BYTES, "an answer") : argument); }
- catch (IOException e) { throw new UncheckedIOException(e); }
-}
+        Path file = Path.of(argument);
+        try {
+            return numbers(Files.isRegularFile(file) ? TextFile.read(file, PlanFile.MAX_BYTES, "an answer") : argument);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
 
-/** Never opens a file: the text may be the output of a stranger's program (CLI-07). */
-static Numbers numbers(String text) {
- List<Long> values = new ArrayList<>();
- for (String word : text.strip().split("[\\s,]+", -1)) {
-  try { values.add(Long.valueOf(word)); }
-  catch (NumberFormatException e) {
-   throw CliException.users("NUMBERS_INVALID", String.format("'%.80s' is not a whole number", word), "write numbers as in 3,-5,8, or name an existing file that has them");
-  }
- }
- return new Numbers(values);
-}
+    /** Never opens a file: the text may be the output of a stranger's program (CLI-07). */
+    static Numbers numbers(String text) {
+        List<Long> values = new ArrayList<>();
+        for (String word : text.strip().split("[\\s,]+", -1)) {
+            try {
+                values.add(Long.valueOf(word));
+            } catch (NumberFormatException e) {
+                throw CliException.users(
+                        "NUMBERS_INVALID",
+                        String.format("'%.80s' is not a whole number", word),
+                        "write numbers as in 3,-5,8, or name an existing file that has them");
+            }
+        }
+        return new Numbers(values);
+    }
 }

@@ -116,12 +116,14 @@ public final class ProposalCommands implements Runnable {
             @Parameters(paramLabel = "ID", description = "The organisation.") String dao) {
         SigningKey key = signer.key(equipment.keyFiles());
         MeasureOptions.requireEffective(new GivenFlags(spec));
-try (Session session = gateway.open(equipment.connector())) { List<Measure> wanted = measures.measures(session, who -> signer.owner(equipment, gateway, who), letter);
+        try (Session session = gateway.open(equipment.connector())) {
+            List<Measure> wanted = measures.measures(session, who -> signer.owner(equipment, gateway, who), letter);
             measures.ratified(session, title, text).ifPresent(wanted::add);
-            wanted.addAll(measures.asked(session, who -> signer.owner(equipment, gateway, who))); if (choices != null && !wanted.isEmpty()) {
-            throw new ParameterException(
-                    spec.commandLine(), "--choice makes a poll, from which nothing follows: leave out the rest");
-        }
+            wanted.addAll(measures.asked(session, who -> signer.owner(equipment, gateway, who)));
+            if (choices != null && !wanted.isEmpty()) {
+                throw new ParameterException(
+                        spec.commandLine(), "--choice makes a poll, from which nothing follows: leave out the rest");
+            }
             List<Alternative> alternatives = choices == null
                     ? List.of(new Alternative("", wanted))
                     : choices.stream()
@@ -530,7 +532,8 @@ try (Session session = gateway.open(equipment.connector())) { List<Measure> want
                     String within,
             @Parameters(paramLabel = "ID", description = "The proposal.") String proposal)
             throws InterruptedException {
-        Duration patience = Parse.time("--within", within); long began = System.nanoTime();
+        Duration patience = Parse.time("--within", within);
+        long began = System.nanoTime();
         try (Session session = gateway.open(equipment.connector())) {
             ProcessId id = session.process(ProposalRules.KIND, proposal);
             ProposalState.Put put = read(session, id);

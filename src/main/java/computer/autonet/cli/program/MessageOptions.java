@@ -37,7 +37,10 @@ public final class MessageOptions {
 
     List<Tag> tags() {
         List<Tag> all = new ArrayList<>();
-        if (action != null) { if (!tags.getOrDefault("Action", action).equals(action)) { throw CliException.users("USAGE", "--action and --tag Action differ", "give one of them"); }
+        if (action != null) {
+            if (!tags.getOrDefault("Action", action).equals(action)) {
+                throw CliException.users("USAGE", "--action and --tag Action differ", "give one of them");
+            }
             all.add(new Tag("Action", action));
         }
         tags.forEach((name, value) -> all.add(new Tag(name, value)));
@@ -77,11 +80,13 @@ public final class MessageOptions {
      */
     static DataItem item(SigningKey key, Optional<Hash> target, List<Tag> own, Bytes data) {
         List<Tag> all = marked(target.isPresent() ? "Message" : "Process", own);
-try { return DataItem.sign(key, target, Optional.of(anchor()), all, data); }
-catch (IllegalArgumentException e) {
- String[] flaw = String.valueOf(e.getMessage()).split(": ", 2);
- throw CliException.users(flaw.length == 2 ? flaw[0] : "USAGE", flaw[flaw.length - 1]);
-} }
+        try {
+            return DataItem.sign(key, target, Optional.of(anchor()), all, data);
+        } catch (IllegalArgumentException e) {
+            String[] flaw = String.valueOf(e.getMessage()).split(": ", 2);
+            throw CliException.users(flaw.length == 2 ? flaw[0] : "USAGE", flaw[flaw.length - 1]);
+        }
+    }
 
     /** Drawn, so that the same content can be sent twice. */
     private static Bytes anchor() {
@@ -98,11 +103,16 @@ catch (IllegalArgumentException e) {
         return tags;
     }
 
-/** The content for a dry run, which travels as JSON text. */
-String dataAsText() {
- Bytes content = data();
- String decoded = new String(content.toArray(), StandardCharsets.UTF_8);
- if (!text(decoded).equals(content)) { throw CliException.users("FILE_UNREADABLE", "--data is not in UTF-8, and a dry run takes only text", "save it as UTF-8, or use program send"); }
- return decoded;
-}
+    /** The content for a dry run, which travels as JSON text. */
+    String dataAsText() {
+        Bytes content = data();
+        String decoded = new String(content.toArray(), StandardCharsets.UTF_8);
+        if (!text(decoded).equals(content)) {
+            throw CliException.users(
+                    "FILE_UNREADABLE",
+                    "--data is not in UTF-8, and a dry run takes only text",
+                    "save it as UTF-8, or use program send");
+        }
+        return decoded;
+    }
 }

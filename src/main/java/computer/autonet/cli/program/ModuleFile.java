@@ -16,15 +16,22 @@ import java.util.Optional;
 /** Reads a WebAssembly module from a user's file. */
 final class ModuleFile {
     /** Checking a module takes several copies of it in memory. */
-private static final int MAX_BYTES = 32 << 20;
+    private static final int MAX_BYTES = 32 << 20;
 
-private ModuleFile() {}
+    private ModuleFile() {}
 
     /** Its bytes, unless the machine that runs programs would refuse them. */
     static Bytes read(Path file) {
-        FileFormat.of(file).filter(format -> format != FileFormat.WASM).ifPresent(format -> { throw CliException.users("MODULE_UNUSABLE", file + " is " + format.description(), "name a WebAssembly module"); });
-Bytes module;
-try { module = Bytes.of(BoundedInput.read(file, MAX_BYTES, "a module")); } catch (IOException e) { throw new UncheckedIOException(e); }
+        FileFormat.of(file).filter(format -> format != FileFormat.WASM).ifPresent(format -> {
+            throw CliException.users(
+                    "MODULE_UNUSABLE", file + " is " + format.description(), "name a WebAssembly module");
+        });
+        Bytes module;
+        try {
+            module = Bytes.of(BoundedInput.read(file, MAX_BYTES, "a module"));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
         String unfit = Evaluators.of(Run.FUNCTION)
                 .map(machine -> (String) machine.evaluate(module, NoShelf.NONE))
                 .orElse("");

@@ -26,7 +26,7 @@ import java.util.Optional;
 final class NewProgram {
     private static final byte[] BYTE_ORDER_MARK = {(byte) 0xef, (byte) 0xbb, (byte) 0xbf};
 
-private NewProgram() {}
+    private NewProgram() {}
 
     /**
      * The signed item that founds it.
@@ -63,15 +63,20 @@ private NewProgram() {}
                 shape.getClasses());
     }
 
-/** Reads Lua source, without the byte order mark that some editors write. */
-static Bytes luaSource(Path file) {
- Optional<FileFormat> other = FileFormat.of(file);
- if (other.isPresent()) {
-  throw CliException.users("FILE_UNREADABLE", file + " is " + other.get().description(), other.get() == FileFormat.WASM ? "store it with program publish, and spawn it with --module" : "name Lua source in UTF-8");
- }
- byte[] source = MessageOptions.file(file).toArray();
- int mark = BYTE_ORDER_MARK.length;
- boolean marked = Arrays.equals(Arrays.copyOf(source, mark), BYTE_ORDER_MARK);
- return Bytes.of(marked ? Arrays.copyOfRange(source, mark, source.length) : source);
-}
+    /** Reads Lua source, without the byte order mark that some editors write. */
+    static Bytes luaSource(Path file) {
+        Optional<FileFormat> other = FileFormat.of(file);
+        if (other.isPresent()) {
+            throw CliException.users(
+                    "FILE_UNREADABLE",
+                    file + " is " + other.get().description(),
+                    other.get() == FileFormat.WASM
+                            ? "store it with program publish, and spawn it with --module"
+                            : "name Lua source in UTF-8");
+        }
+        byte[] source = MessageOptions.file(file).toArray();
+        int mark = BYTE_ORDER_MARK.length;
+        boolean marked = Arrays.equals(Arrays.copyOf(source, mark), BYTE_ORDER_MARK);
+        return Bytes.of(marked ? Arrays.copyOfRange(source, mark, source.length) : source);
+    }
 }

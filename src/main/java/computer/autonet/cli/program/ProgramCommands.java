@@ -162,12 +162,16 @@ public final class ProgramCommands implements Runnable {
                     @Nullable
                     Path source) {
         SigningKey key = signer.key(equipment.keyFiles());
-        Optional<Bytes> code = Optional.ofNullable(source).map(module == null ? NewProgram::luaSource : MessageOptions::file);
+        Optional<Bytes> code =
+                Optional.ofNullable(source).map(module == null ? NewProgram::luaSource : MessageOptions::file);
         List<Tag> own = new ArrayList<>();
         if (tags != null) {
             tags.forEach((name, value) -> own.add(new Tag(name, value)));
         }
-        if (cron != null) { if (tags != null && tags.containsKey("Cron-Interval")) { throw new ParameterException(spec.commandLine(), "give --cron or --tag Cron-Interval, not both"); }
+        if (cron != null) {
+            if (tags != null && tags.containsKey("Cron-Interval")) {
+                throw new ParameterException(spec.commandLine(), "give --cron or --tag Cron-Interval, not both");
+            }
             own.add(new Tag("Cron-Interval", Parse.pace(cron)));
             own.add(new Tag("Cron-Tag-Action", "Cron"));
         }
@@ -218,7 +222,7 @@ public final class ProgramCommands implements Runnable {
             @Parameters(paramLabel = "ID", description = "The program.") String program) {
         ProcessId id = gateway.program(equipment.connector(), program);
         new GivenFlags(spec).onlyWith("--pay", "--asset");
-Optional<Money> money = Optional.ofNullable(pay).map(sum -> new Money(asset.asset(), asset.amount(sum)));
+        Optional<Money> money = Optional.ofNullable(pay).map(sum -> new Money(asset.asset(), asset.amount(sum)));
         SigningKey key = signer.key(equipment.keyFiles());
         if (money.isPresent()) {
             try (Session session = gateway.open(equipment.connector())) {
@@ -265,8 +269,8 @@ Optional<Money> money = Optional.ofNullable(pay).map(sum -> new Money(asset.asse
             @Mixin MessageOptions letter,
             @Parameters(paramLabel = "ID", description = "The program.") String program) {
         try (Session session = gateway.open(equipment.connector())) {
-            JsonNode reply = new RemoteProgram(session, session.program(program))
-                    .ask(letter.tags(), letter.dataAsText());
+            JsonNode reply =
+                    new RemoteProgram(session, session.program(program)).ask(letter.tags(), letter.dataAsText());
             output.print(ProgramReport.told(new Report(), reply));
         }
         return 0;
@@ -570,7 +574,10 @@ Optional<Money> money = Optional.ofNullable(pay).map(sum -> new Money(asset.asse
             @Mixin GatewayOptions gateway,
             @Mixin SignerOptions signer,
             @Option(names = "--program", paramLabel = "ID", description = "One that exists.") @Nullable String existing,
-            @Parameters(arity = "0..1", paramLabel = "FILE", description = "Its source.") @Nullable Path source) { if (existing != null && source != null) { throw new ParameterException(spec.commandLine(), "give FILE for a new program or --program, not both"); }
+            @Parameters(arity = "0..1", paramLabel = "FILE", description = "Its source.") @Nullable Path source) {
+        if (existing != null && source != null) {
+            throw new ParameterException(spec.commandLine(), "give FILE for a new program or --program, not both");
+        }
         SigningKey key = signer.key(equipment.keyFiles());
         try (Session session = gateway.open(equipment.connector())) {
             ProcessId program;

@@ -47,10 +47,14 @@ enum ProgramTemplate {
 
     /** What a user does then. */
     String next(Path folder) {
-        String publish = "); then " + Program.called() + " program publish " + Program.word(folder.resolve("program.wasm").toString()) + " --as NAME";
+        String publish = "); then " + Program.called() + " program publish "
+                + Program.word(folder.resolve("program.wasm").toString()) + " --as NAME";
         return switch (this) {
-            case LUA -> Program.called() + " program run " + Program.word(folder.resolve("program.lua").toString()) + " --as NAME";
-            case ASSEMBLYSCRIPT -> "(cd " + Program.word(folder.toString()) + " && npm install && npm run build" + publish;
+            case LUA ->
+                Program.called() + " program run "
+                        + Program.word(folder.resolve("program.lua").toString()) + " --as NAME";
+            case ASSEMBLYSCRIPT ->
+                "(cd " + Program.word(folder.toString()) + " && npm install && npm run build" + publish;
             case C, RUST -> "(cd " + Program.word(folder.toString()) + " && ./build" + publish;
         };
     }

@@ -78,7 +78,10 @@ public record RemoteProgram(Session session, ProcessId id) {
         }
     }
 
-    List<ProgramReport.Got> lastMessages(int limit) { if (limit < 0) { throw CliException.users("LIMIT_INVALID", "--limit is " + limit, "give 1 or more"); }
+    List<ProgramReport.Got> lastMessages(int limit) {
+        if (limit < 0) {
+            throw CliException.users("LIMIT_INVALID", "--limit is " + limit, "give 1 or more");
+        }
         List<ProgramReport.Got> got = got(messages -> messages.size() >= limit);
         return got.subList(Math.max(0, got.size() - limit), got.size());
     }

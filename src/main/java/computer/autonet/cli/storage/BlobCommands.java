@@ -104,8 +104,8 @@ public final class BlobCommands implements Runnable {
                     Optional.ofNullable(project).map(named -> session.process(Kind.PROJECT, named)));
             List<Report> rows = new ArrayList<>();
             Amount locked = Amount.ZERO;
-            for (AgreementGroup group :
-                    AgreementGroup.of(ids.stream().map(id -> who.preferred(known(session, id))).toList())) {
+            for (AgreementGroup group : AgreementGroup.of(
+                    ids.stream().map(id -> who.preferred(known(session, id))).toList())) {
                 int shards = group.kept().size();
                 AgreementTerms terms = offer.terms(session, group, periodMillis);
                 long until = terms.endMillis(who.network().nowMillis());
@@ -136,7 +136,7 @@ public final class BlobCommands implements Runnable {
                 "Have a file spread over nodes.",
                 "With --policy K+M it is cut into K+M shards, of which any K give it back.",
                 "Putting a file again never shortens the time for which it is kept.",
-"If it is broken off, the same command sends only what the node does not have yet.",
+                "If it is broken off, the same command sends only what the node does not have yet.",
                 "If --gateway names several with commas and one ends meanwhile, all is sent to the next."
             },
             footer = "Example: autonet blob put model.bin --as alice --policy 4+1 --keep 30d")
@@ -184,12 +184,20 @@ public final class BlobCommands implements Runnable {
                 return 0;
             }
             List<Bytes> keys = keys(gateway, signer, readers);
-            try (var scratch = ScratchFolder.temporary()) { Path sealed = scratch.path().resolve("encrypted");
+            try (var scratch = ScratchFolder.temporary()) {
+                Path sealed = scratch.path().resolve("encrypted");
                 EncryptedFiles.seal(file, sealed, keys, equipment.compression());
                 output.print(put(output, gateway, signer, sealed, spread, time)
                         .with("encrypted to", Report.count(keys.size(), "reader")));
-            } catch (UnusableFileException e) { throw e; } catch (IOException e) {
- throw CliException.users("FILE_NOT_WRITTEN", "the encrypted copy cannot be written in " + System.getProperty("java.io.tmpdir") + ": " + IoFailure.reason(e), "name another folder with JAVA_TOOL_OPTIONS=-Djava.io.tmpdir=DIR"); }
+            } catch (UnusableFileException e) {
+                throw e;
+            } catch (IOException e) {
+                throw CliException.users(
+                        "FILE_NOT_WRITTEN",
+                        "the encrypted copy cannot be written in " + System.getProperty("java.io.tmpdir") + ": "
+                                + IoFailure.reason(e),
+                        "name another folder with JAVA_TOOL_OPTIONS=-Djava.io.tmpdir=DIR");
+            }
         } catch (IOException e) {
             throw CliException.io("FILE_UNREADABLE", file, e);
         }
@@ -217,8 +225,8 @@ public final class BlobCommands implements Runnable {
         SigningKey key = signer.key(equipment.keyFiles());
         return FileTransfer.run(gateway, equipment.connector(), output, (session, transfer) -> {
             BlobOwner who = BlobOwner.of(session, key);
-long until = keepUntil(output, who, forms(session, id), time, false);
-Bytes signed = who.keep(id, size, spread.apply(session, size), until);
+            long until = keepUntil(output, who, forms(session, id), time, false);
+            Bytes signed = who.keep(id, size, spread.apply(session, size), until);
             return BlobReport.of(transfer.put(id, file, size, signed).getSpread());
         });
     }
@@ -271,7 +279,7 @@ Bytes signed = who.keep(id, size, spread.apply(session, size), until);
             Parse.readable(base);
         }
         SigningKey key = reader == null ? null : keystore.signer(equipment.keyFiles(), reader);
-try {
+        try {
             Report got = OutputFile.write(out, file -> {
                 Report fetched = FileTransfer.run(gateway, equipment.connector(), output, (session, transfer) -> {
                     Report report = new Report().with("blob", id);
@@ -282,9 +290,9 @@ try {
                     }
                     return report.with("fetched bytes", transfer.movedBytes()).with("file", out);
                 });
-                if (key != null) { try (Session session = gateway.open(equipment.connector())) {
-                        EncryptedFiles.open(
-                                session, key, file, equipment.compression());
+                if (key != null) {
+                    try (Session session = gateway.open(equipment.connector())) {
+                        EncryptedFiles.open(session, key, file, equipment.compression());
                     }
                 } else if (layer == null && EncryptedFiles.isSealed(file)) {
                     fetched.with("encrypted", "--open-as NAME decrypts it for whom it is written to");
@@ -316,7 +324,7 @@ try {
         try {
             Report exported = OutputFile.write(car, file -> {
                 Path plain = file.resolveSibling(file.getFileName() + ".blob");
-                
+
                 long size = FileTransfer.run(
                         gateway, equipment.connector(), output, (session, transfer) -> transfer.get(id, plain));
                 String root = CarFile.write(plain, file);
@@ -346,28 +354,37 @@ try {
     }
 
     /** The blob under each policy by which it is stored. */
-private static List<SpreadBlob> forms(Session session, BlobId id) {
- var request = StatBlobRequest.newBuilder().setId(Ids.bytes(id.hash())).build();
- return session.await(session.gateway().statBlob(request)).getBlobsList();
-}
+    private static List<SpreadBlob> forms(Session session, BlobId id) {
+        var request = StatBlobRequest.newBuilder().setId(Ids.bytes(id.hash())).build();
+        return session.await(session.gateway().statBlob(request)).getBlobsList();
+    }
 
-private static List<SpreadBlob> known(Session session, BlobId id) {
- List<SpreadBlob> forms = forms(session, id);
- if (forms.isEmpty()) {
-  throw CliException.users("NO_SUCH_BLOB", "no node keeps blob " + id + " as shards", "check the id; what rounds store is kept whole, and only blob get finds it");
- }
- return forms;
-}
+    private static List<SpreadBlob> known(Session session, BlobId id) {
+        List<SpreadBlob> forms = forms(session, id);
+        if (forms.isEmpty()) {
+            throw CliException.users(
+                    "NO_SUCH_BLOB",
+                    "no node keeps blob " + id + " as shards",
+                    "check the id; what rounds store is kept whole, and only blob get finds it");
+        }
+        return forms;
+    }
 
-/** CLI-13: an owner's latest claim replaces the earlier one, so a shorter time must be asked for explicitly. */
-private static long keepUntil(OutputOptions output, BlobOwner who, List<SpreadBlob> forms, Duration time, boolean mayShorten) {
- long wanted = who.network().nowMillis() + time.toMillis();
- long promised = forms.stream().mapToLong(who::claimedUntil).max().orElse(0);
- if (wanted >= promised) { return wanted; }
- Instant end = Instant.ofEpochMilli(promised);
- output.progress(mayShorten ? "it was to be kept until " + end + "; that time is shortened" : "it stays until " + end + " as before; blob pin with --keep shortens that");
- return mayShorten ? wanted : promised;
-}
+    /** CLI-13: an owner's latest claim replaces the earlier one, so a shorter time must be asked for explicitly. */
+    private static long keepUntil(
+            OutputOptions output, BlobOwner who, List<SpreadBlob> forms, Duration time, boolean mayShorten) {
+        long wanted = who.network().nowMillis() + time.toMillis();
+        long promised = forms.stream().mapToLong(who::claimedUntil).max().orElse(0);
+        if (wanted >= promised) {
+            return wanted;
+        }
+        Instant end = Instant.ofEpochMilli(promised);
+        output.progress(
+                mayShorten
+                        ? "it was to be kept until " + end + "; that time is shortened"
+                        : "it stays until " + end + " as before; blob pin with --keep shortens that");
+        return mayShorten ? wanted : promised;
+    }
 
     @Command(
             name = "list",
@@ -414,11 +431,13 @@ private static long keepUntil(OutputOptions output, BlobOwner who, List<SpreadBl
         Duration time = Parse.time("--keep", keep);
         try (Session session = gateway.open(equipment.connector())) {
             List<SpreadBlob> forms = known(session, id);
-BlobOwner who = owner(session, signer);
-long until = keepUntil(output, who, forms, time, new GivenFlags(spec).has("--keep"));
-List<SpreadBlob> own = forms.stream().filter(who::claims).toList();
-output.print(BlobReport.of((own.isEmpty() ? forms.subList(0, 1) : own).stream()
-  .map(form -> who.prolong(who.keep(id, form.getSize(), AgreementGroup.policy(form), until))).toList()));
+            BlobOwner who = owner(session, signer);
+            long until = keepUntil(output, who, forms, time, new GivenFlags(spec).has("--keep"));
+            List<SpreadBlob> own = forms.stream().filter(who::claims).toList();
+            output.print(BlobReport.of((own.isEmpty() ? forms.subList(0, 1) : own)
+                    .stream()
+                            .map(form -> who.prolong(who.keep(id, form.getSize(), AgreementGroup.policy(form), until)))
+                            .toList()));
         }
         return 0;
     }
@@ -441,7 +460,9 @@ output.print(BlobReport.of((own.isEmpty() ? forms.subList(0, 1) : own).stream()
             BlobOwner who = owner(session, signer);
             if (known(session, id).stream().noneMatch(who::claims)) {
                 throw CliException.users(
-                        "NO_SUCH_BLOB", "blob " + id + " is not kept for " + signer.name(), "see " + Program.called() + " blob list --as " + signer.name());
+                        "NO_SUCH_BLOB",
+                        "blob " + id + " is not kept for " + signer.name(),
+                        "see " + Program.called() + " blob list --as " + signer.name());
             }
             who.release(id);
             output.print(

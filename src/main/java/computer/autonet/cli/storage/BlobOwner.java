@@ -66,15 +66,23 @@ record BlobOwner(Session session, SigningKey key, NetworkInfo network) {
     }
 
     boolean claims(SpreadBlob blob) {
-        return claimedUntil(blob) > 0; }
+        return claimedUntil(blob) > 0;
+    }
 
-/** When this owner's claim ends; 0 without one. */
-long claimedUntil(SpreadBlob blob) {
- return blob.getClaimsList().stream().filter(claim -> Ids.hash(claim.getOwner()).equals(key.identity().address())).mapToLong(SpreadBlob.Claim::getUntilMillis).max().orElse(0);
-}
+    /** When this owner's claim ends; 0 without one. */
+    long claimedUntil(SpreadBlob blob) {
+        return blob.getClaimsList().stream()
+                .filter(claim ->
+                        Ids.hash(claim.getOwner()).equals(key.identity().address()))
+                .mapToLong(SpreadBlob.Claim::getUntilMillis)
+                .max()
+                .orElse(0);
+    }
 
-/** The form of a blob that this owner claims, or else the first. */
-SpreadBlob preferred(List<SpreadBlob> forms) { return forms.stream().filter(this::claims).findFirst().orElse(forms.get(0)); }
+    /** The form of a blob that this owner claims, or else the first. */
+    SpreadBlob preferred(List<SpreadBlob> forms) {
+        return forms.stream().filter(this::claims).findFirst().orElse(forms.get(0));
+    }
 
     void release(BlobId blob) {
         Bytes signed = StorageCodec.signRelease(key, network.id(), blob, network.nowMillis());

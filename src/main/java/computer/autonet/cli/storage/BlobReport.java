@@ -23,17 +23,21 @@ final class BlobReport {
     private BlobReport() {}
 
     /** The first form of a blob in full, and a row for each claim under another policy. */
-static Report of(List<SpreadBlob> forms) {
- List<Report> others = forms.stream().skip(1).flatMap(form -> form.getClaimsList().stream().map(claim -> new Report()
-   .with("policy", form.getData() + "+" + form.getParity())
-   .with("shards", shards(form).size() + " of " + (form.getData() + form.getParity()))
-   .with("owner", new Identity(Ids.hash(claim.getOwner())))
-   .with("until", Instant.ofEpochMilli(claim.getUntilMillis())))).toList();
- Report first = of(forms.get(0));
- return others.isEmpty() ? first : first.with("also kept as", others);
-}
+    static Report of(List<SpreadBlob> forms) {
+        List<Report> others = forms.stream()
+                .skip(1)
+                .flatMap(form -> form.getClaimsList().stream()
+                        .map(claim -> new Report()
+                                .with("policy", form.getData() + "+" + form.getParity())
+                                .with("shards", shards(form).size() + " of " + (form.getData() + form.getParity()))
+                                .with("owner", new Identity(Ids.hash(claim.getOwner())))
+                                .with("until", Instant.ofEpochMilli(claim.getUntilMillis()))))
+                .toList();
+        Report first = of(forms.get(0));
+        return others.isEmpty() ? first : first.with("also kept as", others);
+    }
 
-/** Who keeps which shard, for whom and until when. */
+    /** Who keeps which shard, for whom and until when. */
     static Report of(SpreadBlob blob) {
         var id = new BlobId(Ids.hash(blob.getId()));
         Map<Integer, List<SpreadBlob.Keeper>> shards = shards(blob);

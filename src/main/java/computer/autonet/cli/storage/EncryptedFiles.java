@@ -73,9 +73,12 @@ public final class EncryptedFiles {
                         "name a reader's key with --open-as");
             }
             PackedFile.unpack(plain, compression);
-            OutputFile.makePrivate(plain); Files.move(plain, file, StandardCopyOption.REPLACE_EXISTING);
+            OutputFile.makePrivate(plain);
+            Files.move(plain, file, StandardCopyOption.REPLACE_EXISTING);
         } catch (SealedContent.DamagedException e) {
- throw CliException.users("FILE_DAMAGED", "the blob cannot be decrypted: " + e.getMessage(), "ask its owner to put it again"); } finally {
+            throw CliException.users(
+                    "FILE_DAMAGED", "the blob cannot be decrypted: " + e.getMessage(), "ask its owner to put it again");
+        } finally {
             Files.deleteIfExists(plain);
         }
     }

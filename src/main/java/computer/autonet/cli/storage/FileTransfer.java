@@ -84,8 +84,9 @@ public final class FileTransfer {
         while (true) {
             try (Session session = gateway.openPatiently(connector)) {
                 return work.with(session, new FileTransfer(session, output, gateway.timeout(), moved));
-            } catch (UncheckedIOException e) { throw Objects.requireNonNull(e.getCause());
-} catch (CliException | UnreachableException e) {
+            } catch (UncheckedIOException e) {
+                throw Objects.requireNonNull(e.getCause());
+            } catch (CliException | UnreachableException e) {
                 HostPort gone = gateway.gateway.address();
                 if (e instanceof CliException no && !no.isUnanswered() || !gateway.gateway.next()) {
                     throw e;
@@ -159,32 +160,39 @@ public final class FileTransfer {
     long get(BlobId id, Path file) throws IOException {
         Path part = OutputFile.resumable(file);
         boolean resumes = Files.exists(part) && Files.size(part) > 0;
-if (resumes) { output.progress("going on after " + mebi(Files.size(part)) + " MiB in " + part); }
-boolean intact = complete(id, part);
-if (!intact && resumes) {
- output.progress(part + " was not the start of this blob; fetching all of it");
- intact = complete(id, part);
-}
-if (!intact) {
- throw CliException.ours("BLOB_DAMAGED", "what came is not blob " + id, "get it again; nothing of it was kept");
-}
-long size = Files.size(part);
-Files.move(part, file, StandardCopyOption.REPLACE_EXISTING);
-return size;
-}
+        if (resumes) {
+            output.progress("going on after " + mebi(Files.size(part)) + " MiB in " + part);
+        }
+        boolean intact = complete(id, part);
+        if (!intact && resumes) {
+            output.progress(part + " was not the start of this blob; fetching all of it");
+            intact = complete(id, part);
+        }
+        if (!intact) {
+            throw CliException.ours(
+                    "BLOB_DAMAGED", "what came is not blob " + id, "get it again; nothing of it was kept");
+        }
+        long size = Files.size(part);
+        Files.move(part, file, StandardCopyOption.REPLACE_EXISTING);
+        return size;
+    }
 
-/** Appends the rest of a blob. Returns false, and deletes the file, if the result has another hash. */
-private boolean complete(BlobId id, Path part) throws IOException {
- try (OutputStream out = Files.newOutputStream(part, StandardOpenOption.CREATE, StandardOpenOption.APPEND)) {
-  fetch(id, Files.size(part), 0, out);
- } catch (RuntimeException e) {
-  if (Files.size(part) == 0) { Files.delete(part); }
-  throw e;
- }
- boolean intact = FileIds.of(part).equals(id);
- if (!intact) { Files.delete(part); }
- return intact;
-}
+    /** Appends the rest of a blob. Returns false, and deletes the file, if the result has another hash. */
+    private boolean complete(BlobId id, Path part) throws IOException {
+        try (OutputStream out = Files.newOutputStream(part, StandardOpenOption.CREATE, StandardOpenOption.APPEND)) {
+            fetch(id, Files.size(part), 0, out);
+        } catch (RuntimeException e) {
+            if (Files.size(part) == 0) {
+                Files.delete(part);
+            }
+            throw e;
+        }
+        boolean intact = FileIds.of(part).equals(id);
+        if (!intact) {
+            Files.delete(part);
+        }
+        return intact;
+    }
 
     /** What has come from the node so far. */
     public long movedBytes() {
@@ -220,18 +228,21 @@ private boolean complete(BlobId id, Path part) throws IOException {
     byte[] part(BlobId id, long firstByte, long size) {
         var bytes = new ByteArrayOutputStream();
         fetchExactly(id, firstByte, size, bytes);
-return bytes.toByteArray();
-}
+        return bytes.toByteArray();
+    }
 
-/** No hash covers a range, so its length is the only sign of a truncated source (CLI-08). */
-private void fetchExactly(BlobId id, long firstByte, long size, OutputStream out) {
-long before = moved.get();
-if (size > 0) { fetch(id, firstByte, size, out); }
-if (moved.get() - before != size) {
+    /** No hash covers a range, so its length is the only sign of a truncated source (CLI-08). */
+    private void fetchExactly(BlobId id, long firstByte, long size, OutputStream out) {
+        long before = moved.get();
+        if (size > 0) {
+            fetch(id, firstByte, size, out);
+        }
+        if (moved.get() - before != size) {
             throw CliException.users(
                     "BLOB_TOO_SHORT",
                     "blob " + id + " ends before byte " + Long.toUnsignedString(firstByte + size),
-                    "check the id, and whether the file was complete when it was stored"); }
+                    "check the id, and whether the file was complete when it was stored");
+        }
     }
 
     /**
@@ -242,11 +253,13 @@ if (moved.get() - before != size) {
     int layer(BlobId id, String name, Path file) throws IOException {
         byte[] header = part(id, TensorFile.LENGTH_BYTES, TensorFile.headerSize(part(id, 0, TensorFile.LENGTH_BYTES)));
         List<TensorFile.Tensor> tensors = TensorFile.read(header).layer(name);
-try (OutputStream out = Files.newOutputStream(file)) {
- out.write(TensorFile.head(tensors));
- for (TensorFile.Tensor tensor : tensors) { fetchExactly(id, tensor.from(), tensor.size(), out); }
-}
-return tensors.size();
+        try (OutputStream out = Files.newOutputStream(file)) {
+            out.write(TensorFile.head(tensors));
+            for (TensorFile.Tensor tensor : tensors) {
+                fetchExactly(id, tensor.from(), tensor.size(), out);
+            }
+        }
+        return tensors.size();
     }
 
     /**

@@ -216,8 +216,10 @@ public final class OverlayCommands implements Runnable {
     static final class Percent implements ITypeConverter<Integer> {
         @Override
         public Integer convert(String text) {
-            if (!text.matches("[+-]?[0-9]{1,9}%?")) { throw new TypeConversionException("'" + text + "' is not a whole percentage, such as 10%"); }
-return Integer.valueOf(text.endsWith("%") ? text.substring(0, text.length() - 1) : text);
+            if (!text.matches("[+-]?[0-9]{1,9}%?")) {
+                throw new TypeConversionException("'" + text + "' is not a whole percentage, such as 10%");
+            }
+            return Integer.valueOf(text.endsWith("%") ? text.substring(0, text.length() - 1) : text);
         }
     }
 

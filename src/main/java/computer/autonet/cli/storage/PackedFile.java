@@ -47,13 +47,20 @@ final class PackedFile {
             }
             try (var out = new DataOutputStream(new BufferedOutputStream(Files.newOutputStream(packed)))) {
                 out.write(MARK);
-                long left = Files.size(plain); out.writeLong(left); while (part.length > 0) { left -= part.length;
+                long left = Files.size(plain);
+                out.writeLong(left);
+                while (part.length > 0) {
+                    left -= part.length;
                     byte[] kept = smaller.length < part.length ? smaller : part;
                     out.writeInt(kept.length);
                     out.write(kept);
                     part = in.readNBytes(PART);
-                    smaller = compression.compress(part); }
-if (left != 0) { throw new UnusableFileException(plain + " changed while it was read", "put it when it is complete"); } }
+                    smaller = compression.compress(part);
+                }
+                if (left != 0) {
+                    throw new UnusableFileException(plain + " changed while it was read", "put it when it is complete");
+                }
+            }
             return true;
         }
     }
@@ -68,7 +75,11 @@ if (left != 0) { throw new UnusableFileException(plain + " changed while it was 
             if (unpack(file, plain, compression)) {
                 Files.move(plain, file, StandardCopyOption.REPLACE_EXISTING);
             }
-        } catch (EOFException e) { throw damaged("it ends too early"); } catch (BlobException e) { throw damaged("a compressed part is corrupt"); } finally {
+        } catch (EOFException e) {
+            throw damaged("it ends too early");
+        } catch (BlobException e) {
+            throw damaged("a compressed part is corrupt");
+        } finally {
             // It was encrypted: no part of it stays behind.
             Files.deleteIfExists(plain);
         }
@@ -85,7 +96,8 @@ if (left != 0) { throw new UnusableFileException(plain + " changed while it was 
             if (left < 0 || left > room) {
                 throw CliException.users(
                         "TOO_LARGE",
-                        "unpacked it would have " + Long.toUnsignedString(left) + " bytes, and the disk has room for " + room,
+                        "unpacked it would have " + Long.toUnsignedString(left) + " bytes, and the disk has room for "
+                                + room,
                         "name an --out on a larger disk, if you trust whoever made it");
             }
             try (OutputStream out = new BufferedOutputStream(Files.newOutputStream(plain))) {
@@ -93,13 +105,18 @@ if (left != 0) { throw new UnusableFileException(plain + " changed while it was 
                     int length = (int) Math.min(PART, left);
                     int packed = in.readInt();
                     if (packed < 1 || packed > length) {
-                        throw damaged("a part of " + length + " bytes is said to have " + Integer.toUnsignedString(packed));
+                        throw damaged(
+                                "a part of " + length + " bytes is said to have " + Integer.toUnsignedString(packed));
                     }
-                    byte[] part = new byte[packed]; in.readFully(part);
+                    byte[] part = new byte[packed];
+                    in.readFully(part);
                     out.write(packed == length ? part : compression.expand(part, length));
                     left -= length;
                 }
-            } if (in.read() >= 0) { throw damaged("it is longer than its header says"); }
+            }
+            if (in.read() >= 0) {
+                throw damaged("it is longer than its header says");
+            }
             return true;
         }
     }

@@ -151,8 +151,15 @@ public final class ProviderCommands implements Runnable {
                       gateway { host = "%s", port = %d }
                       overlay { capacity = "%s", least-pay = "%s" }
                     }
-                    """.formatted(Program.called(), TerminalText.escape(Program.word(out.toString())), signer.name(), at.host(), at.port(), capacity, least);
-OutputFile.writeBytes(out, settings.getBytes(StandardCharsets.UTF_8));
+                    """.formatted(
+                            Program.called(),
+                            TerminalText.escape(Program.word(out.toString())),
+                            signer.name(),
+                            at.host(),
+                            at.port(),
+                            capacity,
+                            least);
+            OutputFile.writeBytes(out, settings.getBytes(StandardCharsets.UTF_8));
             try {
                 var unused = session.submit(key, ProviderStake.lock(network.id(), locked, until));
             } catch (RuntimeException e) {

@@ -23,8 +23,8 @@ final class TensorFile {
     /** What the format allows. */
     private static final long MOST_HEADER = 100_000_000;
 
-/** Room for about 70,000 tensors; its JSON tree fits a heap of 256 MiB. */
-private static final long MAX_PARSED_HEADER = 8 << 20;
+    /** Room for about 70,000 tensors; its JSON tree fits a heap of 256 MiB. */
+    private static final long MAX_PARSED_HEADER = 8 << 20;
 
     /** Of a model's tensors as many names are shown to whoever asks for one that it does not have. */
     private static final int SHOWN = 12;
@@ -53,8 +53,17 @@ private static final long MAX_PARSED_HEADER = 8 << 20;
                 ? -1
                 : ByteBuffer.wrap(first).order(ByteOrder.LITTLE_ENDIAN).getLong();
         if (size < 2 || size > MOST_HEADER) {
-            throw notOne(FileFormat.of(first).map(format -> "it is " + format.description()).orElse("its first bytes are no length of a header")); }
-if (size > MAX_PARSED_HEADER) { throw CliException.users("TOO_LARGE", "its header has " + size + " bytes, and the limit for --layer is " + (MAX_PARSED_HEADER >> 20) + " MiB", "get all of it, without --layer"); }
+            throw notOne(FileFormat.of(first)
+                    .map(format -> "it is " + format.description())
+                    .orElse("its first bytes are no length of a header"));
+        }
+        if (size > MAX_PARSED_HEADER) {
+            throw CliException.users(
+                    "TOO_LARGE",
+                    "its header has " + size + " bytes, and the limit for --layer is " + (MAX_PARSED_HEADER >> 20)
+                            + " MiB",
+                    "get all of it, without --layer");
+        }
         return size;
     }
 
@@ -73,7 +82,10 @@ if (size > MAX_PARSED_HEADER) { throw CliException.users("TOO_LARGE", "its heade
             JsonNode offsets = entry.getValue().path(OFFSETS);
             long from = offsets.path(0).asLong(-1);
             long to = offsets.path(1).asLong(-1);
-            if (from < 0 || to < from || to > Long.MAX_VALUE - LENGTH_BYTES - header.length || !(entry.getValue() instanceof ObjectNode facts)) {
+            if (from < 0
+                    || to < from
+                    || to > Long.MAX_VALUE - LENGTH_BYTES - header.length
+                    || !(entry.getValue() instanceof ObjectNode facts)) {
                 throw notOne("its header does not say where " + entry.getKey() + " is");
             }
             tensors.add(new Tensor(entry.getKey(), facts, LENGTH_BYTES + header.length + from, to - from));

@@ -67,7 +67,9 @@ final class AvroTags {
 
     static MalformedException tooMany(long count) {
         return new MalformedException(
-                Flaw.TAGS_TOO_MANY, "the item has " + Long.toUnsignedString(count) + " tags", "send at most " + MAX_TAGS);
+                Flaw.TAGS_TOO_MANY,
+                "the item has " + Long.toUnsignedString(count) + " tags",
+                "send at most " + MAX_TAGS);
     }
 
     private static void putNumber(ByteArrayOutputStream out, int value) {

@@ -78,4 +78,12 @@ class WholeFileTest {
                 .isEqualTo("rw-------");
         assertThat(file).hasContent("closed");
     }
+
+    @Test
+    void aReplacedFileKeepsItsMode(@TempDir Path place) throws IOException {
+        var mode = PosixFilePermissions.fromString("rw-r-----");
+        Path file = Files.setPosixFilePermissions(Files.createFile(place.resolve("file")), mode);
+        WholeFile.replace(file, ByteBuffer.allocate(1));
+        assertThat(Files.getPosixFilePermissions(file)).isEqualTo(mode);
+    }
 }

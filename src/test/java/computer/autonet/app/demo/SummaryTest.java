@@ -114,7 +114,7 @@ class SummaryTest {
         var screen = new Screen(new PrintStream(bytes, true, StandardCharsets.UTF_8), false, () -> {});
         assertThatThrownBy(() -> Demo.export(filling, export, result().participants(), screen))
                 .isInstanceOf(ExportException.class)
-                .hasMessageContaining("cannot be written: No space left on device; make room there, or");
+                .hasMessageContaining("cannot be written: the disk is full; free some space");
         Files.delete(export.resolve("genesis.json"));
         assertThat(bytes.toString(StandardCharsets.UTF_8).lines())
                 .containsExactly(

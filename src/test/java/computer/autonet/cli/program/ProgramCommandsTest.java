@@ -313,8 +313,16 @@ class ProgramCommandsTest extends AtAShell {
     }
 
     @Test
-    void anIdThatWasCutShortIsToldAsOne() throws IOException {
-        assertThat(shell.run("program", "show", spawn("x = 1").substring(0, 12)).err())
+    void cli12TheStartOfAnIdNamesAProgram() throws IOException {
+        String id = spawn("x = 1");
+        String process = ok("program", "show", id.substring(0, 12), "--json")
+                .json()
+                .get("process")
+                .asText();
+        assertThat(ok("program", "result", ProcessId.parse(process).brief(), "0")
+                        .out())
+                .isEqualTo(ok("program", "result", id, "0").out());
+        assertThat(shell.run("program", "show", id.substring(0, 7)).err())
                 .startsWith("ID_INVALID: ")
                 .contains("43 characters");
     }
@@ -511,5 +519,11 @@ class ProgramCommandsTest extends AtAShell {
         assertThat(shell.run("program", "show", "nothing").err()).startsWith("ID_INVALID: ");
         assertThat(shell.run("program", "show", "A".repeat(43)).err()).startsWith("NO_SUCH_PROCESS: ");
         assertThat(shell.run("program").err()).contains("spawn");
+    }
+
+    @Test
+    void cli09OutputOfASourceWithAByteOrderMarkStaysOnItsLine() throws IOException {
+        String id = spawn((char) 0xfeff + "print('a\\27[2J\\nforged')");
+        assertThat(ok("program", "watch", id, "--no-follow").out()).contains("a\\u001b[2J\\nforged");
     }
 }

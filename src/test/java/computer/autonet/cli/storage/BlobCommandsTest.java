@@ -403,25 +403,30 @@ class BlobCommandsTest extends AtAShell {
         assertThat(shell.run("blob", "put", "nowhere", "--as", "alice").err()).startsWith("FILE_UNREADABLE");
     }
 
-@Test
-void cli13OnlyAnExplicitPinShortensTheTimeThatABlobIsKept() throws IOException {
- try (var node = new LiveNode(temp.resolve("node"))) {
-  fund(node, 1, "alice");
-  String file = Files.writeString(temp.resolve("file"), "hello").toString();
-  var first = ok(node, "blob", "put", file, "--as", "alice", "--keep", "1y", "--json").json();
-  String id = first.get("blob").asText();
-  String until = first.at("/claims/0/until").asText();
-  assertThat(ok(node, "blob", "put", file, "--as", "alice", "--keep", "2w").err()).contains("stays until " + until);
-  ok(node, "blob", "pin", id, "--as", "alice");
-  ok(node, "blob", "pay", id, "--as", "alice", "--price", "0.01");
-  assertThat(ok(node, "blob", "stat", id).out()).contains(until);
-  ok(node, "blob", "put", file, "--as", "alice", "--policy", "2+1");
-  assertThat(ok(node, "blob", "stat", id).out()).contains("1+1", "2+1");
-  assertThat(ok(node, "blob", "pin", id, "--as", "alice", "--keep", "2w").err()).contains("shortened");
-  assertThat(ok(node, "blob", "stat", id).out()).doesNotContain(until);
-  Files.write(temp.resolve("back.part"), new byte[100]);
-  ok(node, "blob", "get", id, "--out", temp.resolve("back").toString());
-  assertThat(temp.resolve("back")).hasContent("hello");
- }
-}
+    @Test
+    void cli13OnlyAnExplicitPinShortensTheTimeThatABlobIsKept() throws IOException {
+        try (var node = new LiveNode(temp.resolve("node"))) {
+            fund(node, 1, "alice");
+            String file = Files.writeString(temp.resolve("file"), "hello").toString();
+            var first = ok(node, "blob", "put", file, "--as", "alice", "--keep", "1y", "--json")
+                    .json();
+            String id = first.get("blob").asText();
+            String until = first.at("/claims/0/until").asText();
+            assertThat(ok(node, "blob", "put", file, "--as", "alice", "--keep", "2w")
+                            .err())
+                    .contains("stays until " + until);
+            ok(node, "blob", "pin", id, "--as", "alice");
+            ok(node, "blob", "pay", id, "--as", "alice", "--price", "0.01");
+            assertThat(ok(node, "blob", "stat", id).out()).contains(until);
+            ok(node, "blob", "put", file, "--as", "alice", "--policy", "2+1");
+            assertThat(ok(node, "blob", "stat", id).out()).contains("1+1", "2+1");
+            assertThat(ok(node, "blob", "pin", id, "--as", "alice", "--keep", "2w")
+                            .err())
+                    .contains("shortened");
+            assertThat(ok(node, "blob", "stat", id).out()).doesNotContain(until);
+            Files.write(temp.resolve("back.part"), new byte[100]);
+            ok(node, "blob", "get", id, "--out", temp.resolve("back").toString());
+            assertThat(temp.resolve("back")).hasContent("hello");
+        }
+    }
 }

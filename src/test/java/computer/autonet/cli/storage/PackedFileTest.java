@@ -67,13 +67,13 @@ class PackedFileTest {
         assertThat(packed).hasBinaryContent(random);
     }
 
-@Test
-void cli08AnUncompressedPartMustHaveItsExactLength() throws IOException {
- Path file = packed(100, new byte[100]);
- byte[] whole = Files.readAllBytes(file);
- for (int length : List.of(whole.length - 1, whole.length + 1)) {
-  Files.write(file, Arrays.copyOf(whole, length));
-  assertThatThrownBy(() -> PackedFile.unpack(file, ZSTD)).hasMessageStartingWith("FILE_DAMAGED");
- }
-}
+    @Test
+    void cli08AnUncompressedPartMustHaveItsExactLength() throws IOException {
+        Path file = packed(100, new byte[100]);
+        byte[] whole = Files.readAllBytes(file);
+        for (int length : List.of(whole.length - 1, whole.length + 1)) {
+            Files.write(file, Arrays.copyOf(whole, length));
+            assertThatThrownBy(() -> PackedFile.unpack(file, ZSTD)).hasMessageStartingWith("FILE_DAMAGED");
+        }
+    }
 }
