@@ -155,7 +155,7 @@ class IndependentReplayTest {
                 new Class<?>[] {Trainer.class},
                 (proxy, method, arguments) -> method.getName().equals("warmUp")
                         ? CompletableFuture.failedFuture(refusal)
-                        : method.invoke(trainer, arguments));
+                        : method.getName().equals("withBlobs") ? proxy : method.invoke(trainer, arguments));
     }
 
     @Test
