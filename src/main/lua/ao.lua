@@ -1,7 +1,8 @@
 -- What a Lua program finds when it begins: the names that programs written for ao use (Handlers, ao, Send, Inbox, ...), and the
--- function that answers messages. It gets the program's own id and tags in JSON and returns that function.
+-- function that answers messages. It gets the program's own id and tags in JSON and returns that function and one that reports errors.
 local json = require('json')
-local env = json.decode((...))
+local decode, encode = json.decode, json.encode
+local env = decode((...))
 
 local PROTOCOL = { ['Data-Protocol'] = true, Variant = true, Type = true, Reference = true }
 -- Parts of a message that are no tags. What is paid must not be one: whoever forwards the tags of a message pays nothing.
@@ -22,41 +23,31 @@ Errors = {}
 
 local result, printed, now
 
-os = {
-  time = function() return now // 1000 end,
-  date = function(format, time)
-    -- Days since 1970 as a date of the Gregorian calendar, in UTC.
-    local seconds = time or now // 1000
-    local days, rest = seconds // 86400 + 719468, seconds % 86400
-    local era = days // 146097
-    local day = days - era * 146097
-    local year = (day - day // 1460 + day // 36524 - day // 146096) // 365
-    local of_year = day - (365 * year + year // 4 - year // 100)
-    local month = (5 * of_year + 2) // 153
-    local fields = {
-      day = of_year - (153 * month + 2) // 5 + 1,
-      month = month < 10 and month + 3 or month - 9,
-      hour = rest // 3600,
-      min = rest % 3600 // 60,
-      sec = rest % 60,
-    }
-    fields.year = year + era * 400 + (fields.month <= 2 and 1 or 0)
-    if format == '*t' or format == '!*t' then
-      return fields
-    end
-    return string.format(
-      '%04d-%02d-%02dT%02d:%02d:%02dZ', fields.year, fields.month, fields.day, fields.hour, fields.min, fields.sec)
-  end,
-  clock = function() return 0 end,
-  getenv = function() return nil end,
-}
+local date, time = os.date, os.time
+
+function os.date(format, seconds) return date(format or '%Y-%m-%dT%H:%M:%SZ', seconds or now // 1000) end
+function os.time(fields) return fields == nil and now // 1000 or time(fields) end
+function os.clock() return 0 end
+function os.getenv() return nil end
 
 -- Values as people read them
+
+local function has_tostring(value)
+  local meta = getmetatable(value)
+  return type(meta) == 'table' and meta.__tostring ~= nil
+end
+
+-- Output and errors travel in JSON, which cannot carry other bytes than UTF-8.
+local function printable(text)
+  return utf8.len(text) and text or (text:gsub('[\128-\255]', function(byte) return ('\\x%02X'):format(byte:byte()) end))
+end
 
 local function show(value, depth, seen)
   if type(value) == 'string' then
     return depth == 0 and value or string.format('%q', value)
-  elseif type(value) ~= 'table' then
+  elseif math.type(value) == 'float' and value - value == 0 then
+    return encode(value)
+  elseif type(value) ~= 'table' or has_tostring(value) then
     return tostring(value)
   elseif seen[value] or depth > 5 then
     return '{...}'
@@ -67,7 +58,7 @@ local function show(value, depth, seen)
     parts[i] = show(item, depth + 1, seen)
   end
   for name in pairs(value) do
-    if not (math.type(name) == 'integer' and name >= 1 and name <= #value) then
+    if not (math.type(name) == 'integer' and name >= 1 and name <= #parts) then
       names[#names + 1] = name
     end
   end
@@ -89,6 +80,45 @@ end
 
 -- Messages out
 
+-- PROG-23: tostring would round a float, and give the address of a table.
+local function text_of(value, name)
+  local kind = type(value)
+  if kind == 'string' then
+    return value
+  elseif kind == 'number' and value - value == 0 then
+    return encode(value)
+  elseif kind == 'boolean' or kind == 'table' and has_tostring(value) then
+    return tostring(value)
+  end
+  error(name .. ' is ' .. show(value, 0, {}) .. '; give a string, a finite number or a boolean, or use json.encode')
+end
+
+-- The host refuses everything outside the range of amounts.
+local function payment_of(value)
+  if math.type(value) == 'float' and value >= 1e-18 and value < 1e21 then
+    local exact, text = pcall(require('amount').of, value)
+    return exact and text or error('PAYMENT_MALFORMED: ' .. text, 0)
+  end
+  return value and tostring(value)
+end
+
+-- Tags is a list of { name =, value = } or a table of values by name. Tags of the same name keep their order.
+local function listed_tags(given)
+  local list = {}
+  for key, value in pairs(given) do
+    local tag = { name = key, value = value, place = 0 }
+    if type(key) == 'number' and type(value) == 'table' then
+      tag = { name = value.name, value = value.value, place = key }
+    end
+    if type(tag.name) ~= 'string' then
+      error('a tag has no name; write Tags = { Name = value } or Tags = { { name = ..., value = ... } }')
+    end
+    list[#list + 1] = tag
+  end
+  table.sort(list, function(a, b) return a.name < b.name or a.name == b.name and a.place < b.place end)
+  return list
+end
+
 -- The first tag of a name counts; those of the protocol cannot be chosen.
 local function tags_of(message, kind)
   ao.reference = ao.reference + 1
@@ -100,7 +130,9 @@ local function tags_of(message, kind)
   }
   local names = {}
   for name in pairs(message) do
-    if type(name) == 'string' and not PARTS[name] and not PROTOCOL[name] then
+    if type(name) ~= 'string' then
+      error('a field of the message has no name; write Name = value')
+    elseif not PARTS[name] and not PROTOCOL[name] then
       names[#names + 1] = name
     end
   end
@@ -108,21 +140,12 @@ local function tags_of(message, kind)
     table.sort(names)
   end
   for _, name in ipairs(names) do
-    tags[#tags + 1] = { name = name, value = tostring(message[name]) }
+    tags[#tags + 1] = { name = name, value = text_of(message[name], name) }
   end
   if message.Tags then
-    local own = {}
-    for name, value in pairs(message.Tags) do
-      if type(name) == 'number' then
-        own[#own + 1] = { name = value.name, value = tostring(value.value) }
-      else
-        own[#own + 1] = { name = name, value = tostring(value) }
-      end
-    end
-    table.sort(own, function(a, b) return a.name < b.name end)
-    for _, tag in ipairs(own) do
+    for _, tag in ipairs(listed_tags(message.Tags)) do
       if not PROTOCOL[tag.name] then
-        tags[#tags + 1] = tag
+        tags[#tags + 1] = { name = tag.name, value = text_of(tag.value, tag.name) }
       end
     end
   end
@@ -134,7 +157,7 @@ local function data_of(message)
   if data == nil then
     return ''
   end
-  return type(data) == 'table' and json.encode(data) or tostring(data)
+  return type(data) == 'table' and not has_tostring(data) and encode(data) or text_of(data, 'Data')
 end
 
 function ao.send(message)
@@ -142,7 +165,7 @@ function ao.send(message)
   assert(type(message.Target) == 'string', 'a message needs a Target')
   local out = { Target = message.Target, Data = data_of(message), Tags = tags_of(message, 'Message') }
   out.Anchor = string.format('%032d', ao.reference)
-  out.Payment = message.Payment and tostring(message.Payment)
+  out.Payment = payment_of(message.Payment)
   out.Mandate = message.Mandate
   result.Messages[#result.Messages + 1] = out
   return out
@@ -151,7 +174,7 @@ end
 function ao.spawn(module, message)
   assert(type(module) == 'string', 'ao.spawn takes the id of a module')
   message = message or {}
-  assert(not message.Payment, 'a program is paid when it exists')
+  assert(not message.Payment and not message.Mandate, 'a program is paid when it exists')
   local out = { Data = data_of(message), Tags = tags_of(message, 'Process') }
   table.insert(out.Tags, 5, { name = 'Module', value = module })
   out.Anchor = string.format('%032d', ao.reference)
@@ -159,34 +182,55 @@ function ao.spawn(module, message)
   return out
 end
 
-function ao.log(text)
-  print(text)
+function ao.log(...)
+  print(...)
 end
 
 Send, Spawn = ao.send, ao.spawn
 
 -- Messages in
 
+local function copy_of(fields)
+  local copy = {}
+  for name, value in pairs(fields) do
+    copy[name] = value
+  end
+  return copy
+end
+
+local function text_data(message)
+  if rawget(message, 'DataBase64') then
+    error("the message's data is not UTF-8; send text in UTF-8, or read DataBase64")
+  end
+  return message.Data or ''
+end
+
 -- What a message has beside its own fields: its tags by their names, and ways to answer, made when somebody asks for them.
 local beside = {
   __index = function(message, name)
     if name == 'reply' then
       return function(answer, more)
-        answer = type(more) == 'table' and more or answer
+        -- A table that is used again must not keep the first sender as its Target.
+        answer = copy_of(type(more) == 'table' and more or answer)
         answer.Target = answer.Target or message['Reply-To'] or message.From
         answer['X-Reference'] = answer['X-Reference'] or message.Reference
         return ao.send(answer)
       end
     elseif name == 'forward' then
       return function(target, changes)
-        local copy = { Target = target, Data = message.Data, Tags = {} }
-        for tag, value in pairs(message.Tags) do
-          copy.Tags[tag] = value
+        local copy = copy_of(changes or {})
+        copy.Target, copy['X-Origin'] = copy.Target or target, message.From
+        if copy.Data == nil then
+          copy.Data = text_data(message)
         end
-        for field, value in pairs(changes or {}) do
-          copy[field] = value
+        if not copy.Tags then
+          copy.Tags = copy_of(message.Tags)
+          for field in pairs(copy) do
+            if not PARTS[field] then
+              copy.Tags[field] = nil
+            end
+          end
         end
-        copy['X-Origin'] = message.From
         return ao.send(copy)
       end
     end
@@ -235,7 +279,23 @@ function Handlers.utils.reply(answer)
   end
 end
 
--- A pattern is the value of Action, a function, or a table of what fields must be: a value, a Lua pattern, '_' or a function.
+local function fits(wanted, value, message)
+  if type(wanted) == 'function' then
+    return wanted(value, message)
+  elseif type(wanted) == 'string' then
+    return wanted == '_' or value == wanted or string.match(tostring(value), '^' .. wanted .. '$')
+  elseif type(wanted) == 'table' and wanted[1] ~= nil then
+    for _, alternative in ipairs(wanted) do
+      if fits(alternative, value, message) then
+        return true
+      end
+    end
+    return false
+  end
+  return value == wanted or value == show(wanted, 0, {})
+end
+
+-- A pattern is the value of Action, a function, or a table of what fields must be: a value, a Lua pattern, '_', a function, or a list of these.
 local function matches(pattern, message)
   if type(pattern) == 'string' then
     return message.Tags.Action == pattern
@@ -244,13 +304,7 @@ local function matches(pattern, message)
   end
   for name, wanted in pairs(pattern) do
     local value = message[name]
-    if value == nil then
-      return false
-    elseif type(wanted) == 'function' then
-      if not wanted(value, message) then
-        return false
-      end
-    elseif wanted ~= '_' and value ~= wanted and not string.match(tostring(value), '^' .. tostring(wanted) .. '$') then
+    if value == nil or not fits(wanted, value, message) then
       return false
     end
   end
@@ -271,6 +325,7 @@ local function insert(at, name, pattern, handle, runs)
   end
   assert(type(name) == 'string', 'a handler needs a name')
   assert(type(handle) == 'function', 'a handler needs a function')
+  assert(runs == nil or (tonumber(runs) or 0) >= 1, 'the number of runs must be at least 1')
   local handler = { name = name, pattern = pattern, handle = handle, maxRuns = runs }
   local known = place(name)
   if known then
@@ -324,6 +379,8 @@ end
 -- Code in a message of the owner
 
 local function evaluate(code)
+  -- As in a file that Lua loads, a byte order mark and a #! line are skipped.
+  code = code:gsub('^\239\187\191', ''):gsub('^#![^\n]*', '')
   local chunk, wrong = load('return ' .. code, '=message')
   if not chunk then
     chunk, wrong = load(code, '=message')
@@ -338,17 +395,23 @@ local function evaluate(code)
   return table.concat(values, '\t')
 end
 
-return function(text)
-  local message = opened(json.decode(text))
+-- An empty Error would count as success.
+local function failure(cause)
+  local text = cause == nil and '' or printable(show(cause, 0, {}))
+  return encode({ Error = text == '' and 'an error without a text' or text })
+end
+
+local function answer(text)
+  local message = opened(decode(text))
   result, printed, now = { Messages = {}, Spawns = {}, Assignments = {} }, {}, message.Timestamp
   local output
   if message.Tags.Type == 'Process' and message.Nonce == 0 then
     Name = message.Tags.Name or Name
     if message.Tags['On-Boot'] == 'Data' then
-      output = evaluate(message.Data or '')
+      output = evaluate(text_data(message))
     end
   elseif message.Tags.Action == 'Eval' and message.From == Owner then
-    output = evaluate(message.Data or '')
+    output = evaluate(text_data(message))
   elseif not handled(message) then
     Inbox[#Inbox + 1] = message
     if #Inbox > INBOX then
@@ -358,9 +421,11 @@ return function(text)
   if output and output ~= '' then
     printed[#printed + 1] = output
   end
-  result.Output = { data = table.concat(printed, '\n') }
+  result.Output = { data = printable(table.concat(printed, '\n')) }
   if message.Tags.Action == 'Eval' then
     result.Output.prompt = Name .. '> '
   end
-  return json.encode(result)
+  return encode(result)
 end
+
+return answer, failure

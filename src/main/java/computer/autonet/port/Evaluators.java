@@ -31,6 +31,13 @@ public final class Evaluators {
                 .findFirst();
     }
 
+    /** Whether a blob comes with an evaluator, so that nobody has to publish it. */
+    public static boolean isBundled(BlobId blob) {
+        return ALL.values().stream()
+                .flatMap(evaluator -> evaluator.library().values().stream())
+                .anyMatch(content -> BlobId.of(content.toArray()).equals(blob));
+    }
+
     /** Gives each a folder of its own in this one ({@link Evaluator#keepIn}). */
     public static void keepIn(Path folder) {
         ALL.forEach((function, evaluator) -> evaluator.keepIn(folder.resolve(function)));

@@ -53,7 +53,7 @@ import org.junit.jupiter.api.io.TempDir;
 class ProgramsTest {
     private static final SigningKey ALICE = KernelNetwork.key("alice");
     private static final SigningKey BOB = KernelNetwork.key("bob");
-    private static final byte[] LUA = module("/computer/autonet/adapter/wasm/lua.wasm");
+    private static final byte[] LUA = module("/computer/autonet/adapter/wasm/lua-2.wasm");
 
     /** Little gas, so that a program without an end takes a moment only. */
     private static final Law LAW =

@@ -1,20 +1,27 @@
 package computer.autonet.adapter.wasm;
 
+import java.util.Map;
 import computer.autonet.base.Bytes;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 
-/** The module that runs programs in Lua; src/main/lua/build makes it. */
+/** The modules that run Lua programs. A program names its module by hash, so every released module stays (PROG-23). */
 final class Lua {
-    static final Bytes MODULE = read();
+    /** The module of new programs; src/main/lua/build makes it. */
+    static final Bytes MODULE = read("lua-2.wasm");
+
+    /** Built from src/main/lua of commit a7c07034. */
+    static final Bytes FIRST_MODULE = read("lua.wasm");
+
+    static final Map<String, Bytes> BY_NAME = Map.of("lua", MODULE, "lua-1", FIRST_MODULE);
 
     private Lua() {}
 
-    private static Bytes read() {
-        try (InputStream module = Lua.class.getResourceAsStream("lua.wasm")) {
+    private static Bytes read(String name) {
+        try (InputStream module = Lua.class.getResourceAsStream(name)) {
             if (module == null) {
-                throw new IllegalStateException("this build lacks lua.wasm: build it again");
+                throw new IllegalStateException("this build lacks " + name + ": build it again");
             }
             return Bytes.of(module.readAllBytes());
         } catch (IOException e) {

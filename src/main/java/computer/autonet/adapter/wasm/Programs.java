@@ -135,7 +135,7 @@ public final class Programs implements Evaluator {
 
     @Override
     public Map<String, Bytes> library() {
-        return Map.of("lua", Lua.MODULE);
+        return Lua.BY_NAME;
     }
 
     @Override
@@ -352,11 +352,11 @@ public final class Programs implements Evaluator {
 
     /** A module of this build is kept as a blob once a program has it: later builds bring another one. */
     private static Optional<Bytes> ownLibrary(BlobId module, Shelf shelf) {
-        if (!BlobId.of(Lua.MODULE.toArray()).equals(module)) {
-            return Optional.empty();
-        }
-        shelf.keep(Lua.MODULE);
-        return Optional.of(Lua.MODULE);
+        Optional<Bytes> bundled = Lua.BY_NAME.values().stream()
+                .filter(content -> BlobId.of(content.toArray()).equals(module))
+                .findFirst();
+        bundled.ifPresent(shelf::keep);
+        return bundled;
     }
 
     private static void forgetOldest(Map<?, ?> map, int most) {

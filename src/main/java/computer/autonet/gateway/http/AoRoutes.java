@@ -211,7 +211,7 @@ final class AoRoutes extends AllDirectives {
     private CompletionStage<Receipt> submitted(Bytes raw) {
         Optional<BlobId> lua = Evaluators.library("lua");
         return module(raw)
-                .filter(module -> !lua.equals(Optional.of(module)))
+                .filter(module -> !Evaluators.isBundled(module))
                 .map(module -> gateway.blobSize(module)
                         .handle((size, failure) ->
                                 failure != null && Problems.of(failure).reason().equals("NO_SUCH_BLOB"))

@@ -35,7 +35,7 @@ class AoClientTest {
                 Files.isDirectory(LIBRARIES.resolve("node_modules/@permaweb/aoconnect")),
                 "left out: @permaweb/aoconnect, ao's client, is not installed; run npm ci in contracts/");
         try (var node = new LiveNode(directory);
-                InputStream lua = resource("/computer/autonet/adapter/wasm/lua.wasm")) {
+                InputStream lua = resource("/computer/autonet/adapter/wasm/lua-2.wasm")) {
             var module =
                     node.storage.access().blobs().put(lua).toCompletableFuture().join();
             HttpBinding binding = HttpBinding.bind(node.system, "127.0.0.1", 0, List.of(), node.endpoint)
