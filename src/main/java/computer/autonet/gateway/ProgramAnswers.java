@@ -1,5 +1,6 @@
 package computer.autonet.gateway;
 
+import java.util.function.Predicate;
 import computer.autonet.base.Bytes;
 import computer.autonet.base.Hash;
 import computer.autonet.base.ProcessId;
@@ -342,19 +343,15 @@ public final class ProgramAnswers {
         });
     }
 
-    /** Messages by rising number, from the first that was recorded at a time or later. */
-    public CompletionStage<List<Received>> messages(ProcessId program, long fromMillis, int limit) {
-        return standing(program)
-                .thenCompose(now -> log.entries(program, 0)
-                        .map(EntryCodec::read)
-                        .filter(entry -> entry.draft().timestampMillis() >= fromMillis
-                                && number(entry).isPresent())
-                        .map(entry -> new Received(number(entry).getAsLong(), entry))
-                        .take(Math.max(1, Math.min(limit, MOST)))
-                        .runWith(Sink.seq(), materializer))
-                .thenApply(found -> found.stream()
-                        .sorted(Comparator.comparingLong(Received::number))
-                        .toList());
+    /** The first {@code count} messages that match, by rising number. */
+    public CompletionStage<List<Received>> messages(ProcessId program, Predicate<Received> wanted, int count) {
+        return log.entries(program, 0)
+                .map(EntryCodec::read)
+                .filter(entry -> number(entry).isPresent())
+                .map(entry -> new Received(number(entry).getAsLong(), entry))
+                .filter(wanted::test)
+                .take(count)
+                .runWith(Sink.seq(), materializer);
     }
 
     /** What a program would answer, in JSON. */

@@ -68,11 +68,11 @@ final class AoRoutes extends AllDirectives {
     private static final Pattern TRIED = Pattern.compile("/" + ID + "(?:~process@1\\.0)?/as=execution/compute(&.*)?");
     private static final Pattern CURRENT = Pattern.compile("/" + ID + "(?:~process@1\\.0)?/slot/current");
     private static final long MOST_BODY = 1L << 20;
-    private static final int MOST_RESULTS = 100;
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private final GatewayEndpoint gateway;
     private final ProgramAnswers programs;
+    private final AoPages pages;
     private final Bodies bodies;
 
     /** Clients want to know one: it is the network. */
@@ -81,6 +81,7 @@ final class AoRoutes extends AllDirectives {
     AoRoutes(GatewayEndpoint gateway, Bodies bodies) {
         this.gateway = gateway;
         this.programs = gateway.programs();
+        this.pages = new AoPages(programs);
         this.bodies = bodies;
         this.scheduler = ProgramState.text(gateway.network());
     }
@@ -128,7 +129,7 @@ final class AoRoutes extends AllDirectives {
         }
         if (path.equals("/ao/cu/dry-run")) {
             return Optional.of(body(request)
-                    .thenCompose(body -> programs.attempt(program(request), timed(object(body))))
+                    .thenCompose(body -> programs.attempt(program(request), timed(requested(request, body))))
                     .thenApply(AoRoutes::json));
         }
         if (path.equals("/push") || PUSH.matcher(path).matches()) {
@@ -172,6 +173,11 @@ final class AoRoutes extends AllDirectives {
         return ProgramState.id(text)
                 .orElseThrow(() -> Problem.of(
                         Code.INVALID_ARGUMENT, "'" + text + "' is no id", "give 43 characters of base64url"));
+    }
+
+    private static ObjectNode requested(HttpRequest request, Bytes body) {
+        String text = StrictJson.text(body.toArray(), request.entity().getContentType());
+        return object(Bytes.of(text.getBytes(StandardCharsets.UTF_8)));
     }
 
     private static ObjectNode object(Bytes body) {
@@ -306,41 +312,15 @@ final class AoRoutes extends AllDirectives {
     // What the scheduler and the index know
 
     private CompletionStage<HttpResponse> results(HttpRequest request, ProcessId program) {
-        boolean newest = asked(request, "sort").filter("DESC"::equalsIgnoreCase).isPresent();
-        int limit = Math.min(MOST_RESULTS, number(request, "limit").orElse(25L).intValue());
-        Optional<Long> after = number(request, "from");
-        Optional<Long> before = number(request, "to");
-        // One more than is shown says whether there are others.
-        CompletionStage<List<Numbered>> found = newest && after.isEmpty()
-                ? programs.list(program, 0, limit + 1, true)
-                : newest
-                        ? programs.list(program, Math.max(0, after.get() - limit - 1), limit + 1, false)
-                                .thenApply(all -> all.stream()
-                                        .filter(one -> one.number() < after.get())
-                                        .toList())
-                        : programs.list(program, after.map(last -> last + 1).orElse(0L), limit + 1, false);
-        return found.thenApply(all -> {
-            List<Numbered> shown = new ArrayList<>(all.stream()
-                    .filter(one ->
-                            before.isEmpty() || (newest ? one.number() > before.get() : one.number() < before.get()))
-                    .toList());
-            if (newest) {
-                Collections.reverse(shown);
-            }
+        return pages.results(program, request.getUri().query()).thenApply(page -> {
             ObjectNode answer = JSON.createObjectNode();
-            answer.putObject("pageInfo").put("hasNextPage", shown.size() > limit);
+            answer.putObject("pageInfo").put("hasNextPage", page.hasNext());
             ArrayNode edges = answer.putArray("edges");
-            shown.stream()
-                    .limit(limit)
-                    .forEach(one -> edges.addObject()
-                            .put("cursor", Long.toString(one.number()))
-                            .set("node", object(one.answer().json())));
+            page.items().forEach(item -> edges.addObject()
+                    .put("cursor", item.cursor())
+                    .set("node", object(item.value().answer().json())));
             return json(StatusCodes.OK, answer);
         });
-    }
-
-    private static Optional<Long> number(HttpRequest request, String name) {
-        return asked(request, name).filter(text -> text.matches("[0-9]{1,18}")).map(Long::parseLong);
     }
 
     /** A message by its id, if a program is named beside it; otherwise the messages of the program that the path names. */
@@ -352,17 +332,15 @@ final class AoRoutes extends AllDirectives {
                     .thenApply(found -> json(StatusCodes.OK, found));
         }
         ProcessId program = program(id);
-        int limit = number(request, "limit").orElse(25L).intValue();
-        return programs.messages(program, number(request, "from").orElse(0L), limit)
-                .thenCompose(found -> {
+        return pages.messages(program, request.getUri().query(), gateway.nowMillis()).thenCompose(page -> {
                     ObjectNode answer = JSON.createObjectNode();
-                    answer.putObject("page_info").put("has_next_page", found.size() >= limit);
+                    answer.putObject("page_info").put("has_next_page", page.hasNext());
                     ArrayNode edges = answer.putArray("edges");
                     CompletionStage<?> done = CompletableFuture.completedFuture(edges);
-                    for (Received message : found) {
-                        done = done.thenCompose(before -> assignment(program, message))
+                    for (AoPages.Item<Received> item : page.items()) {
+                        done = done.thenCompose(before -> assignment(program, item.value()))
                                 .thenAccept(node -> edges.addObject()
-                                        .put("cursor", Long.toString(message.number()))
+                                        .put("cursor", item.cursor())
                                         .set("node", node));
                     }
                     return done.thenApply(all -> json(StatusCodes.OK, answer));
@@ -426,7 +404,7 @@ final class AoRoutes extends AllDirectives {
 
     /** Modules, programs and the scheduler, as far as clients look them up before they send something. */
     private HttpResponse indexed(HttpRequest request, Bytes body) {
-        boolean location = object(body).path("query").asText().contains("Scheduler-Location");
+        boolean location = requested(request, body).path("query").asText().contains("Scheduler-Location");
         String host = request.getHeader(Host.class)
                 .map(found -> found.host() + (found.port() == 0 ? "" : ":" + found.port()))
                 .orElse("localhost");
@@ -480,8 +458,8 @@ final class AoRoutes extends AllDirectives {
     private static HttpResponse failed(Throwable failure) {
         Problem problem = Problems.of(failure);
         String error = problem.reason() + ": " + problem.detail() + "; " + problem.remedy();
-        return json(
-                ProblemResponses.of(problem).status(),
-                JSON.createObjectNode().put("error", error).put("Error", error));
+        HttpResponse standard = ProblemResponses.of(problem);
+        return json(standard.status(), JSON.createObjectNode().put("error", error).put("Error", error))
+                .addHeaders(standard.getHeaders());
     }
 }

@@ -65,7 +65,8 @@ final class BlobRoutes extends AllDirectives {
                 gateway.blobSize(id),
                 size -> conditional(
                         EntityTag.create(id.hash().toHex(), false),
-                        () -> optionalHeaderValueByType(
+                        // An empty blob has no range to give, and RFC 9110 lets a server ignore Range.
+() -> size == 0 ? complete(answer(id, new Part(0, -1), 0)) : optionalHeaderValueByType(
                                 Range.class,
                                 range -> range.flatMap(asked -> part(asked, size))
                                         .map(part -> complete(answer(id, part, size)
@@ -104,7 +105,7 @@ final class BlobRoutes extends AllDirectives {
                 .addHeader(CacheControl.create(
                         CacheDirectives.PUBLIC, CacheDirectives.MAX_AGE(YEAR_SECONDS), CacheDirectives.IMMUTABLE))
                 .withEntity(
-                        HttpEntities.create(ContentTypes.APPLICATION_OCTET_STREAM, part.size(), bytes(id, part, size)));
+                        size == 0 ? HttpEntities.create(ContentTypes.APPLICATION_OCTET_STREAM, new byte[0]) : HttpEntities.create(ContentTypes.APPLICATION_OCTET_STREAM, part.size(), bytes(id, part, size)));
     }
 
     private Source<ByteString, NotUsed> bytes(BlobId id, Part part, long size) {

@@ -58,7 +58,7 @@ final class CallRoutes extends AllDirectives {
                                 ? SubmitRequest.newBuilder()
                                         .setMessage(UnsafeByteOperations.unsafeWrap(body.toArray()))
                                         .build()
-                                : HttpJson.read(call.request(), body)))));
+                                : HttpJson.read(call.request(), body, entity.getContentType())))));
     }
 
     /** A data item begins with the low byte of its signature type, and no JSON begins so. */

@@ -1,5 +1,6 @@
 package computer.autonet.gateway.http;
 
+import org.apache.pekko.http.javadsl.model.headers.RawHeader;
 import computer.autonet.base.Hash;
 import computer.autonet.gateway.GatewayEndpoint;
 import computer.autonet.gateway.PartialMessages;
@@ -53,13 +54,18 @@ final class Edge extends AllDirectives {
 
     CompletionStage<HttpResponse> answer(HttpRequest request) throws Exception {
         Optional<Problem> refusal = wires.refusal(request).or(() -> origins.refusal(request));
+        Optional<Problem> compressed = Encodings.refusal(request);
         CompletionStage<HttpResponse> answer;
         if (refusal.isPresent()) {
             request.discardEntityBytes(system);
             answer = CompletableFuture.completedFuture(ProblemResponses.of(refusal.get()));
         } else if (Origins.isPreflight(request)) {
             request.discardEntityBytes(system);
-            answer = CompletableFuture.completedFuture(Origins.preflight());
+            answer = CompletableFuture.completedFuture(Origins.preflight(request));
+        } else if (compressed.isPresent()) {
+            request.discardEntityBytes(system);
+            answer = CompletableFuture.completedFuture(
+                    ProblemResponses.of(compressed.get()).addHeader(RawHeader.create("Accept-Encoding", "identity")));
         } else {
             answer = routes.apply(request).thenApply(response -> options(request, response));
         }

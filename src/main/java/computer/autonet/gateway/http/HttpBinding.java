@@ -1,5 +1,6 @@
 package computer.autonet.gateway.http;
 
+import org.apache.pekko.http.javadsl.model.MediaTypes;
 import com.typesafe.config.ConfigFactory;
 import computer.autonet.gateway.GatewayEndpoint;
 import computer.autonet.gateway.TransportSettings;
@@ -74,8 +75,11 @@ public final class HttpBinding {
                           }
                         }
                         """).withFallback(system.settings().config());
+        ServerSettings settings = ServerSettings.create(config.resolve());
+        // HTTP-11: Pekko's own application/json drops a declared charset.
+        var parser = settings.getParserSettings().withCustomMediaTypes(MediaTypes.applicationWithOpenCharset("json"));
         return wires.secured(Http.get(system).newServerAt(host, port))
-                .withSettings(ServerSettings.create(config.resolve()))
+                .withSettings(settings.withParserSettings(parser))
                 .bindFlow(Flow.<HttpRequest>create()
                         .via(new PromptRequests(patience))
                         .mapAsync(1, new Edge(system, wires, new Origins(host, origins), gateway)::answer))

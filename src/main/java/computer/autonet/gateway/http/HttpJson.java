@@ -1,5 +1,6 @@
 package computer.autonet.gateway.http;
 
+import org.apache.pekko.http.javadsl.model.ContentType;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import com.google.protobuf.util.JsonFormat;
@@ -32,7 +33,7 @@ final class HttpJson {
     }
 
     /** An empty text is an empty request. */
-    static Message read(Message empty, ByteString text) {
+    static Message read(Message empty, ByteString text, ContentType type) {
         if (text.isEmpty()) {
             return empty;
         }
@@ -47,8 +48,9 @@ final class HttpJson {
         Message.Builder request = empty.newBuilderForType();
         // The parser builds a tree that is many times as long as the text: one at a time.
         synchronized (PARSER) {
+            String strict = StrictJson.text(bytes, type);
             try {
-                PARSER.merge(new String(bytes, StandardCharsets.UTF_8), request);
+                PARSER.merge(strict, request);
             } catch (InvalidProtocolBufferException | RuntimeException e) {
                 throw Problem.of(
                         Code.MALFORMED,

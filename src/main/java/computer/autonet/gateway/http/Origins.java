@@ -1,5 +1,6 @@
 package computer.autonet.gateway.http;
 
+import java.util.stream.Stream;
 import computer.autonet.gateway.Problem;
 import io.grpc.Status;
 import java.net.InetAddress;
@@ -27,12 +28,18 @@ final class Origins {
     /** An address needs no DNS, so nobody can make it mean another machine. */
     private static final Pattern ADDRESS = Pattern.compile("[0-9.]+|\\[[0-9a-f:.]+]");
 
+    private static final String REQUEST_HEADERS = "Autonet-Keep, Content-Type, If-None-Match, If-Range, Last-Event-ID, Range";
+
+    /** The last two are read by ao's clients. */
+    private static final String RESPONSE_HEADERS =
+            "Accept-Encoding, Accept-Ranges, Allow, Content-Range, ETag, Location, Retry-After, process, slot";
+
     private final Set<String> allowed;
     private final boolean loopback;
 
     /** @param allowed such as {@code https://console.example}; one {@code *} allows every page */
     Origins(String host, List<String> allowed) {
-        this.allowed = Set.copyOf(allowed);
+        this.allowed = Set.copyOf(allowed.stream().map(Origins::canonical).toList());
         this.loopback = isLoopback(host);
     }
 
@@ -48,7 +55,7 @@ final class Origins {
     Optional<Problem> refusal(HttpRequest request) {
         String authority = header(request, "host").orElse("");
         Optional<String> origin = header(request, "origin");
-        if (origin.isPresent() && !allows(origin.get()) && !origin.get().equals("http://" + authority)) {
+        if (origin.isPresent() && !allows(origin.get()) && !isOwn(origin.get(), request, authority)) {
             return Optional.of(Problem.of(
                     Status.Code.PERMISSION_DENIED,
                     "ORIGIN_NOT_ALLOWED",
@@ -72,8 +79,20 @@ final class Origins {
                 : Optional.empty();
     }
 
+    /** An origin as browsers write it: in lower case, without a final slash or a default port. */
+    private static String canonical(String origin) {
+        String bare = origin.strip().toLowerCase(Locale.ROOT).replaceFirst("/$", "");
+        return bare.replaceFirst(bare.startsWith("https:") ? ":443$" : ":80$", "");
+    }
+
+    /** Behind a proxy that terminates TLS, the node's own page has https although the request does not. */
+    private static boolean isOwn(String origin, HttpRequest request, String authority) {
+        return Stream.of("https", request.getUri().getScheme())
+                .anyMatch(scheme -> canonical(scheme + "://" + authority).equals(canonical(origin)));
+    }
+
     private boolean allows(String origin) {
-        return allowed.contains(ANY) || allowed.contains(origin);
+        return allowed.contains(ANY) || allowed.contains(canonical(origin));
     }
 
     private static Optional<String> header(HttpRequest request, String name) {
@@ -86,22 +105,26 @@ final class Origins {
                 && header(request, "access-control-request-method").isPresent();
     }
 
-    static HttpResponse preflight() {
+    /** An allowed page may send any header: ao's clients and tracing libraries add their own. */
+    static HttpResponse preflight(HttpRequest request) {
+        String headers = header(request, "access-control-request-headers")
+                .filter(names -> names.matches("[\\w .,-]+"))
+                .map(names -> REQUEST_HEADERS + ", " + names)
+                .orElse(REQUEST_HEADERS);
         return HttpResponse.create()
                 .withStatus(StatusCodes.NO_CONTENT)
-                .addHeader(RawHeader.create("Access-Control-Allow-Methods", "GET, HEAD, POST"))
+                .addHeader(RawHeader.create("Access-Control-Allow-Methods", "GET, HEAD, POST, DELETE"))
                 .addHeader(RawHeader.create(
-                        "Access-Control-Allow-Headers", "Content-Type, If-None-Match, If-Range, Last-Event-ID, Range"))
+                        "Access-Control-Allow-Headers", headers))
                 .addHeader(RawHeader.create("Access-Control-Max-Age", "600"));
     }
 
-    /** Lets the page read the answer. */
+    /** Lets the page read the answer. Every answer varies by origin, or a cache would give a page the one without permission. */
     HttpResponse shared(HttpRequest request, HttpResponse response) {
         return header(request, "origin")
                 .filter(this::allows)
                 .map(origin -> response.addHeader(RawHeader.create("Access-Control-Allow-Origin", origin))
-                        .addHeader(RawHeader.create("Access-Control-Expose-Headers", "ETag, Location, Retry-After"))
-                        .addHeader(RawHeader.create("Vary", "Origin")))
-                .orElse(response);
+                        .addHeader(RawHeader.create("Access-Control-Expose-Headers", RESPONSE_HEADERS)))
+.orElse(response).addHeader(RawHeader.create("Vary", "Origin"));
     }
 }

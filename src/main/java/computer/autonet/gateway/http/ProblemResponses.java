@@ -55,6 +55,9 @@ final class ProblemResponses {
         if (problem.reason().equals(Code.TOO_LARGE.name())) {
             return StatusCodes.CONTENT_TOO_LARGE;
         }
+        if (problem.reason().equals(Encodings.UNSUPPORTED)) {
+            return StatusCodes.UNSUPPORTED_MEDIA_TYPE;
+        }
         return status(problem.status());
     }
 

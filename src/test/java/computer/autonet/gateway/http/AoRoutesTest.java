@@ -1,5 +1,7 @@
 package computer.autonet.gateway.http;
 
+import org.junit.jupiter.api.Timeout;
+import java.util.stream.IntStream;
 import static computer.autonet.gateway.Answers.await;
 import static computer.autonet.gateway.Settlers.ADA;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -181,5 +183,59 @@ class AoRoutesTest {
                         .at("/decoded/chain")
                         .binaryValue())
                 .isEqualTo(chain.toArray());
+    }
+
+    /** The numbers of all items that a client gets by following cursors. */
+    private static List<Integer> followed(String path, String first) throws Exception {
+        List<Integer> numbers = new ArrayList<>();
+        String cursor = first;
+        boolean more = true;
+        while (more) {
+            JsonNode page = answer(200, to(path + cursor));
+            assertThat(page.path("edges")).isNotEmpty();
+            for (JsonNode edge : page.path("edges")) {
+                cursor = edge.path("cursor").asText();
+                numbers.add(Integer.valueOf(edge.at("/node/assignment/tags/5/value").asText(cursor)));
+            }
+            assertThat(numbers).doesNotHaveDuplicates();
+            more = page.at("/pageInfo/hasNextPage").asBoolean() || page.at("/page_info/has_next_page").asBoolean();
+        }
+        return numbers;
+    }
+
+    private static List<Integer> range(int first, int last) {
+        int step = first < last ? 1 : -1;
+        return IntStream.iterate(first, i -> i != last + step, i -> i + step).boxed().toList();
+    }
+
+    @Test
+    @Timeout(120)
+    void http12CursorsLeadThroughEveryItemOnce() throws Exception {
+        String program = spawn("for i = 1, 119 do Send({ Target = ao.id }) end");
+        String results = "/ao/cu/results/" + program;
+        String messages = "/ao/su/" + program;
+        while (answer(200, to(results + "?from=118")).path("edges").isEmpty()) {
+            answer(200, to("/" + program + "/compute/results=0").POST(BodyPublishers.noBody()));
+        }
+        for (String limit : List.of("40", "100", "4294967296", "9".repeat(30), "undefined")) {
+            assertThat(followed(results + "?limit=" + limit + "&from=", "")).isEqualTo(range(0, 119));
+            assertThat(followed(results + "?sort=DESC&limit=" + limit + "&from=", "9999")).isEqualTo(range(119, 0));
+            assertThat(followed(messages + "?limit=" + limit + "&from=", "0")).isEqualTo(range(0, 119));
+        }
+        assertThat(followed(results + "?sort=DESC&limit=100&to=3&from=", "110")).isEqualTo(range(109, 4));
+        assertThat(followed(messages + "?limit=3&to-nonce=8&from-nonce=", "-1")).isEqualTo(range(0, 8));
+        String ninth = answer(200, to(messages)).at("/edges/9/cursor").asText();
+        assertThat(followed(messages + "?limit=1&to=" + ninth + "&from=", "")).isEqualTo(range(0, 9));
+        for (String query : List.of("?from=abc", "?to=1e3", "?limit=0", "?limit=-1", "?from=1&from=2")) {
+            assertThat(answer(400, to(results + query)).path("error").asText()).startsWith("INVALID_ARGUMENT");
+            answer(400, to(messages + query));
+        }
+        answer(400, to(results + "?sort=newest"));
+    }
+
+    @Test
+    void prog23AProgramOfTheFirstLuaModuleKeepsItsResults() throws Exception {
+        JsonNode created = spawn(202, Evaluators.library("lua-1").orElseThrow(), "json.encode({ 0.1 + 0.2, total = 3 })", List.of(new Tag("On-Boot", "Data")));
+        assertThat(result(created.path("processId").asText(), created.path("id").asText()).at("/Output/data").asText()).isEqualTo("[0.3]");
     }
 }

@@ -1,5 +1,9 @@
 package computer.autonet.gateway.http;
 
+import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.apache.pekko.http.javadsl.model.headers.RawHeader;
 import static computer.autonet.gateway.Answers.await;
 import static computer.autonet.gateway.Settlers.ADA;
 import static computer.autonet.gateway.Settlers.BOB;
@@ -342,7 +346,82 @@ class HttpEdgeTest {
                 .header("Access-Control-Request-Method", "POST"));
         assertThat(preflight.statusCode()).isEqualTo(204);
         assertThat(preflight.headers().firstValue("access-control-allow-methods"))
-                .contains("GET, HEAD, POST");
+                .contains("GET, HEAD, POST, DELETE");
+    }
+
+    @Test
+    void http07APageSendsAndReadsEveryHeader() throws Exception {
+        HttpResponse<String> preflight = send(to("/push")
+                .method("OPTIONS", BodyPublishers.noBody())
+                .header("Origin", PAGE)
+                .header("Access-Control-Request-Method", "POST")
+                .header("Access-Control-Request-Headers", "accept-bundle,signing-format"));
+        assertThat(preflight.headers().firstValue("access-control-allow-headers").orElseThrow())
+                .contains("Autonet-Keep", "accept-bundle", "signing-format");
+        assertThat(send(to("/v1/GetNetwork").header("Origin", PAGE)).headers().firstValue("access-control-expose-headers").orElseThrow())
+                .contains("Content-Range", "Accept-Ranges", "ETag", "process", "slot");
+        assertThat(send(to("/v1/GetNetwork")).headers().allValues("vary")).containsExactly("Origin");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "https, node.example:9093, https://node.example:9093, true",
+        "http, node.example, https://node.example, true",
+        "https, Node.Example:443, https://node.example, true",
+        "https, [::1]:9093, https://[::1]:9093, true",
+        "https, node.example, https://app.example, true",
+        "https, node.example, http://node.example, false",
+        "https, node.example:9093, https://node.example, false",
+        "https, node.example, null, false"
+    })
+    void http07OriginsAreComparedAsBrowsersWriteThem(String scheme, String host, String origin, boolean allowed) {
+        var request = org.apache.pekko.http.javadsl.model.HttpRequest.create(scheme + "://" + host + "/")
+                .addHeader(RawHeader.create("Host", host))
+                .addHeader(RawHeader.create("Origin", origin));
+        assertThat(new Origins("0.0.0.0", List.of("https://App.example:443/")).refusal(request).isEmpty()).isEqualTo(allowed);
+    }
+
+    @Test
+    void http06AnEmptyBlobIsServed() throws Exception {
+        String path = send(put(new byte[0])).headers().firstValue("location").orElseThrow();
+        for (HttpRequest.Builder request : List.of(
+                to(path),
+                to(path).method("HEAD", BodyPublishers.noBody()),
+                to(path).header("Range", "bytes=0-"),
+                to(path).header("Range", "bytes=0-0,-5"))) {
+            HttpResponse<String> response = send(request);
+            assertThat(response.statusCode()).isEqualTo(200);
+            assertThat(response.body()).isEmpty();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"{} {}", "{}x", "{/**/}", "{a:1}", "{'a':1}", "{\"a\":1,}", "{\"a\":1,\"a\":1}", "{\"a\":NaN}",
+        "{\"a\":\"\\ud800\"}", "{\"a\":\"\u00e9\"}", "{\"a\":[", "null", " "})
+    void http11ABodyIsStrictJson(String body) throws Exception {
+        for (String path : List.of("/v1/GetNetwork", "/ao/graphql", "/ao/cu/dry-run?process-id=" + "A".repeat(43))) {
+            HttpResponse<String> response = send(to(path).POST(BodyPublishers.ofString(body, StandardCharsets.ISO_8859_1)));
+            assertThat(response.statusCode()).as(path).isEqualTo(400);
+            assertThat(response.body()).contains("MALFORMED", "RFC 8259");
+        }
+    }
+
+    @Test
+    void http11AnUnsupportedEncodingGets415() throws Exception {
+        for (String path : List.of("/v1/GetNetwork", "/v1/blobs", "/ao/mu")) {
+            HttpResponse<String> response =
+                    send(to(path).header("Content-Encoding", "identity, gzip").POST(BodyPublishers.ofString("{}")));
+            refused(415, "UNSUPPORTED_ENCODING", response);
+            assertThat(response.headers().firstValue("accept-encoding")).contains("identity");
+        }
+        HttpRequest.Builder request = to("/v1/GetNetwork").header("Content-Encoding", "identity");
+        ok(request.POST(BodyPublishers.ofString("\uFEFF{}\r\n")));
+        refused(415, "UNSUPPORTED_ENCODING", send(request.POST(BodyPublishers.ofString("{}", StandardCharsets.UTF_16))));
+        for (String type : List.of("text/plain", "application/json")) {
+            request.setHeader("Content-Type", type + "; charset=ISO-8859-1");
+            ok(request.POST(BodyPublishers.ofString("{}")));
+            refused(415, "UNSUPPORTED_ENCODING", send(request.POST(BodyPublishers.ofString("{\"\u00e9\":1}", StandardCharsets.ISO_8859_1))));
+        }
     }
 
     /** Sends text as it is, and reads until the server closes. */
