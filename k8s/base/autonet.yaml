@@ -6,15 +6,15 @@ metadata:
   name: autonet
   labels: 
     app.kubernetes.io/name: autonet
-    app.kubernetes.io/instance: autonet
+    app.kubernetes.io/instance: "autonet"
     app.kubernetes.io/version: "0.1.0-SNAPSHOT"
-    app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: autonet-0.1.0
+    app.kubernetes.io/managed-by: "Helm"
+    helm.sh/chart: "autonet-0.1.0"
 spec:
   podSelector:
     matchLabels: 
       app.kubernetes.io/name: autonet
-      app.kubernetes.io/instance: autonet
+      app.kubernetes.io/instance: "autonet"
       autonet.computer/member: "true"
   policyTypes: [Ingress]
   ingress:
@@ -22,7 +22,7 @@ spec:
         - podSelector:
             matchLabels: 
               app.kubernetes.io/name: autonet
-              app.kubernetes.io/instance: autonet
+              app.kubernetes.io/instance: "autonet"
               autonet.computer/member: "true"
       ports: [{port: cluster}]
     - ports:
@@ -38,17 +38,19 @@ metadata:
   name: autonet
   labels: 
     app.kubernetes.io/name: autonet
-    app.kubernetes.io/instance: autonet
+    app.kubernetes.io/instance: "autonet"
     app.kubernetes.io/version: "0.1.0-SNAPSHOT"
-    app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: autonet-0.1.0
+    app.kubernetes.io/managed-by: "Helm"
+    helm.sh/chart: "autonet-0.1.0"
 spec:
   # One after the other, so that a majority is always there.
   maxUnavailable: 1
+  # KUBE-04. By default a single node that crashes could never be evicted, and so never be replaced.
+  unhealthyPodEvictionPolicy: AlwaysAllow
   selector:
     matchLabels: 
       app.kubernetes.io/name: autonet
-      app.kubernetes.io/instance: autonet
+      app.kubernetes.io/instance: "autonet"
       app.kubernetes.io/component: node
 
 ---
@@ -60,10 +62,10 @@ metadata:
   name: autonet
   labels: 
     app.kubernetes.io/name: autonet
-    app.kubernetes.io/instance: autonet
+    app.kubernetes.io/instance: "autonet"
     app.kubernetes.io/version: "0.1.0-SNAPSHOT"
-    app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: autonet-0.1.0
+    app.kubernetes.io/managed-by: "Helm"
+    helm.sh/chart: "autonet-0.1.0"
 automountServiceAccountToken: false
 ---
 # Source: autonet/templates/settings.yaml
@@ -73,10 +75,10 @@ metadata:
   name: autonet
   labels: 
     app.kubernetes.io/name: autonet
-    app.kubernetes.io/instance: autonet
+    app.kubernetes.io/instance: "autonet"
     app.kubernetes.io/version: "0.1.0-SNAPSHOT"
-    app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: autonet-0.1.0
+    app.kubernetes.io/managed-by: "Helm"
+    helm.sh/chart: "autonet-0.1.0"
 data:
   members.json: | 
     {
@@ -137,15 +139,15 @@ metadata:
   name: autonet
   labels: 
     app.kubernetes.io/name: autonet
-    app.kubernetes.io/instance: autonet
+    app.kubernetes.io/instance: "autonet"
     app.kubernetes.io/version: "0.1.0-SNAPSHOT"
-    app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: autonet-0.1.0
+    app.kubernetes.io/managed-by: "Helm"
+    helm.sh/chart: "autonet-0.1.0"
 spec:
   type: ClusterIP
   selector: 
     app.kubernetes.io/name: autonet
-    app.kubernetes.io/instance: autonet
+    app.kubernetes.io/instance: "autonet"
     app.kubernetes.io/component: node
   ports:
     - {name: grpc, port: 9090, targetPort: grpc, appProtocol: kubernetes.io/h2c}
@@ -159,16 +161,16 @@ metadata:
   name: autonet-nodes
   labels: 
     app.kubernetes.io/name: autonet
-    app.kubernetes.io/instance: autonet
+    app.kubernetes.io/instance: "autonet"
     app.kubernetes.io/version: "0.1.0-SNAPSHOT"
-    app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: autonet-0.1.0
+    app.kubernetes.io/managed-by: "Helm"
+    helm.sh/chart: "autonet-0.1.0"
 spec:
   clusterIP: None
   publishNotReadyAddresses: true
   selector: 
     app.kubernetes.io/name: autonet
-    app.kubernetes.io/instance: autonet
+    app.kubernetes.io/instance: "autonet"
     app.kubernetes.io/component: node
   ports:
     - {name: cluster, port: 25520, targetPort: cluster}
@@ -180,10 +182,10 @@ metadata:
   name: autonet
   labels: 
     app.kubernetes.io/name: autonet
-    app.kubernetes.io/instance: autonet
+    app.kubernetes.io/instance: "autonet"
     app.kubernetes.io/version: "0.1.0-SNAPSHOT"
-    app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: autonet-0.1.0
+    app.kubernetes.io/managed-by: "Helm"
+    helm.sh/chart: "autonet-0.1.0"
     app.kubernetes.io/component: node
   annotations: {autonet.computer/replicas: "3"}
 spec:
@@ -197,7 +199,7 @@ spec:
   selector:
     matchLabels: 
       app.kubernetes.io/name: autonet
-      app.kubernetes.io/instance: autonet
+      app.kubernetes.io/instance: "autonet"
       app.kubernetes.io/component: node
   # A disk holds shards of blobs that belong to others: it outlives a smaller cluster.
   persistentVolumeClaimRetentionPolicy: {whenDeleted: Retain, whenScaled: Retain}
@@ -205,16 +207,14 @@ spec:
     metadata:
       labels: 
         app.kubernetes.io/name: autonet
-        app.kubernetes.io/instance: autonet
+        app.kubernetes.io/instance: "autonet"
         app.kubernetes.io/version: "0.1.0-SNAPSHOT"
-        app.kubernetes.io/managed-by: Helm
-        helm.sh/chart: autonet-0.1.0
+        app.kubernetes.io/managed-by: "Helm"
+        helm.sh/chart: "autonet-0.1.0"
         app.kubernetes.io/component: node
         autonet.computer/member: "true"
-      annotations:
-        checksum/settings: 82f3eabf4c06e4b8efdb699a50b9ed009440323a86ee431c0daa0c8e2ce12da2
-        prometheus.io/scrape: "true"
-        prometheus.io/port: "9092"
+      annotations: 
+        {"checksum/settings":"82f3eabf4c06e4b8efdb699a50b9ed009440323a86ee431c0daa0c8e2ce12da2","prometheus.io/port":"9092","prometheus.io/scrape":"true"}
     spec: 
       
       serviceAccountName: autonet
@@ -235,7 +235,7 @@ spec:
           labelSelector:
             matchLabels: 
               app.kubernetes.io/name: autonet
-              app.kubernetes.io/instance: autonet
+              app.kubernetes.io/instance: "autonet"
               app.kubernetes.io/component: node
         - maxSkew: 1
           topologyKey: kubernetes.io/hostname
@@ -243,12 +243,17 @@ spec:
           labelSelector:
             matchLabels: 
               app.kubernetes.io/name: autonet
-              app.kubernetes.io/instance: autonet
+              app.kubernetes.io/instance: "autonet"
               app.kubernetes.io/component: node
+      # Training needs x86-64. Only preferred, since a node that does not train runs anywhere; nodeSelector can require it.
+      affinity:
+        nodeAffinity:
+          preferredDuringSchedulingIgnoredDuringExecution:
+            - {weight: 100, preference: {matchExpressions: [{key: kubernetes.io/arch, operator: In, values: [amd64]}]}}
       containers:
         - name: autonet
           
-          image: localhost/autonet:0.1.0-SNAPSHOT
+          image: "localhost/autonet:0.1.0-SNAPSHOT"
           imagePullPolicy: IfNotPresent
           args: [node, --config, /settings/node.conf]
           ports:
@@ -287,9 +292,9 @@ spec:
             - {name: AUTONET_NAME, value: $(POD_NAME)}
             - {name: AUTONET_DATA_DIR, value: /data}
             - {name: AUTONET_TRAINING_CACHE, value: /data/engine}
-            # Of the node that it runs on, where Kubernetes tells its pods; shards of blobs are spread over zones.
+            # Fragments of blobs are spread over zones. Kubernetes sets this label from 1.35 on; see nodes.zones for older versions.
             - {name: AUTONET_OVERLAY_ZONE, valueFrom: {fieldRef: {fieldPath: "metadata.labels['topology.kubernetes.io/zone']"}}}
-            - {name: AUTONET_CLUSTER_HOST, value: $(POD_NAME).autonet-nodes.autonet.svc.cluster.local}
+            - {name: AUTONET_CLUSTER_HOST, value: "$(POD_NAME).autonet-nodes.autonet.svc.cluster.local"}
           resources: 
             limits:
               memory: 2Gi
@@ -307,9 +312,9 @@ spec:
           configMap: {name: autonet}
         # Without the keystores that may be in it, too.
         - name: network
-          secret: {secretName: autonet-network, defaultMode: 0440, items: [{key: genesis.json, path: genesis.json}]}
+          secret: {secretName: "autonet-network", defaultMode: 0440, items: [{key: genesis.json, path: genesis.json}]}
         - name: tls
-          secret: {secretName: autonet-tls, defaultMode: 0440}
+          secret: {secretName: "autonet-tls", defaultMode: 0440}
         - name: tmp
           emptyDir: {}
   volumeClaimTemplates:
@@ -317,4 +322,4 @@ spec:
         name: data
       spec:
         accessModes: [ReadWriteOnce]
-        resources: {requests: {storage: 20Gi}}
+        resources: {requests: {storage: "20Gi"}}

@@ -3,7 +3,7 @@
 image:
   # deploy/image/build writes the image; push it to a registry that the cluster reads.
   repository: localhost/autonet
-  # Empty: the chart's appVersion.
+  # TAG, sha256:DIGEST or TAG@sha256:DIGEST. Empty: the chart's appVersion.
   tag: ""
   pullPolicy: IfNotPresent
   pullSecrets: []
@@ -40,6 +40,9 @@ nodes:
   # Whether nodes have their keystores from the network's Secret: those that "autonet network create" gave ATN, which takes part
   # in projects. Each sees its own alone. A node whose keystore is not there draws one at its first start, as all do otherwise.
   keystores: false
+  # The zone of each pod, in the pods' order, such as [eu-1a, eu-1b, eu-1c, eu-1a]; fragments of a blob are spread over zones.
+  # Needed before Kubernetes 1.35, which is the first to tell pods their zone. It places no pod: name the zones of their disks.
+  zones: []
   # Further settings, as src/main/resources/application.conf explains them, below autonet. ${POD_INDEX} is the number of a pod:
   #   settings: |
   #     work = [{ role = solver, identity = solver-1, data { set = digits, seed = 1, share = ${POD_INDEX}, shares = 3 } }]
@@ -105,8 +108,7 @@ backup:
     limits: {memory: 1Gi}
 
 cassandra:
-  # HOST:PORT of one or more nodes of the database; it must sync its commit log before it answers (commitlog_sync: batch or
-  # group).
+  # HOST:PORT of one or more nodes of the database; it must sync its commit log before it answers (commitlog_sync: batch).
   contactPoints: []
   localDatacenter: datacenter1
   keyspace: autonet
@@ -154,6 +156,7 @@ podMonitor:
 clusterDomain: cluster.local
 
 podAnnotations: {}
+# Nodes prefer x86-64, which training needs. To require it: {kubernetes.io/arch: amd64}.
 nodeSelector: {}
 tolerations: []
 priorityClassName: ""

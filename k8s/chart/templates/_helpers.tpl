@@ -1,19 +1,54 @@
-{{- /* At most 40 characters, since objects add to it. Of two long names that begin alike, the hash tells the rest. */}}
+{{- /*
+A DNS label that starts with a letter and contains "autonet" or a hash, so YAML always reads it as a string. At most 40 characters,
+since objects add to it. A name that must be shortened or cleaned gets a hash, so that similar releases share no object.
+*/}}
 {{- define "autonet.name" -}}
 {{- $name := ternary .Release.Name (printf "%s-%s" .Release.Name .Chart.Name) (contains .Chart.Name .Release.Name) }}
-{{- if gt (len $name) 40 }}{{ printf "%s-%s" ($name | trunc 31 | trimSuffix "-") ($name | sha256sum | trunc 8) }}{{ else }}{{ $name }}{{ end }}
+{{- $clean := regexReplaceAll "^([0-9])" (regexReplaceAll "[^a-z0-9-]" (lower $name) "-") "r${1}" }}
+{{- /* A cluster that permits a leading digit may have such a release already; renaming it would abandon its disks. */}}
+{{- $short := ternary (printf "%s-%s" ($name | trunc 31 | trimSuffix "-") ($name | sha256sum | trunc 8)) $name (gt (len $name) 40) }}
+{{- if and (ne $clean $name) (lookup "v1" "Service" .Release.Namespace $short) }}{{ $clean = $name }}{{ end }}
+{{- if or (gt (len $name) 40) (ne $clean $name) }}{{ printf "%s-%s" ($clean | trunc 31 | trimSuffix "-") ($name | sha256sum | trunc 8) }}{{ else }}{{ $name }}{{ end }}
+{{- end }}
+
+{{- /* A valid label value. Versions may contain "+", and be longer than a label. */}}
+{{- define "autonet.labelValue" -}}
+{{ regexReplaceAll "[^A-Za-z0-9_.-]" . "_" | trunc 63 | trimAll "_.-" | quote }}
+{{- end }}
+
+{{- /* A map whose values Kubernetes wants as strings. JSON writes 1000000 in full, where toString gives 1e+06. */}}
+{{- define "autonet.strings" -}}
+{{- $strings := dict }}
+{{- range $key, $value := . }}
+{{- if not (kindIs "invalid" $value) }}
+{{- $_ := set $strings $key (ternary $value (toJson $value) (kindIs "string" $value)) }}
+{{- end }}
+{{- end }}
+{{- toJson $strings }}
+{{- end }}
+
+{{- /* The user's annotations replace the chart's, so that no key occurs twice. */}}
+{{- define "autonet.podAnnotations" -}}
+{{- $annotations := dict "checksum/settings" (include "autonet.checksum" .) }}
+{{- if not .all.Values.podMonitor.enabled }}
+{{- $annotations = merge $annotations (dict "prometheus.io/scrape" "true" "prometheus.io/port" "9092") }}
+{{- end }}
+{{- range $key, $value := .all.Values.podAnnotations }}
+{{- $_ := set $annotations $key $value }}
+{{- end }}
+{{- include "autonet.strings" $annotations }}
 {{- end }}
 
 {{- define "autonet.selector" -}}
 app.kubernetes.io/name: autonet
-app.kubernetes.io/instance: {{ .Release.Name }}
+app.kubernetes.io/instance: {{ .Release.Name | quote }}
 {{- end }}
 
 {{- define "autonet.labels" -}}
 {{ include "autonet.selector" . }}
-app.kubernetes.io/version: {{ .Chart.AppVersion | quote }}
-app.kubernetes.io/managed-by: {{ .Release.Service }}
-helm.sh/chart: {{ printf "%s-%s" .Chart.Name .Chart.Version }}
+app.kubernetes.io/version: {{ include "autonet.labelValue" .Chart.AppVersion }}
+app.kubernetes.io/managed-by: {{ .Release.Service | quote }}
+helm.sh/chart: {{ include "autonet.labelValue" (printf "%s-%s" .Chart.Name .Chart.Version) }}
 {{- end }}
 
 {{- /*
@@ -33,7 +68,17 @@ would otherwise refuse the upgrade, or undo the change.
 {{- end }}
 
 {{- define "autonet.image" -}}
-{{ .Values.image.repository }}:{{ .Values.image.tag | default .Chart.AppVersion }}
+{{ include "autonet.imageReference" (dict "repository" .Values.image.repository "tag" (.Values.image.tag | default .Chart.AppVersion)) }}
+{{- end }}
+
+{{- /* The tag may be a digest, or end in one. A tag cannot contain "+": it becomes "_", as in Helm's own OCI tags. */}}
+{{- define "autonet.imageReference" -}}
+{{- $tag := .tag | replace "+" "_" | trimPrefix "@" }}
+{{- $reference := printf "%s%s%s" .repository (ternary "@" ":" (regexMatch "^sha(256|512):" $tag)) $tag }}
+{{- if not (regexMatch `^(([A-Za-z0-9.-]+|\[[0-9a-fA-F:]+\])(:[0-9]+)?/)?[a-z0-9]+(([._/]|__|-+)[a-z0-9]+)*(:\w[\w.-]{0,127})?(@sha256:[0-9a-f]{64}|@sha512:[0-9a-f]{128})?$` $reference) }}
+{{- fail (printf "%q is not an image reference: give the repository in lower case, without scheme or tag, and the tag as TAG, sha256:DIGEST or TAG@sha256:DIGEST" $reference) }}
+{{- end }}
+{{- $reference }}
 {{- end }}
 
 {{- /* Of one part of the settings' ConfigMap, so that pods are replaced only by changes of their own. */}}
@@ -78,7 +123,7 @@ automountServiceAccountToken: false
 enableServiceLinks: false
 terminationGracePeriodSeconds: {{ $all.Values.nodes.drainSeconds }}
 {{- with $all.Values.priorityClassName }}
-priorityClassName: {{ . }}
+priorityClassName: {{ . | quote }}
 {{- end }}
 {{- with include "autonet.placement" $all | trim }}{{ . | nindent 0 }}{{ end }}
 securityContext:
@@ -101,7 +146,7 @@ topologySpreadConstraints:
 
 {{- define "autonet.container" -}}
 {{- $all := .all }}
-image: {{ .image }}
+image: {{ .image | quote }}
 imagePullPolicy: {{ $all.Values.image.pullPolicy }}
 args: [node, --config, /settings/{{ .settings }}]
 ports:
@@ -144,10 +189,12 @@ lifecycle:
 - {name: AUTONET_NAME, value: $(POD_NAME)}
 - {name: AUTONET_DATA_DIR, value: /data}
 - {name: AUTONET_TRAINING_CACHE, value: /data/engine}
-# Of the node that it runs on, where Kubernetes tells its pods; shards of blobs are spread over zones.
+{{- if not .Values.nodes.zones }}
+# Fragments of blobs are spread over zones. Kubernetes sets this label from 1.35 on; see nodes.zones for older versions.
 - {name: AUTONET_OVERLAY_ZONE, valueFrom: {fieldRef: {fieldPath: "metadata.labels['topology.kubernetes.io/zone']"}}}
+{{- end }}
 {{- with .Values.cassandra.secret }}
-- {name: AUTONET_CASSANDRA_USERNAME, valueFrom: {secretKeyRef: {name: {{ . }}, key: username, optional: true}}}
+- {name: AUTONET_CASSANDRA_USERNAME, valueFrom: {secretKeyRef: {name: {{ . | quote }}, key: username, optional: true}}}
 {{- end }}
 {{- end }}
 
@@ -157,7 +204,7 @@ lifecycle:
 imagePullSecrets: {{ toYaml . | nindent 2 }}
 {{- end }}
 {{- with $.Values.nodeSelector }}
-nodeSelector: {{ toYaml . | nindent 2 }}
+nodeSelector: {{ include "autonet.strings" . }}
 {{- end }}
 {{- with $.Values.tolerations }}
 tolerations: {{ toYaml . | nindent 2 }}
@@ -169,22 +216,22 @@ tolerations: {{ toYaml . | nindent 2 }}
   configMap: {name: {{ include "autonet.name" . }}}
 # Without the keystores that may be in it, too.
 - name: network
-  secret: {secretName: {{ .Values.network.secret }}, defaultMode: 0440, items: [{key: genesis.json, path: genesis.json}]}
+  secret: {secretName: {{ .Values.network.secret | quote }}, defaultMode: 0440, items: [{key: genesis.json, path: genesis.json}]}
 {{- if .Values.network.tlsVolume }}
 - name: tls
   {{- toYaml .Values.network.tlsVolume | nindent 2 }}
 {{- else if .Values.network.tlsSecret }}
 - name: tls
-  secret: {secretName: {{ .Values.network.tlsSecret }}, defaultMode: 0440}
+  secret: {secretName: {{ .Values.network.tlsSecret | quote }}, defaultMode: 0440}
 {{- end }}
 {{- include "autonet.clientVolume" . }}
 {{- with .Values.network.clientSecret }}
 - name: clients
-  secret: {secretName: {{ . }}, defaultMode: 0440, items: [{key: ca.crt, path: ca.crt}]}
+  secret: {secretName: {{ . | quote }}, defaultMode: 0440, items: [{key: ca.crt, path: ca.crt}]}
 {{- end }}
 {{- with .Values.cassandra.secret }}
 - name: database
-  secret: {secretName: {{ . }}, defaultMode: 0440}
+  secret: {secretName: {{ . | quote }}, defaultMode: 0440}
 {{- end }}
 - name: tmp
   emptyDir: {}
@@ -194,7 +241,7 @@ tolerations: {{ toYaml . | nindent 2 }}
 {{- define "autonet.clientVolume" -}}
 {{- with .Values.network.gatewayTlsSecret }}
 - name: gateway-tls
-  secret: {secretName: {{ . }}, defaultMode: 0440}
+  secret: {secretName: {{ . | quote }}, defaultMode: 0440}
 {{- end }}
 {{- end }}
 

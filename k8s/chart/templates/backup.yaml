@@ -37,7 +37,7 @@ spec:
             seccompProfile: {type: RuntimeDefault}
           containers:
             - name: backup
-              image: {{ include "autonet.image" $ }}
+              image: {{ include "autonet.image" $ | quote }}
               imagePullPolicy: {{ $.Values.image.pullPolicy }}
               # A folder for each, called like its pod.
               args: {{ concat (list "backup" "--out" "/backups/$(POD_NAME)") (fromJsonArray (include "autonet.gatewayArguments" $)) | toJson }}
@@ -51,7 +51,7 @@ spec:
                 - {name: tmp, mountPath: /tmp}
           volumes:
             - name: backups
-              persistentVolumeClaim: {claimName: {{ .claim }}}
+              persistentVolumeClaim: {claimName: {{ .claim | quote }}}
             {{- include "autonet.clientVolume" $ | nindent 12 }}
             - name: tmp
               emptyDir: {}

@@ -71,12 +71,11 @@ spec:
         seccompProfile: {type: RuntimeDefault}
       containers:
         - name: cassandra
-          image: {{ .image }}
+          image: {{ .image | quote }}
           command: [cassandra, -f]
           env:
             - {name: JVM_EXTRA_OPTS, value: "-Dcassandra.config=file:///settings/cassandra.yaml"}
             - {name: MAX_HEAP_SIZE, value: 1G}
-            - {name: HEAP_NEWSIZE, value: 256M}
           ports:
             - {name: cql, containerPort: 9042}
           securityContext: {allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}}
@@ -96,9 +95,9 @@ spec:
       spec:
         accessModes: [ReadWriteOnce]
         {{- with $.Values.nodes.storage.className }}
-        storageClassName: {{ . }}
+        storageClassName: {{ . | quote }}
         {{- end }}
-        resources: {requests: {storage: {{ .size }}}}
+        resources: {requests: {storage: {{ .size | quote }}}}
 {{- if $.Values.networkPolicy.enabled }}
 ---
 apiVersion: networking.k8s.io/v1

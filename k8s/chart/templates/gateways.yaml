@@ -1,7 +1,7 @@
 {{- if or .Values.gateways.replicas .Values.gateways.autoscaling.enabled }}
 {{- $name := include "autonet.name" . }}
 {{- $own := .Values.gateways.image }}
-{{- $image := printf "%s:%s" ($own.repository | default .Values.image.repository) ($own.tag | default .Values.image.tag | default .Chart.AppVersion) }}
+{{- $image := include "autonet.imageReference" (dict "repository" ($own.repository | default .Values.image.repository) "tag" ($own.tag | default .Values.image.tag | default .Chart.AppVersion)) }}
 apiVersion: apps/v1
 kind: Deployment
 metadata:
@@ -21,20 +21,14 @@ spec:
       labels: {{ include "autonet.labels" . | nindent 8 }}
         app.kubernetes.io/component: gateway
         autonet.computer/member: "true"
-      annotations:
-        checksum/settings: {{ include "autonet.checksum" (dict "all" . "file" "gateway.conf") }}
-        {{- if not .Values.podMonitor.enabled }}
-        prometheus.io/scrape: "true"
-        prometheus.io/port: "9092"
-        {{- end }}
-        {{- with .Values.podAnnotations }}{{ toYaml . | nindent 8 }}{{ end }}
+      annotations: {{ include "autonet.podAnnotations" (dict "all" . "file" "gateway.conf") | nindent 8 }}
     spec: {{ include "autonet.pod" (dict "all" . "component" "gateway") | nindent 6 }}
       containers:
         - name: autonet {{- include "autonet.container" (dict "all" . "image" $image "settings" "gateway.conf") | nindent 10 }}
           env: {{ include "autonet.environment" . | nindent 12 }}
             - {name: AUTONET_CLUSTER_HOST, valueFrom: {fieldRef: {fieldPath: status.podIP}}}
             {{- range $name, $value := .Values.gateways.environment }}
-            - {name: {{ $name }}, value: {{ $value | quote }}}
+            - {name: {{ $name | toJson }}, value: {{ $value | toJson }}}
             {{- end }}
           resources: {{ toYaml .Values.gateways.resources | nindent 12 }}
           volumeMounts: {{ include "autonet.mounts" . | nindent 12 }}

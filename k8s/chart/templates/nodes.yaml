@@ -29,27 +29,30 @@ spec:
       labels: {{ include "autonet.labels" . | nindent 8 }}
         app.kubernetes.io/component: node
         autonet.computer/member: "true"
-      annotations:
-        checksum/settings: {{ include "autonet.checksum" (dict "all" . "file" "node.conf") }}
-        {{- if not .Values.podMonitor.enabled }}
-        prometheus.io/scrape: "true"
-        prometheus.io/port: "9092"
-        {{- end }}
-        {{- with .Values.podAnnotations }}{{ toYaml . | nindent 8 }}{{ end }}
+      annotations: {{ include "autonet.podAnnotations" (dict "all" . "file" "node.conf") | nindent 8 }}
     spec: {{ include "autonet.pod" (dict "all" . "component" "node") | nindent 6 }}
+      # Training needs x86-64. Only preferred, since a node that does not train runs anywhere; nodeSelector can require it.
+      affinity:
+        nodeAffinity:
+          preferredDuringSchedulingIgnoredDuringExecution:
+            - {weight: 100, preference: {matchExpressions: [{key: kubernetes.io/arch, operator: In, values: [amd64]}]}}
       containers:
         - name: autonet {{- include "autonet.container" (dict "all" . "image" (include "autonet.image" .) "settings" "node.conf") | nindent 10 }}
           env: {{ include "autonet.environment" . | nindent 12 }}
-            - {name: AUTONET_CLUSTER_HOST, value: $(POD_NAME).{{ $name }}-nodes.{{ .Release.Namespace }}.svc.{{ .Values.clusterDomain }}}
+            - {name: AUTONET_CLUSTER_HOST, value: {{ printf "$(POD_NAME).%s-nodes.%s.svc.%s" $name .Release.Namespace .Values.clusterDomain | quote }}}
             {{- if .Values.nodes.keystores }}
             - {name: AUTONET_KEYSTORE_FILE, value: /keystore/keystore.p12}
             - {name: AUTONET_KEYSTORE_PASSWORD_FILE, value: /keystore/keystore.password}
             {{- end }}
             {{- range $name, $value := .Values.nodes.environment }}
-            - {name: {{ $name }}, value: {{ $value | quote }}}
+            - {name: {{ $name | toJson }}, value: {{ $value | toJson }}}
             {{- end }}
           resources: {{ toYaml .Values.nodes.resources | nindent 12 }}
           volumeMounts: {{ include "autonet.mounts" . | nindent 12 }}
+            {{- if .Values.nodes.zones }}
+            # A pod beyond the list gets an empty folder here, and has no zone.
+            - {name: settings, mountPath: /zone/zone.conf, subPathExpr: zone-$(POD_INDEX).conf, readOnly: true}
+            {{- end }}
             {{- if .Values.nodes.keystores }}
             # Its own alone. Where the Secret has none, Kubernetes puts an empty folder, and the node draws one.
             - {name: keystores, mountPath: /keystore/keystore.p12, subPathExpr: $(POD_NAME).p12, readOnly: true}
@@ -58,7 +61,7 @@ spec:
       volumes: {{ include "autonet.volumes" . | nindent 8 }}
         {{- if .Values.nodes.keystores }}
         - name: keystores
-          secret: {secretName: {{ .Values.network.secret }}, defaultMode: 0440}
+          secret: {secretName: {{ .Values.network.secret | quote }}, defaultMode: 0440}
         {{- end }}
   volumeClaimTemplates:
     - metadata:
@@ -66,9 +69,9 @@ spec:
       spec:
         accessModes: [ReadWriteOnce]
         {{- with .Values.nodes.storage.className }}
-        storageClassName: {{ . }}
+        storageClassName: {{ . | quote }}
         {{- end }}
-        resources: {requests: {storage: {{ .Values.nodes.storage.size }}}}
+        resources: {requests: {storage: {{ .Values.nodes.storage.size | quote }}}}
 ---
 apiVersion: policy/v1
 kind: PodDisruptionBudget
@@ -78,6 +81,8 @@ metadata:
 spec:
   # One after the other, so that a majority is always there.
   maxUnavailable: 1
+  # KUBE-04. By default a single node that crashes could never be evicted, and so never be replaced.
+  unhealthyPodEvictionPolicy: AlwaysAllow
   selector:
     matchLabels: {{ include "autonet.selector" . | nindent 6 }}
       app.kubernetes.io/component: node
@@ -105,12 +110,12 @@ spec:
     - type: Pods
       pods:
         metric: {name: autonet_entities}
-        target: {type: AverageValue, averageValue: {{ .entitiesPerNode | quote }}}
+        target: {type: AverageValue, averageValue: {{ .entitiesPerNode | int64 | quote }}}
     {{- if .submissionsPerNode }}
     - type: Pods
       pods:
         metric: {name: autonet_submissions_in_flight}
-        target: {type: AverageValue, averageValue: {{ .submissionsPerNode | quote }}}
+        target: {type: AverageValue, averageValue: {{ .submissionsPerNode | int64 | quote }}}
     {{- end }}
 {{- end }}
 {{- end }}

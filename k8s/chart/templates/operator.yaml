@@ -49,7 +49,7 @@ metadata:
   labels: {{ include "autonet.labels" $ | nindent 4 }}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: {{ $name }}-operator}
 subjects:
-  - {kind: ServiceAccount, name: {{ $name }}-operator, namespace: {{ $.Release.Namespace }}}
+  - {kind: ServiceAccount, name: {{ $name }}-operator, namespace: {{ $.Release.Namespace | quote }}}
 ---
 apiVersion: apps/v1
 kind: Deployment
@@ -74,7 +74,7 @@ spec:
       securityContext: {runAsNonRoot: true, runAsUser: 10001, runAsGroup: 10001, seccompProfile: {type: RuntimeDefault}}
       containers:
         - name: operator
-          image: {{ include "autonet.image" $ }}
+          image: {{ include "autonet.image" $ | quote }}
           imagePullPolicy: {{ $.Values.image.pullPolicy }}
           args: [operator, --cluster, {{ $name }}]
           securityContext: {allowPrivilegeEscalation: false, readOnlyRootFilesystem: true, capabilities: {drop: [ALL]}}

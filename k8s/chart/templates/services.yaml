@@ -6,7 +6,7 @@ metadata:
   name: {{ $name }}
   labels: {{ include "autonet.labels" . | nindent 4 }}
   {{- with .Values.service.annotations }}
-  annotations: {{ toYaml . | nindent 4 }}
+  annotations: {{ include "autonet.strings" . }}
   {{- end }}
 spec:
   type: {{ .Values.service.type }}

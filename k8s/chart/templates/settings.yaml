@@ -14,15 +14,22 @@ metadata:
   labels: {{ include "autonet.labels" . | nindent 4 }}
 data:
   members.json: | {{ include "autonet.settings" . | nindent 4 }}
+  {{- range $index, $zone := .Values.nodes.zones }}
+  zone-{{ $index }}.conf: {{ printf "autonet.overlay.zone = %q" $zone | quote }}
+  {{- end }}
   node.conf: |
     include required("members.json")
+    {{- with .Values.nodes.zones }}
+    # This pod's entry of {{ toJson . }}.
+    include "../zone/zone.conf"
+    {{- end }}
     autonet {
       sponsors = {{ toJson .Values.network.sponsors }}
-      {{- .Values.nodes.settings | nindent 6 }}
+      {{- regexReplaceAll "\r\n?" (trimPrefix "\ufeff" .Values.nodes.settings) "\n" | nindent 6 }}
     }
   gateway.conf: |
     include required("members.json")
     autonet {
       cluster.hosts = false, overlay.capacity = 0
-      {{- .Values.gateways.settings | nindent 6 }}
+      {{- regexReplaceAll "\r\n?" (trimPrefix "\ufeff" .Values.gateways.settings) "\n" | nindent 6 }}
     }

@@ -6,33 +6,31 @@ metadata:
   name: autonet-gateway
   labels: 
     app.kubernetes.io/name: autonet
-    app.kubernetes.io/instance: autonet
+    app.kubernetes.io/instance: "autonet"
     app.kubernetes.io/version: "0.1.0-SNAPSHOT"
-    app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: autonet-0.1.0
+    app.kubernetes.io/managed-by: "Helm"
+    helm.sh/chart: "autonet-0.1.0"
     app.kubernetes.io/component: gateway
 spec:
   replicas: 3
   selector:
     matchLabels: 
       app.kubernetes.io/name: autonet
-      app.kubernetes.io/instance: autonet
+      app.kubernetes.io/instance: "autonet"
       app.kubernetes.io/component: gateway
   strategy: {rollingUpdate: {maxUnavailable: 0, maxSurge: 1}}
   template:
     metadata:
       labels: 
         app.kubernetes.io/name: autonet
-        app.kubernetes.io/instance: autonet
+        app.kubernetes.io/instance: "autonet"
         app.kubernetes.io/version: "0.1.0-SNAPSHOT"
-        app.kubernetes.io/managed-by: Helm
-        helm.sh/chart: autonet-0.1.0
+        app.kubernetes.io/managed-by: "Helm"
+        helm.sh/chart: "autonet-0.1.0"
         app.kubernetes.io/component: gateway
         autonet.computer/member: "true"
-      annotations:
-        checksum/settings: 517ae5a2eaacb83e5e92d3c9d9f752a34258759806d408503890737c25b949f8
-        prometheus.io/scrape: "true"
-        prometheus.io/port: "9092"
+      annotations: 
+        {"checksum/settings":"517ae5a2eaacb83e5e92d3c9d9f752a34258759806d408503890737c25b949f8","prometheus.io/port":"9092","prometheus.io/scrape":"true"}
     spec: 
       
       serviceAccountName: autonet
@@ -53,7 +51,7 @@ spec:
           labelSelector:
             matchLabels: 
               app.kubernetes.io/name: autonet
-              app.kubernetes.io/instance: autonet
+              app.kubernetes.io/instance: "autonet"
               app.kubernetes.io/component: gateway
         - maxSkew: 1
           topologyKey: kubernetes.io/hostname
@@ -61,12 +59,12 @@ spec:
           labelSelector:
             matchLabels: 
               app.kubernetes.io/name: autonet
-              app.kubernetes.io/instance: autonet
+              app.kubernetes.io/instance: "autonet"
               app.kubernetes.io/component: gateway
       containers:
         - name: autonet
           
-          image: localhost/autonet:0.1.0-SNAPSHOT
+          image: "localhost/autonet:0.1.0-SNAPSHOT"
           imagePullPolicy: IfNotPresent
           args: [node, --config, /settings/gateway.conf]
           ports:
@@ -105,7 +103,7 @@ spec:
             - {name: AUTONET_NAME, value: $(POD_NAME)}
             - {name: AUTONET_DATA_DIR, value: /data}
             - {name: AUTONET_TRAINING_CACHE, value: /data/engine}
-            # Of the node that it runs on, where Kubernetes tells its pods; shards of blobs are spread over zones.
+            # Fragments of blobs are spread over zones. Kubernetes sets this label from 1.35 on; see nodes.zones for older versions.
             - {name: AUTONET_OVERLAY_ZONE, valueFrom: {fieldRef: {fieldPath: "metadata.labels['topology.kubernetes.io/zone']"}}}
             - {name: AUTONET_CLUSTER_HOST, valueFrom: {fieldRef: {fieldPath: status.podIP}}}
           resources: 
@@ -125,9 +123,9 @@ spec:
           configMap: {name: autonet}
         # Without the keystores that may be in it, too.
         - name: network
-          secret: {secretName: autonet-network, defaultMode: 0440, items: [{key: genesis.json, path: genesis.json}]}
+          secret: {secretName: "autonet-network", defaultMode: 0440, items: [{key: genesis.json, path: genesis.json}]}
         - name: tls
-          secret: {secretName: autonet-tls, defaultMode: 0440}
+          secret: {secretName: "autonet-tls", defaultMode: 0440}
         - name: tmp
           emptyDir: {}
         - name: data

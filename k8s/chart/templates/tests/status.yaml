@@ -15,7 +15,7 @@ spec:
   securityContext: {runAsNonRoot: true, runAsUser: 10001, runAsGroup: 10001, fsGroup: 10001, seccompProfile: {type: RuntimeDefault}}
   containers:
     - name: status
-      image: {{ include "autonet.image" . }}
+      image: {{ include "autonet.image" . | quote }}
       imagePullPolicy: {{ .Values.image.pullPolicy }}
       args: {{ prepend (fromJsonArray (include "autonet.gatewayArguments" .)) "status" | toJson }}
       securityContext: {allowPrivilegeEscalation: false, readOnlyRootFilesystem: true, capabilities: {drop: [ALL]}}

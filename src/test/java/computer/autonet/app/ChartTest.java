@@ -1,5 +1,9 @@
 package computer.autonet.app;
 
+import computer.autonet.app.settings.Settings;
+import org.junit.jupiter.api.io.TempDir;
+import java.nio.file.Path;
+import java.nio.file.Files;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -230,5 +234,88 @@ class ChartTest {
             }
         }
         assertThat(names).hasSize(objects);
+    }
+
+    @Test
+    void textStaysTextWhateverYamlWouldMakeOfIt(@TempDir Path folder) throws Exception {
+        Path values = Files.writeString(folder.resolve("values.yaml"), """
+            network: {secret: "2024", tlsSecret: "no", gatewayTlsSecret: "1e3", clientSecret: "null"}
+            cassandra: {secret: "010", trial: {enabled: true}}
+            backup: {schedule: "@daily", claim: "true"}
+            operator: {enabled: true}
+            gateways: {replicas: 1, environment: {"N": ""}}
+            nodes:
+              keystores: true
+              storage: {className: "1.5"}
+              environment: {"ON": "a: b\\n#c"}
+              settings: "a = 1\\rb = 2\\r\\n"
+              autoscaling: {enabled: true, entitiesPerNode: 1000000}
+            priorityClassName: "1000"
+            podAnnotations: {prometheus.io/scrape: false, size: 1000000}
+            nodeSelector: {gpu: true}
+            service: {annotations: {port: 443}}
+            """);
+        Kubernetes.says("helm", "package", "k8s/chart", "--version=1.0.0+abc", "--app-version=2+" + "a".repeat(70), "--destination=" + folder);
+        for (String release : List.of("12345", "autonet-1.0", "true")) {
+            List<JsonNode> objects = Kubernetes.objects(Kubernetes.says(
+                    "helm", "template", release, folder.resolve("autonet-1.0.0+abc.tgz").toString(), "--namespace=2024", "--values=" + values,
+                    "--api-versions=autonet.computer/v1alpha1/AutonetCluster"));
+            for (JsonNode object : objects) {
+                assertThat(object.at("/metadata/name").asText()).matches("[a-z][-a-z0-9]*");
+                for (String key : List.of("name", "namespace", "secretName", "claimName", "storageClassName", "priorityClassName")) {
+                    assertThat(object.findValues(key)).as(key).allMatch(JsonNode::isTextual);
+                }
+                for (String key : List.of("labels", "matchLabels", "nodeSelector")) {
+                    object.findValues(key).forEach(map -> map.forEach(value -> assertThat(value.textValue()).matches("[\\w.-]{1,63}")));
+                }
+            }
+            assertThat(objects.toString().replace('"', '\''))
+                    .contains("'prometheus.io/scrape':'false'", "'size':'1000000'", "'averageValue':'1000000'", "'port':'443'",
+                            "{'name':'ON','value':'a: b\\n#c'}", "a = 1\\n  b = 2", "localhost/autonet:2_a");
+        }
+    }
+
+    @Test
+    void anImageIsNamedByTagOrDigest() throws Exception {
+        String digest = "sha256:" + "0".repeat(64);
+        assertThat(rendered("image.repository=registry:5000/a,gateways.replicas=1", "image.tag=" + digest, "gateways.image.tag=v1@" + digest)
+                        .stream().flatMap(object -> object.findValuesAsText("image").stream()))
+                .containsOnly("registry:5000/a@" + digest, "registry:5000/a:v1@" + digest);
+        assertThatThrownBy(() -> rendered("image.repository=registry/a:v1")).hasMessageContaining("not an image reference");
+    }
+
+    @Test
+    void aValueThatKubernetesWouldRefuseIsNamed() {
+        assertThatThrownBy(() -> rendered("network.tlsSecret=My Secret,nodes.storage.size=20GB,clusterDomain=a: b"))
+                .hasMessageContainingAll("tlsSecret", "size", "clusterDomain");
+    }
+
+    @Test
+    void zonesCanBeNamedWhereKubernetesDoesNotTellThem(@TempDir Path root) throws Exception {
+        List<JsonNode> objects = rendered("nodes.zones={east,west}");
+        assertThat(named(objects, "StatefulSet", "autonet").toString())
+                .contains("/zone/zone.conf", "zone-$(POD_INDEX).conf")
+                .doesNotContain("AUTONET_OVERLAY_ZONE");
+        Path settings = Files.createDirectory(root.resolve("settings"));
+        for (var file : named(objects, "ConfigMap", "autonet").path("data").properties()) {
+            Files.writeString(settings.resolve(file.getKey()), file.getValue().asText());
+        }
+        Path mount = Files.createDirectories(root.resolve("zone/zone.conf"));
+        assertThat(Settings.parseFile(settings.resolve("node.conf")).hasPath("autonet.overlay.zone")).as("beyond the list").isFalse();
+        Files.delete(mount);
+        Files.copy(settings.resolve("zone-1.conf"), mount);
+        assertThat(Settings.parseFile(settings.resolve("node.conf")).getString("autonet.overlay.zone")).isEqualTo("west");
+    }
+
+    @Test
+    void kube04ASingleNodeThatCrashesCanBeEvicted() throws Exception {
+        assertThat(named(rendered("nodes.replicas=1"), "PodDisruptionBudget", "autonet").at("/spec/unhealthyPodEvictionPolicy").asText())
+                .isEqualTo("AlwaysAllow");
+    }
+
+    @Test
+    void theTrialDatabaseLeavesItsYoungGenerationToG1() throws Exception {
+        assertThat(named(rendered("cassandra.trial.enabled=true"), "StatefulSet", "autonet-database").findValuesAsText("name"))
+                .contains("MAX_HEAP_SIZE").doesNotContain("HEAP_NEWSIZE");
     }
 }
