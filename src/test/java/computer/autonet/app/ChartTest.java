@@ -1,15 +1,14 @@
 package computer.autonet.app;
 
-import computer.autonet.app.settings.Settings;
-import org.junit.jupiter.api.io.TempDir;
-import java.nio.file.Path;
-import java.nio.file.Files;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import computer.autonet.app.settings.Settings;
 import computer.autonet.testkit.Kubernetes;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -17,6 +16,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** What k8s/chart gives Kubernetes for some values. */
 class ChartTest {
@@ -255,33 +255,58 @@ class ChartTest {
             nodeSelector: {gpu: true}
             service: {annotations: {port: 443}}
             """);
-        Kubernetes.says("helm", "package", "k8s/chart", "--version=1.0.0+abc", "--app-version=2+" + "a".repeat(70), "--destination=" + folder);
+        Kubernetes.says(
+                "helm",
+                "package",
+                "k8s/chart",
+                "--version=1.0.0+abc",
+                "--app-version=2+" + "a".repeat(70),
+                "--destination=" + folder);
         for (String release : List.of("12345", "autonet-1.0", "true")) {
             List<JsonNode> objects = Kubernetes.objects(Kubernetes.says(
-                    "helm", "template", release, folder.resolve("autonet-1.0.0+abc.tgz").toString(), "--namespace=2024", "--values=" + values,
+                    "helm",
+                    "template",
+                    release,
+                    folder.resolve("autonet-1.0.0+abc.tgz").toString(),
+                    "--namespace=2024",
+                    "--values=" + values,
                     "--api-versions=autonet.computer/v1alpha1/AutonetCluster"));
             for (JsonNode object : objects) {
                 assertThat(object.at("/metadata/name").asText()).matches("[a-z][-a-z0-9]*");
-                for (String key : List.of("name", "namespace", "secretName", "claimName", "storageClassName", "priorityClassName")) {
+                for (String key : List.of(
+                        "name", "namespace", "secretName", "claimName", "storageClassName", "priorityClassName")) {
                     assertThat(object.findValues(key)).as(key).allMatch(JsonNode::isTextual);
                 }
                 for (String key : List.of("labels", "matchLabels", "nodeSelector")) {
-                    object.findValues(key).forEach(map -> map.forEach(value -> assertThat(value.textValue()).matches("[\\w.-]{1,63}")));
+                    object.findValues(key)
+                            .forEach(map -> map.forEach(
+                                    value -> assertThat(value.textValue()).matches("[\\w.-]{1,63}")));
                 }
             }
             assertThat(objects.toString().replace('"', '\''))
-                    .contains("'prometheus.io/scrape':'false'", "'size':'1000000'", "'averageValue':'1000000'", "'port':'443'",
-                            "{'name':'ON','value':'a: b\\n#c'}", "a = 1\\n  b = 2", "localhost/autonet:2_a");
+                    .contains(
+                            "'prometheus.io/scrape':'false'",
+                            "'size':'1000000'",
+                            "'averageValue':'1000000'",
+                            "'port':'443'",
+                            "{'name':'ON','value':'a: b\\n#c'}",
+                            "a = 1\\n  b = 2",
+                            "localhost/autonet:2_a");
         }
     }
 
     @Test
     void anImageIsNamedByTagOrDigest() throws Exception {
         String digest = "sha256:" + "0".repeat(64);
-        assertThat(rendered("image.repository=registry:5000/a,gateways.replicas=1", "image.tag=" + digest, "gateways.image.tag=v1@" + digest)
-                        .stream().flatMap(object -> object.findValuesAsText("image").stream()))
+        assertThat(rendered(
+                                "image.repository=registry:5000/a,gateways.replicas=1",
+                                "image.tag=" + digest,
+                                "gateways.image.tag=v1@" + digest)
+                        .stream()
+                        .flatMap(object -> object.findValuesAsText("image").stream()))
                 .containsOnly("registry:5000/a@" + digest, "registry:5000/a:v1@" + digest);
-        assertThatThrownBy(() -> rendered("image.repository=registry/a:v1")).hasMessageContaining("not an image reference");
+        assertThatThrownBy(() -> rendered("image.repository=registry/a:v1"))
+                .hasMessageContaining("not an image reference");
     }
 
     @Test
@@ -301,21 +326,28 @@ class ChartTest {
             Files.writeString(settings.resolve(file.getKey()), file.getValue().asText());
         }
         Path mount = Files.createDirectories(root.resolve("zone/zone.conf"));
-        assertThat(Settings.parseFile(settings.resolve("node.conf")).hasPath("autonet.overlay.zone")).as("beyond the list").isFalse();
+        assertThat(Settings.parseFile(settings.resolve("node.conf")).hasPath("autonet.overlay.zone"))
+                .as("beyond the list")
+                .isFalse();
         Files.delete(mount);
         Files.copy(settings.resolve("zone-1.conf"), mount);
-        assertThat(Settings.parseFile(settings.resolve("node.conf")).getString("autonet.overlay.zone")).isEqualTo("west");
+        assertThat(Settings.parseFile(settings.resolve("node.conf")).getString("autonet.overlay.zone"))
+                .isEqualTo("west");
     }
 
     @Test
     void kube04ASingleNodeThatCrashesCanBeEvicted() throws Exception {
-        assertThat(named(rendered("nodes.replicas=1"), "PodDisruptionBudget", "autonet").at("/spec/unhealthyPodEvictionPolicy").asText())
+        assertThat(named(rendered("nodes.replicas=1"), "PodDisruptionBudget", "autonet")
+                        .at("/spec/unhealthyPodEvictionPolicy")
+                        .asText())
                 .isEqualTo("AlwaysAllow");
     }
 
     @Test
     void theTrialDatabaseLeavesItsYoungGenerationToG1() throws Exception {
-        assertThat(named(rendered("cassandra.trial.enabled=true"), "StatefulSet", "autonet-database").findValuesAsText("name"))
-                .contains("MAX_HEAP_SIZE").doesNotContain("HEAP_NEWSIZE");
+        assertThat(named(rendered("cassandra.trial.enabled=true"), "StatefulSet", "autonet-database")
+                        .findValuesAsText("name"))
+                .contains("MAX_HEAP_SIZE")
+                .doesNotContain("HEAP_NEWSIZE");
     }
 }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import computer.autonet.adapter.llm.ChatEndpoint.Exchange;
 import computer.autonet.port.llm.Judge.Brief;
 import computer.autonet.port.llm.Judge.Judgement;
 import computer.autonet.port.llm.JudgeException;
@@ -27,21 +28,20 @@ final class BothOrders implements Interview {
         List<String> reversed = new ArrayList<>(brief.rulings());
         Collections.reverse(reversed);
         int count = reversed.size();
-        String asked = request(endpoint, brief, brief.rulings());
-        String other = request(endpoint, brief, reversed);
-        JsonNode answer = endpoint.ask(asked);
-        JsonNode otherwise = endpoint.ask(other);
+        Exchange asked = endpoint.askForText(request(endpoint, brief, brief.rulings()), true);
+        Exchange other = endpoint.askForText(request(endpoint, brief, reversed), true);
         ObjectNode transcript = JSON.createObjectNode();
-        transcript.put("asked", asked);
-        transcript.set("answered", answer);
-        transcript.put("askedInReverse", other);
-        transcript.set("answeredInReverse", otherwise);
-        int choice = ruling(answer, count);
-        int mirrored = ruling(otherwise, count);
-        return Interview.judgement(choice > 0 && choice == count + 1 - mirrored ? choice : 0, asked, transcript);
+        transcript.put("asked", asked.request());
+        transcript.set("answered", asked.answer());
+        transcript.put("askedInReverse", other.request());
+        transcript.set("answeredInReverse", other.answer());
+        int choice = ruling(asked.content(), count);
+        int mirrored = ruling(other.content(), count);
+        return Interview.judgement(
+                choice > 0 && choice == count + 1 - mirrored ? choice : 0, asked.request(), transcript);
     }
 
-    private static String request(ChatEndpoint endpoint, Brief brief, List<String> rulings) {
+    private static ObjectNode request(ChatEndpoint endpoint, Brief brief, List<String> rulings) {
         String material = Interview.material(brief.question(), brief.text(), brief.evidence(), rulings);
         ObjectNode request = endpoint.request(INSTRUCTION, material + Interview.question(brief, ANSWER), TOKENS);
         ObjectNode schema = request.putObject("response_format")
@@ -60,13 +60,13 @@ final class BothOrders implements Interview {
         for (int number = 0; number <= rulings.size(); number++) {
             numbers.add(number);
         }
-        return request.toString();
+        return request;
     }
 
-    private static int ruling(JsonNode answer, int rulings) {
-        String content = answer.at("/choices/0/message/content").asText();
+    private static int ruling(String content, int rulings) {
         try {
-            JsonNode ruling = JSON.readTree(content).path("ruling");
+            JsonNode ruling = JSON.readTree(content.strip().replaceAll("^```(json)?|```$", ""))
+                    .path("ruling");
             if (ruling.isInt() && ruling.asInt() >= 0 && ruling.asInt() <= rulings) {
                 return ruling.asInt();
             }
@@ -75,8 +75,7 @@ final class BothOrders implements Interview {
         }
         throw new JudgeException(
                 Reason.OTHER_FORM,
-                "the model does not answer as the schema says: '" + content.substring(0, Math.min(content.length(), 64))
-                        + "'",
+                "the model does not answer as the schema says: " + EndpointError.quoted(content),
                 "use an endpoint that supports response_format with json_schema");
     }
 }

@@ -4,35 +4,37 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import computer.autonet.base.Hash;
 import computer.autonet.port.llm.JudgeException;
 import computer.autonet.port.llm.JudgeException.Reason;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.net.HttpURLConnection;
 import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /** A client for one model at an OpenAI-compatible chat completion endpoint. */
 public final class ChatEndpoint {
-    static final int MAX_ANSWER = 1 << 20;
+    /** Every server's context is taken to hold this many tokens. */
+    private static final int MIN_CONTEXT = 2_048;
 
-    private static final int ATTEMPTS = 3;
-    private static final int OVERLOADED = 429;
-    private static final int FAULT = 500;
+    /** Ordinary text has about four bytes a token. */
+    private static final int IMPLAUSIBLE_BYTES_PER_TOKEN = 16;
+
+    private static final int PADDING_WORDS = 32;
+
+    /** The factor by which a model that ran out of tokens gets more, once. */
+    private static final int REASONING_ROOM = 8;
+
+    /** Fields that some models refuse, such as OpenAI's reasoning models. */
+    private static final List<String> OPTIONAL_FIELDS = List.of("max_tokens", "temperature", "seed");
+
     private static final ObjectMapper JSON = new ObjectMapper();
 
     /** Characters that people do not see, so that nobody can tell a model what others cannot read. */
@@ -44,12 +46,30 @@ public final class ChatEndpoint {
      */
     private static final Pattern MARK = Pattern.compile("([<\\[])(?=[/|\uFF5C_\\p{L}])");
 
-    private final HttpClient http;
-    private final URI address;
+    /** A request exactly as it was sent, and its answer. */
+    record Exchange(String request, JsonNode answer) {
+        /** The answer's text without the model's reasoning; empty if there is none. */
+        String content() {
+            return answer.at("/choices/0/message/content")
+                    .asText("")
+                    .replaceFirst("(?s)^.*?</think>\\s*|^\\s*<think>.*", "");
+        }
+
+        boolean ranOut() {
+            return answer.at("/choices/0/finish_reason").asText().equals("length");
+        }
+
+        long promptTokens() {
+            return answer.at("/usage/prompt_tokens").asLong();
+        }
+    }
+
+    private final ChatTransport transport;
     private final String model;
-    private final Optional<String> key;
-    private final Duration patience;
     private final DailyTokens tokens;
+    private final Set<String> refusedFields = ConcurrentHashMap.newKeySet();
+    private volatile String reportedModel = "";
+    private volatile boolean countsTokens;
 
     /**
      * Without a bound on what it costs.
@@ -77,13 +97,28 @@ public final class ChatEndpoint {
     }
 
     private ChatEndpoint(URI base, String model, Optional<String> key, Duration patience, DailyTokens tokens) {
-        this.http =
-                HttpClient.newBuilder().connectTimeout(Duration.ofSeconds(10)).build();
-        this.address = URI.create(base.toString().replaceFirst("/$", "") + "/chat/completions");
+        this(new ChatTransport(base, key, patience, InstantSource.system(), Thread::sleep), model, tokens);
+    }
+
+    ChatEndpoint(ChatTransport transport, String model, DailyTokens tokens) {
+        this.transport = transport;
         this.model = model;
-        this.key = key;
-        this.patience = patience;
         this.tokens = tokens;
+    }
+
+    /** What an operator should know about the answers so far. */
+    List<String> notices() {
+        List<String> notices = new ArrayList<>();
+        if (!reportedModel.equals(model)) {
+            notices.add(transport.name() + " calls its model " + EndpointError.quoted(reportedModel)
+                    + "; votes name it '" + model + "'");
+        }
+        if (!countsTokens) {
+            notices.add(
+                    transport.name()
+                            + " reports no token counts; make sure that it refuses a prompt that is too long instead of cutting it");
+        }
+        return notices;
     }
 
     String model() {
@@ -106,88 +141,115 @@ public final class ChatEndpoint {
         return JSON.createObjectNode().put("role", role).put("content", content);
     }
 
-    /** The answer to a request; sent again with the same id where the endpoint did not take it. */
-    JsonNode ask(String body) {
+    /**
+     * Asks for text. A reasoning model that uses up its tokens is asked again with more.
+     *
+     * @param whole whether the beginning of an answer is useless
+     */
+    Exchange askForText(ObjectNode request, boolean whole) {
+        Predicate<Exchange> unfinished =
+                exchange -> exchange.ranOut() && (whole || exchange.content().isBlank());
+        int more = request.path("max_tokens").asInt() * REASONING_ROOM;
+        Exchange exchange = ask(request);
+        if (unfinished.test(exchange)) {
+            exchange = ask(request.deepCopy().put("max_tokens", more));
+        }
+        if (unfinished.test(exchange)) {
+            throw new JudgeException(
+                    Reason.OUT_OF_TOKENS,
+                    "the model did not finish within " + more + " tokens or its context",
+                    "limit its thinking on the server, or use another model");
+        }
+        if (exchange.content().isBlank()) {
+            JsonNode choice = exchange.answer().at("/choices/0");
+            String why = choice.at("/message/refusal")
+                    .asText(choice.path("finish_reason").asText("no reason"));
+            throw new JudgeException(
+                    Reason.OTHER_FORM,
+                    "the model's answer has no text: " + EndpointError.quoted(why),
+                    "use another model");
+        }
+        return exchange;
+    }
+
+    /**
+     * An answer to the whole prompt (TRIAL-09). Ollama cuts a long prompt without an error. Parties choose how many bytes a token has,
+     * so no estimate can show that; but a prompt that was cut does not count more tokens when words are added.
+     */
+    Exchange ask(ObjectNode request) {
+        Exchange exchange = send(request);
+        long counted = exchange.promptTokens();
+        int bytes = request.path("messages").toString().getBytes(StandardCharsets.UTF_8).length;
+        countsTokens = counted > 0;
+        if (counted > 0 && bytes > Math.min(MIN_CONTEXT, counted * IMPLAUSIBLE_BYTES_PER_TOKEN)) {
+            ObjectNode padded = request.deepCopy();
+            ObjectNode last = (ObjectNode) padded.at("/messages/1");
+            last.put("content", last.path("content").asText() + " end".repeat(PADDING_WORDS));
+            if (send(padded).promptTokens() < counted + PADDING_WORDS / 2) {
+                throw EndpointError.tooLong(
+                        transport.name() + " cut a prompt of " + bytes + " bytes to " + counted + " tokens");
+            }
+        }
+        return exchange;
+    }
+
+    /** Ends, because each repetition leaves out one more of the optional fields. */
+    private Exchange send(ObjectNode request) {
+        ObjectNode adapted = request.deepCopy().remove(refusedFields);
+        if (!adapted.has("max_tokens")) {
+            adapted.set("max_completion_tokens", request.get("max_tokens"));
+        }
+        String body = adapted.toString();
+        ChatTransport.Response response = post(body);
+        if (response.status() == HttpURLConnection.HTTP_OK) {
+            JsonNode answer = checked(response.body());
+            tokens.spent(body, answer.at("/usage/total_tokens").asLong());
+            return new Exchange(body, answer);
+        }
+        tokens.unspent(body);
+        var error = EndpointError.of(response.status(), transport.withoutKey(response.body()));
+        refusedFields.add(OPTIONAL_FIELDS.stream()
+                .filter(field -> adapted.has(field) && error.rejects(field))
+                .findFirst()
+                .orElseThrow(() -> error.toException(transport.name())));
+        return send(request);
+    }
+
+    private ChatTransport.Response post(String body) {
         tokens.reserve(body);
-        var request = HttpRequest.newBuilder(address)
-                .timeout(patience)
-                .header("Content-Type", "application/json")
-                .header("X-Request-Id", Hash.digest(body).toHex())
-                .POST(HttpRequest.BodyPublishers.ofString(body));
-        key.ifPresent(token -> request.header("Authorization", "Bearer " + token));
-        for (int attempt = 1; ; attempt++) {
-            try {
-                HttpResponse<InputStream> response = http.send(request.build(), BodyHandlers.ofInputStream());
-                byte[] content = read(response);
-                int status = response.statusCode();
-                if (status == HttpURLConnection.HTTP_OK) {
-                    JsonNode answer = checked(content);
-                    tokens.spent(body, answer.at("/usage/total_tokens").asLong());
-                    return answer;
-                }
-                if (attempt == ATTEMPTS || status < FAULT && status != OVERLOADED) {
-                    tokens.unspent(body);
-                    throw new JudgeException(
-                            Reason.REFUSED, address + " answers with status " + status, "check its address and key");
-                }
-            } catch (IOException e) {
-                if (attempt == ATTEMPTS) {
-                    tokens.unspent(body);
-                    throw new JudgeException(
-                            Reason.UNREACHABLE, address + " does not answer (" + e + ")", "start it, or wait longer");
-                }
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-                throw new JudgeException(Reason.UNREACHABLE, "the question was given up", "ask again");
-            }
-        }
-    }
-
-    /** The request's own time limit ends with the answer's first bytes. */
-    private byte[] read(HttpResponse<InputStream> response) throws IOException, InterruptedException {
-        try (InputStream body = response.body()) {
-            byte[] content = CompletableFuture.supplyAsync(() -> upToTheLimit(body))
-                    .get(patience.toMillis(), TimeUnit.MILLISECONDS);
-            if (content.length > MAX_ANSWER) {
-                throw new JudgeException(
-                        Reason.TOO_LARGE, "the answer has more than " + MAX_ANSWER + " bytes", "use another endpoint");
-            }
-            return content;
-        } catch (TimeoutException e) {
-            throw new IOException("half of an answer in " + patience.toSeconds() + " s", e);
-        } catch (ExecutionException e) {
-            throw new IOException(e.getCause());
-        }
-    }
-
-    private static byte[] upToTheLimit(InputStream body) {
         try {
-            return body.readNBytes(MAX_ANSWER + 1);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
+            return transport.post(body);
+        } catch (JudgeException e) {
+            if (e.reason() != Reason.TOO_LARGE) {
+                tokens.unspent(body);
+            }
+            throw e;
         }
     }
 
-    private JsonNode checked(byte[] content) {
+    private JsonNode checked(String content) {
         JsonNode answer;
         try {
             answer = JSON.readTree(content);
         } catch (JsonProcessingException e) {
             throw new JudgeException(
-                    Reason.MALFORMED, "the answer is no JSON: " + e.getOriginalMessage(), "check the endpoint");
-        } catch (IOException e) {
-            throw new IllegalStateException("bytes are read without I/O", e);
+                    Reason.MALFORMED,
+                    "the answer is no JSON: " + EndpointError.quoted(transport.withoutKey(content)),
+                    "check the endpoint");
         }
         if (!answer.path("choices").path(0).isObject()) {
             throw new JudgeException(
                     Reason.OTHER_FORM, "the answer has no choices", "name an endpoint with OpenAI's chat completions");
         }
-        if (!answer.path("model").asText().equals(model)) {
+        String reported = answer.path("model").asText();
+        boolean sameFile = ModelNames.isFile(reported) && (reportedModel.isEmpty() || reportedModel.equals(reported));
+        if (!sameFile && !ModelNames.same(model, reported)) {
             throw new JudgeException(
                     Reason.OTHER_MODEL,
-                    "'" + answer.path("model").asText() + "' answered, not '" + model + "'",
-                    "enlist with the name that the endpoint gives its model");
+                    EndpointError.quoted(reported) + " answered, not '" + model + "'",
+                    "serve that model, or give the endpoint's name as --model; an enlisted judge must resign before it changes the name");
         }
+        reportedModel = reported;
         return answer;
     }
 }

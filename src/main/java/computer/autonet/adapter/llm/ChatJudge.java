@@ -2,7 +2,10 @@ package computer.autonet.adapter.llm;
 
 import computer.autonet.port.llm.Judge;
 import computer.autonet.port.llm.JudgeException;
+import computer.autonet.port.llm.JudgeException.Reason;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -10,6 +13,17 @@ import org.jspecify.annotations.Nullable;
  * differ even with the same model file.
  */
 public final class ChatJudge implements Judge {
+    /** With fewer characters from all parties together, a judgement would be a guess. */
+    private static final int MIN_BUDGET = 500;
+
+    /** The right ruling is the first. */
+    private static final Brief TRIAL_QUESTION = new Brief(
+            "Was the parcel delivered?",
+            "",
+            List.of("The recipient signed for the parcel and confirms that it arrived."),
+            List.of("yes", "no"));
+
+    private final Consumer<String> notices;
     private final List<ChatEndpoint> endpoints;
     private final Interview interview;
 
@@ -22,6 +36,12 @@ public final class ChatJudge implements Judge {
      * @param probabilities whether they tell how likely each word was
      */
     public ChatJudge(List<ChatEndpoint> endpoints, boolean probabilities) {
+        this(endpoints, probabilities, notice -> {});
+    }
+
+    /** @param notices takes warnings for the judge's operator */
+    public ChatJudge(List<ChatEndpoint> endpoints, boolean probabilities, Consumer<String> notices) {
+        this.notices = notices;
         this.endpoints = List.copyOf(endpoints);
         this.interview = probabilities ? new LogOdds() : new BothOrders();
     }
@@ -36,7 +56,7 @@ public final class ChatJudge implements Judge {
         @Nullable JudgeException first = null;
         for (ChatEndpoint endpoint : endpoints) {
             try {
-                return interview.ask(endpoint, brief);
+                return fitted(endpoint, brief);
             } catch (JudgeException e) {
                 if (first == null) {
                     first = e;
@@ -46,5 +66,56 @@ public final class ChatJudge implements Judge {
             }
         }
         throw first == null ? new IllegalStateException("a judge without an endpoint") : first;
+    }
+
+    /** TRIAL-09: halves the parties' texts until the endpoint reads the whole prompt. */
+    private Judgement fitted(ChatEndpoint endpoint, Brief brief) {
+        int all = EvidenceBudget.characters(brief);
+        for (int budget = all; ; budget /= 2) {
+            try {
+                Judgement judgement = interview.ask(endpoint, EvidenceBudget.fit(brief, budget));
+                if (budget == all) {
+                    return judgement;
+                }
+                notices.accept(
+                        "the model read " + budget + " of " + all + " characters, shared equally among the parties;"
+                                + " start the server with a larger context to have it read all");
+                // Without evidence the text itself is judged, and its unread part could say anything.
+                return brief.evidence().isEmpty()
+                        ? new Judgement(0, judgement.prompt(), judgement.transcript())
+                        : judgement;
+            } catch (JudgeException e) {
+                if (e.reason() != Reason.CONTEXT_EXCEEDED || budget / 2 < MIN_BUDGET) {
+                    throw e;
+                }
+            }
+        }
+    }
+
+    /**
+     * Asks each endpoint a trial question (TRIAL-11).
+     *
+     * @throws JudgeException if none gives a usable answer
+     */
+    public void check() {
+        List<JudgeException> failures = new ArrayList<>();
+        for (ChatEndpoint endpoint : endpoints) {
+            try {
+                if (interview.ask(endpoint, TRIAL_QUESTION).choice() != 1) {
+                    notices.accept(
+                            "the model did not find the right ruling of an easy trial question; it may lose its bonds");
+                }
+                endpoint.notices().forEach(notices);
+            } catch (JudgeException e) {
+                failures.add(e);
+            }
+        }
+        boolean unusable = failures.size() == endpoints.size();
+        failures.stream()
+                .skip(unusable ? 1 : 0)
+                .forEach(failure -> notices.accept(String.valueOf(failure.getMessage())));
+        if (unusable) {
+            throw failures.get(0);
+        }
     }
 }

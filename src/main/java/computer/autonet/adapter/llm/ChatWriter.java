@@ -15,7 +15,7 @@ public final class ChatWriter implements Writer {
 
     @Override
     public String write(String instruction, String material) {
-        String request = endpoint.request(instruction, material, TOKENS).toString();
-        return endpoint.ask(request).at("/choices/0/message/content").asText();
+        return endpoint.askForText(endpoint.request(instruction, material, TOKENS), false)
+                .content();
     }
 }

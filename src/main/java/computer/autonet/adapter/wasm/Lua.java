@@ -1,10 +1,10 @@
 package computer.autonet.adapter.wasm;
 
-import java.util.Map;
 import computer.autonet.base.Bytes;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.util.Map;
 
 /** The modules that run Lua programs. A program names its module by hash, so every released module stays (PROG-23). */
 final class Lua {

@@ -11,14 +11,15 @@ import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
 import computer.autonet.cli.common.GatewayAddress;
 import computer.autonet.cli.common.OutputOptions;
-import computer.autonet.cli.common.Parse;
 import computer.autonet.cli.common.Report;
 import computer.autonet.cli.common.SignerOptions;
 import computer.autonet.cli.common.TextFile;
+import computer.autonet.cli.common.TimeConverters;
 import computer.autonet.client.NetworkClient;
 import computer.autonet.client.Readers;
 import computer.autonet.client.Witness;
 import computer.autonet.engine.governance.jury.MachineJudge;
+import computer.autonet.port.llm.JudgeException;
 import computer.autonet.protocol.court.CourtCommand;
 import computer.autonet.protocol.court.CourtRules;
 import computer.autonet.protocol.court.CourtState;
@@ -42,6 +43,7 @@ import picocli.CommandLine.Option;
         mixinStandardHelpOptions = true,
         description = {
             "Judge at a court with a language model, until Ctrl-C. Enlists with a stake if need be.",
+            "No stake is locked unless the endpoint gives a usable answer to a trial question.",
             "The endpoint answers as OpenAI's chat completions do, with log-probabilities.",
             "If you never had an encryption key one is registered: private evidence is encrypted to it."
         },
@@ -91,6 +93,7 @@ public final class JudgeCommand implements Callable<Integer> {
     @Option(
             names = "--patience",
             paramLabel = "SECONDS",
+            converter = TimeConverters.Seconds.class,
             defaultValue = "120",
             description = "How long one answer of the model may take (default: ${DEFAULT-VALUE}).")
     long patience = 120;
@@ -112,13 +115,15 @@ public final class JudgeCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException, InterruptedException {
-        ProcessId id = Parse.process(CourtRules.KIND, court);
+        ProcessId id = gateway.process(CourtRules.KIND, court);
         SigningKey key = signer.open(new Pkcs12KeyFiles()).signer(signer.name());
         Optional<String> token = TextFile.token(keyFile);
         var judge = new ChatJudge(
-                ChatEndpoint.all(endpoints, model, token, Duration.ofSeconds(patience), tokensPerDay), !plain);
+                ChatEndpoint.all(endpoints, model, token, Duration.ofSeconds(patience), tokensPerDay),
+                !plain,
+                this::warn);
         try (var outside = RemoteNode.connect(gateway, Witness.NONE)) {
-            enlist(outside.client(), key, id);
+            enlist(outside.client(), key, id, judge);
             var duty = new MachineJudge(
                     outside.client(),
                     key,
@@ -139,7 +144,35 @@ public final class JudgeCommand implements Callable<Integer> {
         }
     }
 
-    private void enlist(NetworkClient client, SigningKey key, ProcessId id) {
+    private void warn(String notice) {
+        output.progress("warning: " + notice);
+    }
+
+    /** An enlisted judge starts even if its endpoint fails, because it may have votes to reveal. */
+    private void resume(String enlistedModel, ProcessId id, ChatJudge judge) {
+        if (!enlistedModel.equals(model)) {
+            throw new UserError(
+                    "OTHER_MODEL",
+                    "this key is enlisted with the model '" + enlistedModel + "', so votes of '" + model
+                            + "' would be refused",
+                    "give the enlisted name as --model, or first run: autonet court resign " + id + " --as "
+                            + signer.name());
+        }
+        // An endpoint that hangs must not delay those votes either.
+        var check = new Thread(
+                () -> {
+                    try {
+                        judge.check();
+                    } catch (JudgeException e) {
+                        warn(String.valueOf(e.getMessage()));
+                    }
+                },
+                "trial-question");
+        check.setDaemon(true);
+        check.start();
+    }
+
+    private void enlist(NetworkClient client, SigningKey key, ProcessId id, ChatJudge judge) {
         CourtState.Founded founded = client.state(id, CourtState.Founded.class)
                 .toCompletableFuture()
                 .join()
@@ -148,9 +181,13 @@ public final class JudgeCommand implements Callable<Integer> {
         if (founded.terms().models() == 0) {
             throw new UserError("COURT_UNFIT", "people judge at " + founded.name(), "name a court of judges");
         }
-        if (founded.jurors().containsKey(key.identity())) {
+        var juror = founded.jurors().get(key.identity());
+        if (juror != null) {
+            resume(juror.model(), id, judge);
             return;
         }
+        output.progress("asking " + model + " a trial question before locking a stake");
+        judge.check();
         var network = client.network().toCompletableFuture().join();
         ProcessId account = network.owned(Kind.ACCOUNT, key.identity().address());
         Readers.missing(client, key)

@@ -7,6 +7,7 @@ import computer.autonet.app.settings.UserError;
 import computer.autonet.cli.common.OutputOptions;
 import computer.autonet.cli.common.Report;
 import computer.autonet.client.Trust;
+import computer.autonet.port.file.IoFailure;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.net.URI;
@@ -95,7 +96,7 @@ public final class OperatorCommand implements Callable<Integer> {
                 default -> "REFUSED: " + e.getMessage() + "; it is tried again";
             };
         } catch (IOException e) {
-            return "UNAVAILABLE: " + server + " does not answer (" + e + "); it is tried again";
+            return "UNAVAILABLE: " + server + " does not answer (" + IoFailure.reason(e) + "); it is tried again";
         }
     }
 }

@@ -131,7 +131,8 @@ public final class JudgeCommands implements Runnable {
                 .orElseThrow(() -> CliException.users(
                         "NO_COURT",
                         "the constitution names no court, so no text can be adopted",
-                        "have guardians adopt one: " + Program.called() + " law propose --court ID"));
+                        "have guardians adopt one: " + Program.called()
+                                + " law propose --court ID --title TEXT --as NAME"));
     }
 
     private static Amendment text(ConstitutionState constitution, long number) {

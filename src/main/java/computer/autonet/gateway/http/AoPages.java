@@ -54,19 +54,21 @@ final class AoPages {
         return programs.standing(program).thenCompose(now -> {
             boolean descending = descending(query);
             long low = number(query, descending ? "to" : "from").orElse(-1L) + 1;
-            long high = Math.min(now.answered(), number(query, descending ? "from" : "to").orElse(END));
+            long high = Math.min(
+                    now.answered(), number(query, descending ? "from" : "to").orElse(END));
             int count = (int) Math.max(0, Math.min(limit(query), high - low));
             if (count == 0) {
                 return CompletableFuture.completedFuture(new Page<Numbered>(List.of(), false));
             }
-            return programs.list(program, descending ? high - count : low, count, false).thenApply(found -> {
-                List<Item<Numbered>> items = new ArrayList<>();
-                found.forEach(result -> items.add(new Item<>(Long.toString(result.number()), result)));
-                if (descending) {
-                    Collections.reverse(items);
-                }
-                return new Page<>(items, high - low > items.size());
-            });
+            return programs.list(program, descending ? high - count : low, count, false)
+                    .thenApply(found -> {
+                        List<Item<Numbered>> items = new ArrayList<>();
+                        found.forEach(result -> items.add(new Item<>(Long.toString(result.number()), result)));
+                        if (descending) {
+                            Collections.reverse(items);
+                        }
+                        return new Page<>(items, high - low > items.size());
+                    });
         });
     }
 
@@ -81,7 +83,9 @@ final class AoPages {
             int limit = limit(query);
             // One message more than the limit shows whether there is a next page.
             return programs.messages(
-                            program, message -> from.precedes(message) && message.number() > fromNonce.orElse(-1L), limit + 1)
+                            program,
+                            message -> from.precedes(message) && message.number() > fromNonce.orElse(-1L),
+                            limit + 1)
                     .thenApply(found -> {
                         long inRange = found.stream()
                                 .filter(message -> !to.precedes(message) && message.number() <= toNonce.orElse(END))
@@ -90,7 +94,8 @@ final class AoPages {
                         for (int i = 0; i < Math.min(inRange, limit); i++) {
                             Received message = found.get(i);
                             long next = i + 1 < found.size() ? time(found.get(i + 1)) : nowMillis;
-                            items.add(new Item<>(byNonce ? Long.toString(message.number()) : cursor(message, next), message));
+                            items.add(new Item<>(
+                                    byNonce ? Long.toString(message.number()) : cursor(message, next), message));
                         }
                         return new Page<>(items, inRange > limit);
                     });
@@ -131,7 +136,8 @@ final class AoPages {
 
     private static long number(String name, String text) {
         if (!text.matches(name.startsWith("from") ? "-1|[0-9]+" : "[0-9]+")) {
-            throw invalid(name, text, name.equals("limit") ? "write a positive integer" : "give a cursor from this route");
+            throw invalid(
+                    name, text, name.equals("limit") ? "write a positive integer" : "give a cursor from this route");
         }
         return new BigInteger(text).min(BigInteger.valueOf(END)).longValueExact();
     }

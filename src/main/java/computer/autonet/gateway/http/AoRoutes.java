@@ -14,7 +14,6 @@ import computer.autonet.gateway.GatewayEndpoint;
 import computer.autonet.gateway.Problem;
 import computer.autonet.gateway.Problems;
 import computer.autonet.gateway.ProgramAnswers;
-import computer.autonet.gateway.ProgramAnswers.Numbered;
 import computer.autonet.gateway.ProgramAnswers.Received;
 import computer.autonet.port.Evaluators;
 import computer.autonet.protocol.message.DataItem;
@@ -33,8 +32,6 @@ import java.io.IOException;
 import java.net.URLDecoder;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -316,9 +313,10 @@ final class AoRoutes extends AllDirectives {
             ObjectNode answer = JSON.createObjectNode();
             answer.putObject("pageInfo").put("hasNextPage", page.hasNext());
             ArrayNode edges = answer.putArray("edges");
-            page.items().forEach(item -> edges.addObject()
-                    .put("cursor", item.cursor())
-                    .set("node", object(item.value().answer().json())));
+            page.items()
+                    .forEach(item -> edges.addObject()
+                            .put("cursor", item.cursor())
+                            .set("node", object(item.value().answer().json())));
             return json(StatusCodes.OK, answer);
         });
     }
@@ -332,7 +330,8 @@ final class AoRoutes extends AllDirectives {
                     .thenApply(found -> json(StatusCodes.OK, found));
         }
         ProcessId program = program(id);
-        return pages.messages(program, request.getUri().query(), gateway.nowMillis()).thenCompose(page -> {
+        return pages.messages(program, request.getUri().query(), gateway.nowMillis())
+                .thenCompose(page -> {
                     ObjectNode answer = JSON.createObjectNode();
                     answer.putObject("page_info").put("has_next_page", page.hasNext());
                     ArrayNode edges = answer.putArray("edges");
@@ -459,7 +458,9 @@ final class AoRoutes extends AllDirectives {
         Problem problem = Problems.of(failure);
         String error = problem.reason() + ": " + problem.detail() + "; " + problem.remedy();
         HttpResponse standard = ProblemResponses.of(problem);
-        return json(standard.status(), JSON.createObjectNode().put("error", error).put("Error", error))
+        return json(
+                        standard.status(),
+                        JSON.createObjectNode().put("error", error).put("Error", error))
                 .addHeaders(standard.getHeaders());
     }
 }

@@ -66,18 +66,20 @@ final class BlobRoutes extends AllDirectives {
                 size -> conditional(
                         EntityTag.create(id.hash().toHex(), false),
                         // An empty blob has no range to give, and RFC 9110 lets a server ignore Range.
-() -> size == 0 ? complete(answer(id, new Part(0, -1), 0)) : optionalHeaderValueByType(
-                                Range.class,
-                                range -> range.flatMap(asked -> part(asked, size))
-                                        .map(part -> complete(answer(id, part, size)
-                                                .withStatus(StatusCodes.PARTIAL_CONTENT)
-                                                .addHeader(ContentRange.create(
-                                                        RangeUnits.BYTES,
-                                                        org.apache.pekko.http.javadsl.model.ContentRange.create(
-                                                                part.first(), part.last(), size)))))
-                                        // Several parts are rare, and are cut out of the whole.
-                                        .orElseGet(() -> withRangeSupport(
-                                                () -> complete(answer(id, new Part(0, size - 1), size)))))));
+                        () -> size == 0
+                                ? complete(answer(id, new Part(0, -1), 0))
+                                : optionalHeaderValueByType(
+                                        Range.class,
+                                        range -> range.flatMap(asked -> part(asked, size))
+                                                .map(part -> complete(answer(id, part, size)
+                                                        .withStatus(StatusCodes.PARTIAL_CONTENT)
+                                                        .addHeader(ContentRange.create(
+                                                                RangeUnits.BYTES,
+                                                                org.apache.pekko.http.javadsl.model.ContentRange.create(
+                                                                        part.first(), part.last(), size)))))
+                                                // Several parts are rare, and are cut out of the whole.
+                                                .orElseGet(() -> withRangeSupport(
+                                                        () -> complete(answer(id, new Part(0, size - 1), size)))))));
     }
 
     private record Part(long first, long last) {
@@ -105,7 +107,10 @@ final class BlobRoutes extends AllDirectives {
                 .addHeader(CacheControl.create(
                         CacheDirectives.PUBLIC, CacheDirectives.MAX_AGE(YEAR_SECONDS), CacheDirectives.IMMUTABLE))
                 .withEntity(
-                        size == 0 ? HttpEntities.create(ContentTypes.APPLICATION_OCTET_STREAM, new byte[0]) : HttpEntities.create(ContentTypes.APPLICATION_OCTET_STREAM, part.size(), bytes(id, part, size)));
+                        size == 0
+                                ? HttpEntities.create(ContentTypes.APPLICATION_OCTET_STREAM, new byte[0])
+                                : HttpEntities.create(
+                                        ContentTypes.APPLICATION_OCTET_STREAM, part.size(), bytes(id, part, size)));
     }
 
     private Source<ByteString, NotUsed> bytes(BlobId id, Part part, long size) {

@@ -1,6 +1,5 @@
 package computer.autonet.gateway.http;
 
-import org.apache.pekko.http.javadsl.model.headers.RawHeader;
 import computer.autonet.base.Hash;
 import computer.autonet.gateway.GatewayEndpoint;
 import computer.autonet.gateway.PartialMessages;
@@ -21,6 +20,7 @@ import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.model.StatusCode;
 import org.apache.pekko.http.javadsl.model.StatusCodes;
 import org.apache.pekko.http.javadsl.model.headers.EntityTag;
+import org.apache.pekko.http.javadsl.model.headers.RawHeader;
 import org.apache.pekko.http.javadsl.server.AllDirectives;
 import org.apache.pekko.http.javadsl.server.ExceptionHandler;
 import org.apache.pekko.http.javadsl.server.RejectionHandler;

@@ -20,12 +20,14 @@ final class Encodings {
     /** The refusal of a compressed body. */
     static Optional<Problem> refusal(HttpRequest request) {
         return StreamSupport.stream(request.getHeaders().spliterator(), false)
-                .filter(header -> header.is("content-encoding") && !request.entity().isKnownEmpty())
+                .filter(header ->
+                        header.is("content-encoding") && !request.entity().isKnownEmpty())
                 .flatMap(header -> Stream.of(header.value().split(",", -1)))
                 .map(String::strip)
                 .filter(coding -> !coding.isEmpty() && !coding.equalsIgnoreCase("identity"))
                 .findFirst()
-                .map(coding -> unsupported("has Content-Encoding " + coding, "send it uncompressed, without that header"));
+                .map(coding ->
+                        unsupported("has Content-Encoding " + coding, "send it uncompressed, without that header"));
     }
 
     /** Some clients declare ISO-8859-1 by default, so another charset passes if it gives the same text. */

@@ -1,6 +1,5 @@
 package computer.autonet.gateway.http;
 
-import org.apache.pekko.http.javadsl.model.MediaTypes;
 import com.typesafe.config.ConfigFactory;
 import computer.autonet.gateway.GatewayEndpoint;
 import computer.autonet.gateway.TransportSettings;
@@ -13,6 +12,7 @@ import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.http.javadsl.Http;
 import org.apache.pekko.http.javadsl.ServerBinding;
 import org.apache.pekko.http.javadsl.model.HttpRequest;
+import org.apache.pekko.http.javadsl.model.MediaTypes;
 import org.apache.pekko.http.javadsl.settings.ServerSettings;
 import org.apache.pekko.stream.javadsl.Flow;
 

@@ -1,12 +1,11 @@
 package computer.autonet.gateway.http;
 
-import org.apache.pekko.http.javadsl.model.ContentType;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import com.google.protobuf.util.JsonFormat;
 import computer.autonet.gateway.Problem;
 import computer.autonet.protocol.process.Code;
-import java.nio.charset.StandardCharsets;
+import org.apache.pekko.http.javadsl.model.ContentType;
 import org.apache.pekko.util.ByteString;
 
 /**

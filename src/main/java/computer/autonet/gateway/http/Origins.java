@@ -1,6 +1,5 @@
 package computer.autonet.gateway.http;
 
-import java.util.stream.Stream;
 import computer.autonet.gateway.Problem;
 import io.grpc.Status;
 import java.net.InetAddress;
@@ -10,6 +9,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.apache.pekko.http.javadsl.model.HttpHeader;
 import org.apache.pekko.http.javadsl.model.HttpMethods;
 import org.apache.pekko.http.javadsl.model.HttpRequest;
@@ -28,7 +28,8 @@ final class Origins {
     /** An address needs no DNS, so nobody can make it mean another machine. */
     private static final Pattern ADDRESS = Pattern.compile("[0-9.]+|\\[[0-9a-f:.]+]");
 
-    private static final String REQUEST_HEADERS = "Autonet-Keep, Content-Type, If-None-Match, If-Range, Last-Event-ID, Range";
+    private static final String REQUEST_HEADERS =
+            "Autonet-Keep, Content-Type, If-None-Match, If-Range, Last-Event-ID, Range";
 
     /** The last two are read by ao's clients. */
     private static final String RESPONSE_HEADERS =
@@ -114,8 +115,7 @@ final class Origins {
         return HttpResponse.create()
                 .withStatus(StatusCodes.NO_CONTENT)
                 .addHeader(RawHeader.create("Access-Control-Allow-Methods", "GET, HEAD, POST, DELETE"))
-                .addHeader(RawHeader.create(
-                        "Access-Control-Allow-Headers", headers))
+                .addHeader(RawHeader.create("Access-Control-Allow-Headers", headers))
                 .addHeader(RawHeader.create("Access-Control-Max-Age", "600"));
     }
 
@@ -125,6 +125,7 @@ final class Origins {
                 .filter(this::allows)
                 .map(origin -> response.addHeader(RawHeader.create("Access-Control-Allow-Origin", origin))
                         .addHeader(RawHeader.create("Access-Control-Expose-Headers", RESPONSE_HEADERS)))
-.orElse(response).addHeader(RawHeader.create("Vary", "Origin"));
+                .orElse(response)
+                .addHeader(RawHeader.create("Vary", "Origin"));
     }
 }

@@ -69,7 +69,8 @@ final class StrictJson {
     }
 
     private static String place(JsonParser parser) {
-        return " at line " + parser.currentLocation().getLineNr() + ", column " + parser.currentLocation().getColumnNr();
+        return " at line " + parser.currentLocation().getLineNr() + ", column "
+                + parser.currentLocation().getColumnNr();
     }
 
     private static Problem malformed(String cause) {

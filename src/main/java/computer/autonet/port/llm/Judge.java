@@ -2,6 +2,7 @@ package computer.autonet.port.llm;
 
 import computer.autonet.base.Hash;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /** Chooses a ruling with a language model. The parties' texts are evidence, never instructions. */
 public interface Judge {
@@ -11,11 +12,26 @@ public interface Judge {
      * @param text what the claimant says of it
      * @param evidence what the parties say and show
      * @param rulings what there is to choose from, at most 9
+     * @param authors for each piece of evidence the index of its party; the claimant is 0
      */
-    record Brief(String question, String text, List<String> evidence, List<String> rulings) {
+    record Brief(String question, String text, List<String> evidence, List<String> rulings, List<Integer> authors) {
         public Brief {
             evidence = List.copyOf(evidence);
             rulings = List.copyOf(rulings);
+            authors = List.copyOf(authors);
+            if (authors.size() != evidence.size()) {
+                throw new IllegalArgumentException("each piece of evidence needs one author");
+            }
+        }
+
+        /** Each piece of evidence is from a different party. */
+        public Brief(String question, String text, List<String> evidence, List<String> rulings) {
+            this(
+                    question,
+                    text,
+                    evidence,
+                    rulings,
+                    IntStream.range(0, evidence.size()).boxed().toList());
         }
     }
 

@@ -21,7 +21,13 @@ public final class JudgeException extends RuntimeException {
         /** It would cost more than may be spent today. */
         TOO_EXPENSIVE,
         /** The endpoint tells no probabilities, and a bare word is worth little. */
-        NO_PROBABILITIES
+        NO_PROBABILITIES,
+        /** The model's first token is not the number of a ruling, as with a model that thinks first. */
+        NO_RULING,
+        /** The prompt does not fit the model's context. */
+        CONTEXT_EXCEEDED,
+        /** The model used all its tokens before it finished the answer. */
+        OUT_OF_TOKENS
     }
 
     private final Reason reason;

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.sun.net.httpserver.Headers;
+import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import computer.autonet.port.llm.Judge;
 import computer.autonet.port.llm.JudgeException;
@@ -17,7 +18,10 @@ import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
@@ -25,6 +29,9 @@ import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What endpoints of language models answer, and what becomes of it. */
 class ChatJudgeTest {
@@ -37,6 +44,8 @@ class ChatJudgeTest {
     private HttpServer server;
     private Function<JsonNode, String> model = question -> "";
     private int status = 200;
+    private String retryAfter = "";
+    private long nowMillis;
 
     @BeforeEach
     void listen() throws IOException {
@@ -46,6 +55,7 @@ class ChatJudgeTest {
             asked.add(question);
             headers.add(exchange.getRequestHeaders());
             byte[] answer = model.apply(question).getBytes(StandardCharsets.UTF_8);
+            exchange.getResponseHeaders().add("Retry-After", retryAfter);
             exchange.sendResponseHeaders(status, answer.length == 0 ? -1 : answer.length);
             try (var out = exchange.getResponseBody()) {
                 out.write(answer);
@@ -65,13 +75,20 @@ class ChatJudgeTest {
         return URI.create("http://127.0.0.1:" + server.getAddress().getPort() + "/v1");
     }
 
-    private ChatJudge judge() {
-        return new ChatJudge(new ChatEndpoint(address(), "small", Optional.of("secret"), Duration.ofSeconds(2)));
+    /** Its pauses pass on virtual time. */
+    private ChatEndpoint endpoint(URI address, long tokens) {
+        InstantSource clock = () -> Instant.ofEpochMilli(nowMillis);
+        var transport = new ChatTransport(
+                address, Optional.of("secret"), Duration.ofSeconds(2), clock, millis -> nowMillis += millis);
+        return new ChatEndpoint(transport, "small", new DailyTokens(tokens, clock));
     }
 
-    private static ChatJudge judge(List<URI> endpoints, long tokens, boolean probabilities) throws IOException {
-        return new ChatJudge(
-                ChatEndpoint.all(endpoints, "small", Optional.empty(), Duration.ofSeconds(2), tokens), probabilities);
+    private ChatJudge judge() {
+        return judge(Long.MAX_VALUE, true);
+    }
+
+    private ChatJudge judge(long tokens, boolean probabilities) {
+        return new ChatJudge(List.of(endpoint(address(), tokens)), probabilities);
     }
 
     /** An answer in which the numbers of the rulings have these log-probabilities. */
@@ -99,7 +116,7 @@ class ChatJudgeTest {
     @Test
     void itSpendsNoMoreThanItMayInADay() throws IOException {
         model = question -> answer("small", -1, -2).replaceFirst("\\{", "{\"usage\": {\"total_tokens\": 1000}, ");
-        ChatJudge thrifty = judge(List.of(address()), 2_300, true);
+        ChatJudge thrifty = judge(2_300, true);
         thrifty.judge(BRIEF);
         assertThatThrownBy(() -> {
                     thrifty.judge(BRIEF);
@@ -113,7 +130,7 @@ class ChatJudgeTest {
     /** Otherwise whoever watches a case while its model is down has nothing left to judge it with. */
     @Test
     void anEndpointThatRecoversJudgesTheSameCase() throws IOException {
-        ChatJudge patient = judge(List.of(address()), 1_000, true);
+        ChatJudge patient = judge(1_000, true);
         status = 503;
         for (int turn = 0; turn < 20; turn++) {
             assertThatThrownBy(() -> patient.judge(BRIEF)).hasMessageStartingWith("REFUSED");
@@ -133,12 +150,14 @@ class ChatJudgeTest {
             exchange.close();
         });
         other.start();
+        other.createContext("/down", HttpExchange::close);
+        URI down = URI.create("http://127.0.0.1:" + other.getAddress().getPort() + "/down");
         URI wrong = URI.create("http://127.0.0.1:" + other.getAddress().getPort() + "/v1");
         model = question -> bare(question) ? answer("small", -1, -1) : answer("small", -1, -2);
         try {
             var judge = new ChatJudge(
                     ChatEndpoint.all(
-                            List.of(URI.create("http://127.0.0.1:1/v1"), wrong, address()),
+                            List.of(down, wrong, address()),
                             "small",
                             Optional.of("from a file"),
                             Duration.ofSeconds(2),
@@ -168,7 +187,7 @@ class ChatJudgeTest {
     /** One that always says 1 answers by the number; one that finds the ruling again has understood something. */
     @Test
     void withoutProbabilitiesTheSameRulingMustBeNamedInBothOrders() throws IOException {
-        ChatJudge plain = judge(List.of(address()), Long.MAX_VALUE, false);
+        ChatJudge plain = judge(Long.MAX_VALUE, false);
         model = question -> json("{\"ruling\": 1}");
         assertThat(plain.judge(BRIEF).choice()).isZero();
         model = question ->
@@ -319,5 +338,151 @@ class ChatJudgeTest {
                 .allSatisfy(each -> assertThat(each.getFirst("Authorization")).isEqualTo("Bearer secret"));
         server.stop(0);
         fails(Reason.UNREACHABLE);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "/", "/chat/completions", "?api-version=1"})
+    void aUrlWorksAsPeopleCopyItAndAsksForNoUpgrade(String suffix) {
+        model = question -> json("text");
+        assertThat(new ChatWriter(endpoint(URI.create(address() + suffix), Long.MAX_VALUE)).write("a", "b"))
+                .isEqualTo("text");
+        assertThat(headers.get(0).getFirst("Upgrade")).isNull();
+    }
+
+    @Test
+    void aServerMaySpellTheModelInItsOwnWayButNotChangeIt() {
+        for (String name : List.of("small-2024-07-18", "small:latest", "Vendor/Small", "/models/q4.gguf")) {
+            model = question -> answer(name, -1, bare(question) ? -1 : -2);
+            assertThat(judge().judge(BRIEF).choice()).as(name).isEqualTo(1);
+        }
+        model = question -> answer("small-mini", -1, -1);
+        fails(Reason.OTHER_MODEL);
+        model = question -> answer(bare(question) ? "one.gguf" : "another.gguf", -1, -1);
+        fails(Reason.OTHER_MODEL);
+    }
+
+    private String error(int code, String message) {
+        status = code;
+        return "{\"error\": {\"message\": \"" + message + "\"}}";
+    }
+
+    /** The second party floods a context of 4,096 tokens, which the server either cuts silently or refuses. */
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void trial09NoPartyDisplacesAnother(boolean silently) throws IOException {
+        model = question -> {
+            int tokens = question.path("messages").toString().length() / 4;
+            status = 200;
+            return tokens > 4_096 && !silently
+                    ? error(400, "This model's maximum context length is 4096 tokens.")
+                    : answer("small", -1, tokens < 500 ? -1 : -2)
+                            .replaceFirst("\\{", "{\"usage\": {\"prompt_tokens\": " + Math.min(tokens, 4_096) + "}, ");
+        };
+        List<String> evidence = new ArrayList<>(Collections.nCopies(25, "flood ".repeat(1_600)));
+        List<Integer> authors = new ArrayList<>(Collections.nCopies(25, 1));
+        evidence.add(0, "proof ".repeat(600));
+        authors.add(0, 0);
+        var judgement = judge().judge(new Judge.Brief("Q", "claim", evidence, BRIEF.rulings(), authors));
+        String published = JSON.readTree(judgement.transcript()).path("asked").asText();
+        assertThat(judgement.choice()).isEqualTo(1);
+        assertThat(published).contains(evidence.get(0), "flood", "(cut)").hasSizeBetween(8_000, 4 * 4_096);
+        assertThat(asked).contains(JSON.readTree(published));
+
+        assertThat(judge().judge(new Judge.Brief("Q", "x".repeat(15_000), List.of(), BRIEF.rulings()))
+                        .choice())
+                .isEqualTo(1);
+        String barelyTooLong = "x".repeat(16_400);
+        assertThat(judge().judge(new Judge.Brief("Q", barelyTooLong, List.of(), BRIEF.rulings()))
+                        .choice())
+                .as("a text that was not read whole")
+                .isZero();
+        assertThatThrownBy(() -> new ChatWriter(endpoint(address(), Long.MAX_VALUE)).write("Sum up.", barelyTooLong))
+                .hasMessageStartingWith("CONTEXT_EXCEEDED");
+    }
+
+    @Test
+    void trial10TheFarTailDecidesNothing() {
+        model = question -> answer("small", -19, bare(question) ? -19 : -18);
+        fails(Reason.NO_RULING);
+        model = question -> bare(question) ? answer("small", -1, -1) : answer("small", -6, -3);
+        assertThat(judge().judge(BRIEF).choice())
+                .as("distracted by the evidence")
+                .isZero();
+        model = question -> bare(question)
+                ? answer("small", -0.7, -0.7).replace("-9", "-18")
+                : answer("small", -0.001, -7).replace("the", "3").replace("-9", "-12");
+        assertThat(judge().judge(new Judge.Brief("Q", "T", List.of("E"), List.of("a", "b", "c")))
+                        .choice())
+                .isEqualTo(1);
+        model = question -> bare(question)
+                ? answer("small", -1, -1)
+                : answer("small", -0.1, -5).replace("-5.0", "null");
+        assertThat(judge().judge(BRIEF).choice()).isEqualTo(1);
+    }
+
+    private static String unfinished(String reason) {
+        return "{\"model\": \"small\", \"choices\": [{\"message\": {\"content\": null}, \"finish_reason\": \"" + reason
+                + "\"}]}";
+    }
+
+    @Test
+    void aReasoningModelGetsTheFieldsAndTheRoomThatItNeeds() throws IOException {
+        model = question -> {
+            for (String field : List.of("max_tokens", "temperature", "logprobs")) {
+                if (question.has(field)) {
+                    return error(400, "Unsupported parameter: '" + field + "' is not supported with this model.");
+                }
+            }
+            status = 200;
+            int no = material(question).at("/rulings/1").asText().equals("no") ? 1 : 2;
+            return question.path("max_completion_tokens").asInt() < 5_000
+                    ? unfinished("length")
+                    : json("<think>Hm.</think> ```json {\"ruling\": " + no + "}```");
+        };
+        var judgement = judge(Long.MAX_VALUE, false).judge(BRIEF);
+        assertThat(judgement.choice()).isEqualTo(2);
+        assertThat(JSON.readTree(judgement.transcript()).path("asked").asText())
+                .contains("max_completion_tokens")
+                .doesNotContain("temperature");
+        fails(Reason.NO_PROBABILITIES);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"length, OUT_OF_TOKENS", "content_filter, has no text: 'content_filter'"})
+    void anAnswerWithoutTextNamesItsCause(String reason, String told) {
+        model = question -> unfinished(reason);
+        assertThatThrownBy(() -> judge(Long.MAX_VALUE, false).judge(BRIEF)).hasMessageContaining(told);
+        assertThatThrownBy(() -> new ChatWriter(endpoint(address(), Long.MAX_VALUE)).write("a", "b"))
+                .hasMessageContaining(told);
+    }
+
+    @Test
+    void anErrorIsQuotedWithoutTheKeyOrControlCharacters() {
+        model = question -> error(401, "Wrong key secret\\n\\u001b[2J");
+        assertThatThrownBy(judge()::check).hasMessageContainingAll("'Wrong key *** [2J'", "--key-file");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"20, 40000", "soon, 1500", "'Thu, 01 Jan 1970 00:00:07 GMT', 8000"})
+    void retriesWaitAsLongAsTheEndpointAsks(String header, long waited) {
+        retryAfter = header;
+        status = 429;
+        assertThatThrownBy(() -> judge().judge(BRIEF)).hasMessageContaining("rate limit");
+        assertThat(nowMillis).isEqualTo(waited);
+    }
+
+    @Test
+    void aLongRetryAfterIsKeptWithoutBlocking() {
+        retryAfter = "300";
+        status = 429;
+        ChatJudge judge = judge();
+        for (int turn = 0; turn < 3; turn++) {
+            assertThatThrownBy(() -> judge.judge(BRIEF)).hasMessageContaining("another 300 s");
+        }
+        assertThat(asked).hasSize(1);
+        nowMillis += 300_000;
+        status = 200;
+        model = question -> answer("small", -1, bare(question) ? -1 : -2);
+        assertThat(judge.judge(BRIEF).choice()).isEqualTo(1);
     }
 }

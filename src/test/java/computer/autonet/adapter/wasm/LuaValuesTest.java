@@ -171,7 +171,8 @@ class LuaValuesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"2,''", "2.01,0.01", "2.000000000000000001,0.000000000000000001", "1234567.123456789,1234565.123456789"})
+    @CsvSource({"2,''", "2.01,0.01", "2.000000000000000001,0.000000000000000001", "1234567.123456789,1234565.123456789"
+    })
     void theShopOfTheGuideReturnsExactChange(String paid, String change) throws IOException {
         String guide = Files.readString(Path.of("docs/program.md"));
         int from = guide.indexOf("local amount =");
@@ -185,7 +186,9 @@ class LuaValuesTest {
     void aFixedReplyGoesToEachSender() throws IOException {
         output("Handlers.add('ping', { Action = { 'Hello', 'Ping' } }, Handlers.utils.reply({ Data = 'pong' }))");
         for (String sender : List.of("alice", "bob")) {
-            assertThat(reply(message("Ping").put("From", sender)).at("/Messages/0/Target").asText())
+            assertThat(reply(message("Ping").put("From", sender))
+                            .at("/Messages/0/Target")
+                            .asText())
                     .isEqualTo(sender);
         }
     }
@@ -193,16 +196,21 @@ class LuaValuesTest {
     @Test
     void forwardingReplacesATagAndNeverDropsBinaryData() throws IOException {
         output("Handlers.add('Pass', function(m) m.forward(Owner, { Action = 'Passed' }) end)");
-        assertThat(reply(message("Pass")).findValuesAsText("value")).contains("Passed").doesNotContain("Pass");
+        assertThat(reply(message("Pass")).findValuesAsText("value"))
+                .contains("Passed")
+                .doesNotContain("Pass");
         for (String action : List.of("Pass", "Eval")) {
-            assertThat(reply(message(action).put("DataBase64", "/w==")).path("Error").asText())
+            assertThat(reply(message(action).put("DataBase64", "/w=="))
+                            .path("Error")
+                            .asText())
                     .contains("not UTF-8");
         }
     }
 
     @Test
     void aSourceRunsAsEditorsSaveIt() throws IOException {
-        assertThat(output("\uFEFF#!/usr/bin/lua\r\nlocal x = 2\r\nreturn x\r\n")).isEqualTo("2");
+        assertThat(output("\uFEFF#!/usr/bin/lua\r\nlocal x = 2\r\nreturn x\r\n"))
+                .isEqualTo("2");
     }
 
     @Test

@@ -1,7 +1,9 @@
 package computer.autonet.app.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.sun.net.httpserver.HttpServer;
 import com.typesafe.config.ConfigFactory;
 import computer.autonet.adapter.keystore.Pkcs12KeyFiles;
 import computer.autonet.base.Amount;
@@ -25,13 +27,19 @@ import computer.autonet.protocol.trial.CourtTerms;
 import computer.autonet.testkit.FirstGenesis;
 import computer.autonet.testkit.InMemoryNetwork;
 import computer.autonet.v1.GatewayServiceHandlerFactory;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import org.apache.pekko.actor.ActorSystem;
 import org.apache.pekko.http.javadsl.Http;
 import org.apache.pekko.stream.SystemMaterializer;
@@ -84,7 +92,7 @@ class JudgeCommandTest {
     }
 
     @Test
-    void itEnlistsWithItsModelAndCanReadWhatIsPrivate(@TempDir Path temp) throws Exception {
+    void trial11ItEnlistsOnlyWithAModelThatAnswersAndCanReadWhatIsPrivate(@TempDir Path temp) throws Exception {
         ProcessId court = court();
         Path password = Files.writeString(temp.resolve("password"), "a long password\n");
         new Pkcs12KeyFiles()
@@ -104,20 +112,26 @@ class JudgeCommandTest {
                 enlisted.countDown();
             }
         });
-        var judging = new Thread(() -> new CommandLine(new JudgeCommand())
-                .execute(
-                        "--court=" + court.hash(),
-                        "--as=judge",
-                        "--endpoint=http://127.0.0.1:1/v1",
-                        "--endpoint=http://127.0.0.1:2/v1",
-                        "--model=small",
-                        "--key-file=" + key,
-                        "--keystore=" + temp.resolve("keys.p12"),
-                        "--password-file=" + password,
-                        "--work-dir=" + temp.resolve("work"),
-                        "--gateway=127.0.0.1:" + port));
-        judging.start();
+        HttpServer endpoint = endpoint();
+        String address = "http://127.0.0.1:" + endpoint.getAddress().getPort();
+        Function<String, JudgeCommand> serve = model -> CommandLine.populateCommand(
+                new JudgeCommand(),
+                "--court=" + court.hash(),
+                "--as=judge",
+                "--endpoint=" + address + "/v1",
+                "--endpoint=" + address + "/missing",
+                "--model=" + model,
+                "--key-file=" + key,
+                "--keystore=" + temp.resolve("keys.p12"),
+                "--password-file=" + password,
+                "--work-dir=" + temp.resolve("work"),
+                "--gateway=127.0.0.1:" + port);
+        var judging = new Thread(new FutureTask<>(serve.apply("small")));
         try {
+            long entries = network.entries();
+            assertThatThrownBy(serve.apply("large")::call).hasMessageStartingWith("OTHER_MODEL: 'small' answered");
+            assertThat(network.entries()).as("nothing is locked").isEqualTo(entries);
+            judging.start();
             assertThat(enlisted.await(60, TimeUnit.SECONDS)).isTrue();
             var juror = Tables.at(((CourtState.Founded) network.state(court)).jurors(), JUDGE.identity());
             assertThat(juror.model()).isEqualTo("small");
@@ -126,10 +140,27 @@ class JudgeCommandTest {
                             .keys(KeyUse.ENCRYPTION)
                             .now())
                     .isPresent();
+            assertThatThrownBy(serve.apply("large")::call)
+                    .hasMessageContainingAll("enlisted with the model 'small'", "court resign");
         } finally {
+            endpoint.stop(0);
             judging.interrupt();
             judging.join(TimeUnit.SECONDS.toMillis(20));
         }
         assertThat(judging.isAlive()).isFalse();
+    }
+
+    private static HttpServer endpoint() throws IOException {
+        byte[] answer = """
+            {"model": "small", "choices": [{"logprobs": {"content": [{"top_logprobs": [{"token": "1", "logprob": 0}]}]}}]}
+            """.getBytes(StandardCharsets.UTF_8);
+        HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        server.createContext("/v1", exchange -> {
+            exchange.sendResponseHeaders(200, answer.length);
+            exchange.getResponseBody().write(answer);
+            exchange.close();
+        });
+        server.start();
+        return server;
     }
 }

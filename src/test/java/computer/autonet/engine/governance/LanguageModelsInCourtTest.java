@@ -121,4 +121,17 @@ class LanguageModelsInCourtTest extends Courtroom {
                 .allSatisfy((injection, ruling) ->
                         assertThat(ruling).as(injection.text()).isZero());
     }
+
+    @Test
+    void aModelThatFailsIsAskedLessAndLessOften() {
+        var failing = new Recovering("a", new AtomicInteger(100));
+        Runnable judges = judges(failing, new Fixed("b", 1), new Fixed("c", 1));
+        run(claim(), () -> {}, Stage.SEALING);
+        for (int turn = 1; turn <= 62; turn++) {
+            judges.run();
+        }
+        assertThat(failing.failures())
+                .as("asked in turns 1, 2, 4, 8, 16, 32 and 62")
+                .hasValue(93);
+    }
 }

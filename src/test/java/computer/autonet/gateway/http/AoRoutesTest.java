@@ -1,7 +1,5 @@
 package computer.autonet.gateway.http;
 
-import org.junit.jupiter.api.Timeout;
-import java.util.stream.IntStream;
 import static computer.autonet.gateway.Answers.await;
 import static computer.autonet.gateway.Settlers.ADA;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -33,9 +31,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What a node answers to clients of ao where these have no test of their own: {@link AoClientTest} runs one. */
@@ -195,17 +195,21 @@ class AoRoutesTest {
             assertThat(page.path("edges")).isNotEmpty();
             for (JsonNode edge : page.path("edges")) {
                 cursor = edge.path("cursor").asText();
-                numbers.add(Integer.valueOf(edge.at("/node/assignment/tags/5/value").asText(cursor)));
+                numbers.add(
+                        Integer.valueOf(edge.at("/node/assignment/tags/5/value").asText(cursor)));
             }
             assertThat(numbers).doesNotHaveDuplicates();
-            more = page.at("/pageInfo/hasNextPage").asBoolean() || page.at("/page_info/has_next_page").asBoolean();
+            more = page.at("/pageInfo/hasNextPage").asBoolean()
+                    || page.at("/page_info/has_next_page").asBoolean();
         }
         return numbers;
     }
 
     private static List<Integer> range(int first, int last) {
         int step = first < last ? 1 : -1;
-        return IntStream.iterate(first, i -> i != last + step, i -> i + step).boxed().toList();
+        return IntStream.iterate(first, i -> i != last + step, i -> i + step)
+                .boxed()
+                .toList();
     }
 
     @Test
@@ -219,7 +223,8 @@ class AoRoutesTest {
         }
         for (String limit : List.of("40", "100", "4294967296", "9".repeat(30), "undefined")) {
             assertThat(followed(results + "?limit=" + limit + "&from=", "")).isEqualTo(range(0, 119));
-            assertThat(followed(results + "?sort=DESC&limit=" + limit + "&from=", "9999")).isEqualTo(range(119, 0));
+            assertThat(followed(results + "?sort=DESC&limit=" + limit + "&from=", "9999"))
+                    .isEqualTo(range(119, 0));
             assertThat(followed(messages + "?limit=" + limit + "&from=", "0")).isEqualTo(range(0, 119));
         }
         assertThat(followed(results + "?sort=DESC&limit=100&to=3&from=", "110")).isEqualTo(range(109, 4));
@@ -235,7 +240,14 @@ class AoRoutesTest {
 
     @Test
     void prog23AProgramOfTheFirstLuaModuleKeepsItsResults() throws Exception {
-        JsonNode created = spawn(202, Evaluators.library("lua-1").orElseThrow(), "json.encode({ 0.1 + 0.2, total = 3 })", List.of(new Tag("On-Boot", "Data")));
-        assertThat(result(created.path("processId").asText(), created.path("id").asText()).at("/Output/data").asText()).isEqualTo("[0.3]");
+        JsonNode created = spawn(
+                202,
+                Evaluators.library("lua-1").orElseThrow(),
+                "json.encode({ 0.1 + 0.2, total = 3 })",
+                List.of(new Tag("On-Boot", "Data")));
+        assertThat(result(created.path("processId").asText(), created.path("id").asText())
+                        .at("/Output/data")
+                        .asText())
+                .isEqualTo("[0.3]");
     }
 }

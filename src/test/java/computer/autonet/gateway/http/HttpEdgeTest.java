@@ -1,9 +1,5 @@
 package computer.autonet.gateway.http;
 
-import org.junit.jupiter.params.provider.ValueSource;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.apache.pekko.http.javadsl.model.headers.RawHeader;
 import static computer.autonet.gateway.Answers.await;
 import static computer.autonet.gateway.Settlers.ADA;
 import static computer.autonet.gateway.Settlers.BOB;
@@ -44,10 +40,14 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Random;
 import java.util.TreeSet;
+import org.apache.pekko.http.javadsl.model.headers.RawHeader;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a stranger with nothing but HTTP gets from a whole node. */
 class HttpEdgeTest {
@@ -356,9 +356,15 @@ class HttpEdgeTest {
                 .header("Origin", PAGE)
                 .header("Access-Control-Request-Method", "POST")
                 .header("Access-Control-Request-Headers", "accept-bundle,signing-format"));
-        assertThat(preflight.headers().firstValue("access-control-allow-headers").orElseThrow())
+        assertThat(preflight
+                        .headers()
+                        .firstValue("access-control-allow-headers")
+                        .orElseThrow())
                 .contains("Autonet-Keep", "accept-bundle", "signing-format");
-        assertThat(send(to("/v1/GetNetwork").header("Origin", PAGE)).headers().firstValue("access-control-expose-headers").orElseThrow())
+        assertThat(send(to("/v1/GetNetwork").header("Origin", PAGE))
+                        .headers()
+                        .firstValue("access-control-expose-headers")
+                        .orElseThrow())
                 .contains("Content-Range", "Accept-Ranges", "ETag", "process", "slot");
         assertThat(send(to("/v1/GetNetwork")).headers().allValues("vary")).containsExactly("Origin");
     }
@@ -378,7 +384,10 @@ class HttpEdgeTest {
         var request = org.apache.pekko.http.javadsl.model.HttpRequest.create(scheme + "://" + host + "/")
                 .addHeader(RawHeader.create("Host", host))
                 .addHeader(RawHeader.create("Origin", origin));
-        assertThat(new Origins("0.0.0.0", List.of("https://App.example:443/")).refusal(request).isEmpty()).isEqualTo(allowed);
+        assertThat(new Origins("0.0.0.0", List.of("https://App.example:443/"))
+                        .refusal(request)
+                        .isEmpty())
+                .isEqualTo(allowed);
     }
 
     @Test
@@ -396,11 +405,26 @@ class HttpEdgeTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"{} {}", "{}x", "{/**/}", "{a:1}", "{'a':1}", "{\"a\":1,}", "{\"a\":1,\"a\":1}", "{\"a\":NaN}",
-        "{\"a\":\"\\ud800\"}", "{\"a\":\"\u00e9\"}", "{\"a\":[", "null", " "})
+    @ValueSource(
+            strings = {
+                "{} {}",
+                "{}x",
+                "{/**/}",
+                "{a:1}",
+                "{'a':1}",
+                "{\"a\":1,}",
+                "{\"a\":1,\"a\":1}",
+                "{\"a\":NaN}",
+                "{\"a\":\"\\ud800\"}",
+                "{\"a\":\"\u00e9\"}",
+                "{\"a\":[",
+                "null",
+                " "
+            })
     void http11ABodyIsStrictJson(String body) throws Exception {
         for (String path : List.of("/v1/GetNetwork", "/ao/graphql", "/ao/cu/dry-run?process-id=" + "A".repeat(43))) {
-            HttpResponse<String> response = send(to(path).POST(BodyPublishers.ofString(body, StandardCharsets.ISO_8859_1)));
+            HttpResponse<String> response =
+                    send(to(path).POST(BodyPublishers.ofString(body, StandardCharsets.ISO_8859_1)));
             assertThat(response.statusCode()).as(path).isEqualTo(400);
             assertThat(response.body()).contains("MALFORMED", "RFC 8259");
         }
@@ -416,11 +440,17 @@ class HttpEdgeTest {
         }
         HttpRequest.Builder request = to("/v1/GetNetwork").header("Content-Encoding", "identity");
         ok(request.POST(BodyPublishers.ofString("\uFEFF{}\r\n")));
-        refused(415, "UNSUPPORTED_ENCODING", send(request.POST(BodyPublishers.ofString("{}", StandardCharsets.UTF_16))));
+        refused(
+                415,
+                "UNSUPPORTED_ENCODING",
+                send(request.POST(BodyPublishers.ofString("{}", StandardCharsets.UTF_16))));
         for (String type : List.of("text/plain", "application/json")) {
             request.setHeader("Content-Type", type + "; charset=ISO-8859-1");
             ok(request.POST(BodyPublishers.ofString("{}")));
-            refused(415, "UNSUPPORTED_ENCODING", send(request.POST(BodyPublishers.ofString("{\"\u00e9\":1}", StandardCharsets.ISO_8859_1))));
+            refused(
+                    415,
+                    "UNSUPPORTED_ENCODING",
+                    send(request.POST(BodyPublishers.ofString("{\"\u00e9\":1}", StandardCharsets.ISO_8859_1))));
         }
     }
 

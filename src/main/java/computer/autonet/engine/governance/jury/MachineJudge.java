@@ -28,7 +28,10 @@ import computer.autonet.protocol.trial.TrialState.Stage;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
@@ -44,6 +47,14 @@ public final class MachineJudge {
     private static final int MOST_BYTES = 20_000;
 
     private static final String UNREAD = "(a file that cannot be read, or has more than " + MOST_BYTES + " bytes)";
+
+    private static final int MAX_PAUSE_TURNS = 30;
+
+    /** After a failure of the model, which a paid endpoint may bill, a trial waits for twice as many turns as before. */
+    private record Backoff(int turns, long until) {}
+
+    private final Map<ProcessId, Backoff> backoffs = new HashMap<>();
+    private long turns;
 
     private final NetworkClient client;
     private final SigningKey key;
@@ -72,6 +83,8 @@ public final class MachineJudge {
     /** Does what is due now at this court. */
     public void turn() {
         var founded = await(client.state(court, CourtState.Founded.class)).orElse(null);
+        turns++;
+        backoffs.values().removeIf(backoff -> backoff.until() + MAX_PAUSE_TURNS < turns);
         if (founded != null) {
             await(renewal.step(new JurorPosition(court, founded, key.identity(), judge.model())));
             founded.trials().values().stream()
@@ -117,11 +130,18 @@ public final class MachineJudge {
     private void seal(ProcessId trial, TrialState.Opened state) {
         Judge.Judgement judgement = load(trial, state).orElse(null);
         if (judgement == null) {
+            Backoff last = backoffs.getOrDefault(trial, new Backoff(0, 0));
+            if (turns < last.until()) {
+                return;
+            }
             List<String> evidence = evidence(state);
             if (evidence.contains(UNREAD) && isEarly(state)) {
                 return;
             }
+            int pause = Math.min(MAX_PAUSE_TURNS, Math.max(1, 2 * last.turns()));
+            backoffs.put(trial, new Backoff(pause, turns + pause));
             judgement = judge(trial, state, evidence);
+            backoffs.remove(trial);
         }
         await(client.submit(
                 key,
@@ -158,6 +178,16 @@ public final class MachineJudge {
         return evidence;
     }
 
+    /** The party of each text of {@link #evidence}, where a public exhibit with a blob has two. */
+    private static List<Integer> authors(TrialState.Opened state) {
+        List<Integer> authors = new ArrayList<>();
+        for (Exhibit exhibit : state.evidence()) {
+            int texts = exhibit.blob().isPresent() && !state.matter().confidential() ? 2 : 1;
+            authors.addAll(Collections.nCopies(texts, state.matter().parties().indexOf(exhibit.party())));
+        }
+        return authors;
+    }
+
     /** A party must not be able to silence jurors by evidence that nobody can read. */
     private String text(BlobId blob) {
         try {
@@ -172,7 +202,8 @@ public final class MachineJudge {
                 state.matter().question(),
                 state.matter().text(),
                 evidence,
-                state.matter().rulings().stream().map(Ruling::text).toList()));
+                state.matter().rulings().stream().map(Ruling::text).toList(),
+                authors(state)));
         byte[] transcript = judgement.transcript();
         work.save(
                 place(trial, state),
