@@ -28,6 +28,8 @@ import computer.autonet.app.data.PredictCommand;
 import computer.autonet.app.demo.DemoCommand;
 import computer.autonet.app.migrate.MigrateCommand;
 import computer.autonet.app.settings.UserError;
+import computer.autonet.app.train.InitialModel;
+import computer.autonet.app.train.TrainCommand;
 import computer.autonet.base.TerminalText;
 import computer.autonet.cli.ClientCommands;
 import computer.autonet.cli.common.CliContext;
@@ -122,9 +124,10 @@ public final class Main implements Runnable {
     /** What makes the annotated object of each command, by its name, in the order of help. */
     private static Map<String, Supplier<Object>> commands() {
         Map<String, Supplier<Object>> commands = new LinkedHashMap<>();
-        commands.put("demo", DemoCommand::new);
+        commands.put("train", TrainCommand::new);
         commands.put("predict", PredictCommand::new);
         commands.put("data", DataCommand::new);
+        commands.put("demo", DemoCommand::new);
         commands.put("test", TestCommand::new);
         commands.put("soak", SoakCommand::new);
         commands.put("bench", BenchCommand::new);
@@ -142,6 +145,7 @@ public final class Main implements Runnable {
                 new Pkcs12KeyFiles(),
                 () -> DispatchingTrainer.withThreads(1),
                 new NamedImages(),
+                InitialModel::design,
                 (endpoint, model, key, patience) -> new ChatWriter(new ChatEndpoint(endpoint, model, key, patience)),
                 new Zstandard())));
         return commands;

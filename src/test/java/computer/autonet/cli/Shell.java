@@ -8,6 +8,7 @@ import computer.autonet.adapter.blob.Zstandard;
 import computer.autonet.adapter.data.NamedImages;
 import computer.autonet.adapter.keystore.Pkcs12KeyFiles;
 import computer.autonet.adapter.training.PyTorchTrainer;
+import computer.autonet.app.train.InitialModel;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Asset;
 import computer.autonet.base.Hash;
@@ -114,6 +115,7 @@ public final class Shell implements AutoCloseable {
                 new Counted(files, opened),
                 () -> new PyTorchTrainer(folder.resolve("engine")),
                 new NamedImages(),
+                InitialModel::design,
                 (endpoint, model, key, patience) -> (instruction, material) -> written.apply(material),
                 new Zstandard(),
                 connector);
@@ -147,6 +149,7 @@ public final class Shell implements AutoCloseable {
                         equipment.keyFiles(),
                         equipment.trainer(),
                         equipment.images(),
+                        equipment.designer(),
                         equipment.writers(),
                         equipment.compression()),
                 arguments);
@@ -162,6 +165,7 @@ public final class Shell implements AutoCloseable {
                         equipment.keyFiles(),
                         equipment.trainer(),
                         equipment.images(),
+                        equipment.designer(),
                         equipment.writers(),
                         equipment.compression(),
                         connector),

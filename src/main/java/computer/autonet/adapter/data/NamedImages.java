@@ -2,7 +2,6 @@ package computer.autonet.adapter.data;
 
 import computer.autonet.port.training.GreyImages;
 import computer.autonet.port.training.ImageSets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -22,7 +21,7 @@ public final class NamedImages implements ImageSets {
     }
 
     private static Optional<DataSet> named(String name) {
-        boolean known = DataSets.INSIDE.contains(name) || Files.isDirectory(Path.of(name));
+        boolean known = DataSets.INSIDE.contains(name) || DataSets.isIdx(Path.of(name));
         return known ? Optional.of(DataSets.named(name)) : Optional.empty();
     }
 }

@@ -9,15 +9,16 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** The images that a participant works with; they stay on its machine. */
+/** A participant's own data, and which part of it to use. */
 @Topic("Data of a solver or a proposer")
 final class DataOptions {
     private static final Pattern SHARE = Pattern.compile("(\\d{1,4})/(\\d{1,4})");
 
     @Option(
             names = "--data",
-            paramLabel = "digits|fashion|DIR",
-            description = "A built-in set, or a folder with four IDX files; it stays on this machine.")
+            paramLabel = "digits|fashion|PATH",
+            description =
+                    "A table, a folder of images or IDX files, or a built-in set. A solver uploads its examples for each round's coordinators to read, unless the project has --private-data. A proposer's examples become public after their round.")
     @Nullable
     String set;
 
@@ -43,12 +44,18 @@ final class DataOptions {
             description = "How the shares differ (default: ${DEFAULT-VALUE}).")
     String split = "iid";
 
+    @Option(
+            names = "--whole",
+            description =
+                    "Use all of an IDX folder or built-in set. By default two fifths of it are reserved for proposers. Other inputs are always used in full.")
+    boolean whole;
+
     /**
      * What the flags name; nothing without {@code --data}.
      *
      * @throws UserError if the share cannot be read
      */
-    Optional<ParticipantConfig.Data> data() {
+    Optional<ParticipantConfig.Data> data(boolean keepPrivate) {
         if (set == null) {
             return Optional.empty();
         }
@@ -57,6 +64,12 @@ final class DataOptions {
             throw new UserError("FLAG_INVALID", "--share " + share, "write I/N such as 0/3");
         }
         return Optional.of(new ParticipantConfig.Data(
-                set, seed, Integer.parseInt(parts.group(1)), Integer.parseInt(parts.group(2)), split));
+                set,
+                seed,
+                Integer.parseInt(parts.group(1)),
+                Integer.parseInt(parts.group(2)),
+                split,
+                whole,
+                keepPrivate));
     }
 }

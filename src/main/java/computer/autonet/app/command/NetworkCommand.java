@@ -32,6 +32,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -44,9 +45,19 @@ import picocli.CommandLine.Option;
         description = "Make the beginning of a network.",
         subcommandsRepeatable = false)
 public final class NetworkCommand {
-    /** What each node of a made network can work at, by the names of its keys. */
-    static final List<String> IDENTITIES =
-            List.of("proposer", "aggregator", "solver-1", "solver-2", "coordinator-1", "coordinator-2");
+    /** The keys of each node: enough to fill a round of three solvers, its committee and an appeal. */
+    static final List<String> IDENTITIES = List.of(
+            "proposer",
+            "aggregator",
+            "solver-1",
+            "solver-2",
+            "solver-3",
+            "coordinator-1",
+            "coordinator-2",
+            "coordinator-3",
+            "coordinator-4",
+            "coordinator-5",
+            "coordinator-6");
 
     /** Enough to stake twice the minimum of every role for ten projects. */
     private static final Amount FUNDS = Amount.ofTokens(20_000);
@@ -72,7 +83,8 @@ public final class NetworkCommand {
                     + "password beside it, and network.conf, which the nodes' settings include.",
             footer = {
                 "Example: autonet network create --out deploy/local/network --nodes a,b,c",
-                "         autonet network create --out net --allocate owner:0x...:1000000"
+                "         autonet network create --out net --allocate owner:0x...:1000000",
+                "To run it on one node: autonet node --config net/a.node.conf --auto"
             })
     int create(
             @Mixin OutputOptions output,
@@ -155,6 +167,9 @@ public final class NetworkCommand {
                         + "autonet.genesis = "
                         + ConfigUtil.quoteString(out.resolve("genesis.json").toString()) + "\n"
                         + "autonet.sponsors = [\"" + owner + "\"]\n");
+        for (String node : nodes) {
+            writeStandaloneSettings(out, node);
+        }
         output.print(new Report()
                 .with("network", genesis.networkId())
                 .with("genesis", out.resolve("genesis.json"))
@@ -162,6 +177,23 @@ public final class NetworkCommand {
                 .with("keystore", out.resolve("owner.p12"))
                 .with("nodes", String.join(",", nodes)));
         return 0;
+    }
+
+    /** Settings with which this node runs the network alone. */
+    private static void writeStandaloneSettings(Path out, String node) throws IOException {
+        UnaryOperator<String> path = file ->
+                ConfigUtil.quoteString(out.toAbsolutePath().resolve(file).toString());
+        Files.writeString(
+                out.resolve(node + ".node.conf"),
+                String.join(
+                        "\n",
+                        "# Runs the network on this node alone. For a cluster, see docs/cluster.md.",
+                        "autonet.name = " + ConfigUtil.quoteString(node),
+                        "autonet.genesis = " + path.apply("genesis.json"),
+                        "autonet.data-dir = " + path.apply(node + ".data"),
+                        "autonet.keystore.file = " + path.apply(node + ".p12"),
+                        "autonet.keystore.password-file = " + path.apply(node + ".password"),
+                        ""));
     }
 
     private static void certify(TlsAuthority authority, Path out, Genesis genesis, String node, List<String> hosts)

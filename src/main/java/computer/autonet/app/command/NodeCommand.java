@@ -117,6 +117,9 @@ public final class NodeCommand implements Callable<Integer> {
                 : setting.meaning().replaceFirst("[.]$", "") + " (default: " + standard + ").";
         OptionSpec.Builder option =
                 OptionSpec.builder(setting.flag()).arity("1").paramLabel(last).description(meaning.replace("%", "%%"));
+        if (setting.standard().unwrapped() instanceof Boolean) {
+            option.arity("0..1").fallbackValue("true");
+        }
         return (setting.isList() ? option.type(List.class).auxiliaryTypes(String.class) : option.type(String.class))
                 .build();
     }

@@ -3,6 +3,8 @@ package computer.autonet.app.command;
 import computer.autonet.adapter.keystore.Pkcs12KeyFiles;
 import computer.autonet.adapter.training.DispatchingTrainer;
 import computer.autonet.app.settings.UserError;
+import computer.autonet.app.work.LocalData;
+import computer.autonet.app.work.ParticipantConfig;
 import computer.autonet.base.Identity;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
@@ -114,10 +116,11 @@ public final class RepeatCommand implements Callable<Integer> {
                     Optional.ofNullable(member).map(name -> keystore.signer(new Pkcs12KeyFiles(), name)),
                     progress());
         }
-        Examples examples = data.data()
+        ParticipantConfig.Data source = data.data(false)
                 .orElseThrow(() -> new UserError(
-                        "DATA_MISSING", "a training cannot be repeated without its data", "name it with --data"))
-                .examples();
+                        "DATA_MISSING", "a training cannot be repeated without its data", "name it with --data"));
+        Examples examples =
+                LocalData.of(source, work.terms().recipe(), session.client()).training();
         output.progress(
                 repeating + Report.count(examples.count(), examples instanceof GreyImages ? "image" : "example"));
         return replay.of(work, examples, progress());

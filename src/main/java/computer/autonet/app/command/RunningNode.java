@@ -12,8 +12,10 @@ import computer.autonet.app.node.NodeKeystore;
 import computer.autonet.app.node.TurnedAway;
 import computer.autonet.app.node.WatchedChain;
 import computer.autonet.app.settings.UserError;
+import computer.autonet.app.work.AutoJoiner;
 import computer.autonet.app.work.Console;
 import computer.autonet.app.work.CountingListener;
+import computer.autonet.app.work.JoinPolicy;
 import computer.autonet.app.work.ParticipantConfig;
 import computer.autonet.app.work.ProjectTargets;
 import computer.autonet.app.work.ProjectWork;
@@ -79,6 +81,7 @@ final class RunningNode {
      * @throws UserError if it was turned away
      */
     End run(Trainer trainer, boolean again) {
+        Optional<JoinPolicy> policy = JoinPolicy.of(config);
         Node node = start(trainer);
         ExecutorService threads = Executors.newFixedThreadPool(2, work -> {
             var thread = new Thread(work, "autonet-work");
@@ -107,8 +110,12 @@ final class RunningNode {
         var stopping = new CompletableFuture<Void>();
         var hook = new Thread(() -> stop(node, work, stopping), "autonet-stop");
         Runtime.getRuntime().addShutdownHook(hook);
+        Optional<AutoJoiner> joiner = Optional.empty();
         try {
             tell(node);
+            joiner = policy.map(limits -> new AutoJoiner(
+                    node.client(), work, node.keys(), JoinPolicy.candidates(jobs, node.keys()), limits, console));
+            joiner.ifPresent(auto -> node.joined().thenRun(auto::start));
             Membership.tell(node.system(), new News(console));
             JoinNotice.tellLater(node, config);
             if (!jobs.isEmpty()) {
@@ -134,6 +141,7 @@ final class RunningNode {
             // What failed here ends the program with its own status: the hook has nothing left to say.
             boolean unasked = stopping.complete(null);
             chain.ifPresent(ChainHead::close);
+            joiner.ifPresent(AutoJoiner::close);
             certifier.close();
             work.close();
             if (unasked && !node.hasEnded()) {

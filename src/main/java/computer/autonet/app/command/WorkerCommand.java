@@ -6,7 +6,9 @@ import computer.autonet.adapter.work.SnapshotFile;
 import computer.autonet.adapter.work.WorkFolder;
 import computer.autonet.app.log.TerminalLog;
 import computer.autonet.app.settings.UserError;
+import computer.autonet.app.work.AutoJoiner;
 import computer.autonet.app.work.Console;
+import computer.autonet.app.work.JoinPolicy;
 import computer.autonet.app.work.ParticipantConfig;
 import computer.autonet.app.work.ProjectWork;
 import computer.autonet.app.work.WorkReporter;
@@ -17,7 +19,6 @@ import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
 import computer.autonet.cli.common.GatewayAddress;
 import computer.autonet.cli.common.OutputOptions;
-import computer.autonet.cli.common.Parse;
 import computer.autonet.cli.common.SignerOptions;
 import computer.autonet.client.NetworkClient;
 import computer.autonet.client.Timer;
@@ -46,19 +47,25 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
 
 /** {@code ./autonet worker}: one participant outside the cluster, with the engine of a node (NODE-06). */
 @Command(
         name = "worker",
         mixinStandardHelpOptions = true,
-        description = "Take part in a project through a node's gateway, until the project is complete or Ctrl-C.",
+        description =
+                "Work for a project through a node's gateway until it is complete, or with --auto for any project that pays.",
         footer = {
             "Example: autonet worker --gateway 127.0.0.1:9090 --role solver --project project:HEX \\",
-            "           --keystore me.p12 --password-file me.password --as me --data digits --share 6/7"
+            "           --keystore me.p12 --password-file me.password --as me --data digits --share 6/7",
+            "         autonet worker --gateway 127.0.0.1:9090 --as bob --auto --min-pay 1 --max-stake 500"
         })
 public final class WorkerCommand implements Callable<Integer> {
     private static final int SHOWN_DECIMALS = 4;
+    private static final int MAX_THREADS = 64;
 
     @Mixin
     OutputOptions output = new OutputOptions();
@@ -75,12 +82,43 @@ public final class WorkerCommand implements Callable<Integer> {
     @Option(
             names = "--role",
             paramLabel = "ROLE",
-            required = true,
-            description = "proposer, solver, coordinator or aggregator.")
-    String role = "";
+            description = "proposer, solver, coordinator or aggregator (default: ${DEFAULT-VALUE}).")
+    String role = "solver";
 
-    @Option(names = "--project", required = true, paramLabel = "ID", description = "The project to work for.")
+    @Option(names = "--project", paramLabel = "ID", description = "The project to work for.")
     String project = "";
+
+    @Option(
+            names = "--auto",
+            description =
+                    "Instead of --project: join funded projects that supply their own data and that this machine can compute in time, and leave idle ones.")
+    boolean auto;
+
+    @Option(
+            names = "--min-pay",
+            paramLabel = "ATN",
+            description = "With --auto: the least that a project must pay for one update. Default: anything.")
+    String minPay = "0";
+
+    @Option(
+            names = "--max-stake",
+            paramLabel = "ATN",
+            description = "With --auto: the most to have staked in all. Default: the whole balance.")
+    String maxStake = "";
+
+    @Option(
+            names = "--keep-data-private",
+            description = "Refuse a project in which examples from --data would leave this machine.")
+    boolean keepDataPrivate;
+
+    @Option(
+            names = "--threads",
+            paramLabel = "N",
+            description = "Threads for training; results do not depend on them (default: ${DEFAULT-VALUE}).")
+    int trainingThreads = 1;
+
+    @Spec
+    CommandSpec spec = CommandSpec.create();
 
     @Option(names = "--stake", paramLabel = "ATN", description = "Stake to lock; default: twice the role's minimum.")
     @Nullable
@@ -106,11 +144,12 @@ public final class WorkerCommand implements Callable<Integer> {
     public Integer call() {
         ParticipantConfig job = job();
         job.requireReadable();
-        ProcessId target = Parse.process(Kind.PROJECT, project);
+        JoinPolicy policy = JoinPolicy.parse(minPay, maxStake);
+        Optional<ProcessId> target = auto ? Optional.empty() : Optional.of(gateway.process(Kind.PROJECT, project));
         KeyFiles.Store keys = signer.open(new Pkcs12KeyFiles());
         SigningKey key = keys.signer(signer.name());
         Identity me = key.identity();
-        var trainer = DispatchingTrainer.withThreads(1);
+        var trainer = DispatchingTrainer.withThreads(trainingThreads);
         ExecutorService threads = Executors.newFixedThreadPool(2, run -> {
             var thread = new Thread(run, "autonet-work");
             thread.setDaemon(true);
@@ -134,7 +173,8 @@ public final class WorkerCommand implements Callable<Integer> {
             var snapshot =
                     new SnapshotFile(workDir.resolve(keys.signer(job.identity()).identity() + ".snapshot"));
             try (var certifier = new Certifier(client, engine::members, outside::serving, snapshot).start();
-                    var work = new ProjectWork(client, engine, keys, List.of(job), threads, ending)) {
+                    var work = new ProjectWork(client, engine, keys, List.of(job), threads, auto ? console : ending);
+                    var joiner = auto ? new AutoJoiner(client, work, keys, List.of(job), policy, console) : null) {
                 var stopped = new AtomicBoolean();
                 Runtime.getRuntime()
                         .addShutdownHook(new Thread(() -> stop(work, stopped, ending.over(), console), "autonet-stop"));
@@ -143,7 +183,9 @@ public final class WorkerCommand implements Callable<Integer> {
                         me + " at " + gateway.address(),
                         event -> event.with("identity", me).with("gateway", gateway.address()));
                 outside.watchKey(
-                        key, () -> work.project(target), node -> ending.over().completeExceptionally(inUse(node)));
+                        key,
+                        joiner != null ? joiner::start : () -> work.project(target.orElseThrow()),
+                        node -> ending.over().completeExceptionally(inUse(node)));
                 String why = ending.why();
                 if (stopped.get()) {
                     return 0;
@@ -157,10 +199,10 @@ public final class WorkerCommand implements Callable<Integer> {
                 if (!ending.joined().get()) {
                     throw new UserError(
                             "PROJECT_COMPLETE",
-                            target + " had published its last round before this worker started",
+                            target.orElseThrow() + " had published its last round before this worker started",
                             "name a project that is still running");
                 }
-                conclude(console, client, target, new MemberKey(job.role(), me), doings.rounds());
+                conclude(console, client, target.orElseThrow(), new MemberKey(job.role(), me), doings.rounds());
                 return 0;
             }
         } finally {
@@ -276,7 +318,26 @@ public final class WorkerCommand implements Callable<Integer> {
     private ParticipantConfig job() {
         Role parsed = ParticipantConfig.role(role);
         Stake locked = stake == null ? Stake.USUAL : ParticipantConfig.stake(stake);
-        return ParticipantConfig.of(parsed, signer.name(), locked, data.data());
+        if (auto != project.isEmpty()) {
+            throw new ParameterException(spec.commandLine(), "give either --project or --auto");
+        }
+        if (auto && (data.set != null || parsed == Role.PROPOSER)) {
+            throw new UserError(
+                    "FLAG_INVALID",
+                    "--auto joins only projects that supply their own data",
+                    "leave out --data and --role proposer, or name a --project");
+        }
+        if (!auto && !(minPay.equals("0") && maxStake.isEmpty())) {
+            throw new UserError("FLAG_INVALID", "--min-pay and --max-stake apply only to --auto", "leave them out");
+        }
+        if (trainingThreads < 1 || trainingThreads > MAX_THREADS) {
+            throw new UserError(
+                    "FLAG_INVALID", "--threads " + trainingThreads + " is out of range", "give 1 to " + MAX_THREADS);
+        }
+        // Only the project's terms say whether a solver needs data.
+        return parsed == Role.SOLVER
+                ? new ParticipantConfig(parsed, signer.name(), locked, data.data(keepDataPrivate))
+                : ParticipantConfig.of(parsed, signer.name(), locked, data.data(keepDataPrivate));
     }
 
     /** Prints events, and ends the worker with its project. */
@@ -322,13 +383,23 @@ public final class WorkerCommand implements Callable<Integer> {
         }
 
         @Override
+        public void discloses(ProcessId project, String identity, String what) {
+            console.discloses(project, identity, what);
+        }
+
+        @Override
         public void moved(ProcessId holder, MemberKey member, ProjectWork.Flow flow, Amount amount) {
             console.moved(holder, member, flow, amount);
         }
 
         @Override
         public void failed(ProcessId project, Throwable cause) {
-            over.complete(String.valueOf(cause.getMessage()));
+            String why = String.valueOf(cause.getMessage());
+            if (cause instanceof UserError && why.startsWith("DATA_MISSING")) {
+                over.completeExceptionally(cause);
+            } else {
+                over.complete(why);
+            }
         }
     }
 }

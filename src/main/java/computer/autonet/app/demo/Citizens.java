@@ -1,6 +1,7 @@
 package computer.autonet.app.demo;
 
 import computer.autonet.app.node.Node;
+import computer.autonet.app.progress.Screen;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Asset;
 import computer.autonet.base.Causes;

@@ -6,6 +6,7 @@ import computer.autonet.adapter.work.SnapshotFile;
 import computer.autonet.adapter.work.WorkFolder;
 import computer.autonet.app.node.Node;
 import computer.autonet.app.node.NodeConfig;
+import computer.autonet.app.progress.Screen;
 import computer.autonet.app.settings.UserError;
 import computer.autonet.audit.AuditReport;
 import computer.autonet.audit.ExportFolder;

@@ -5,6 +5,9 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import computer.autonet.adapter.training.PyTorchTrainer;
 import computer.autonet.app.migrate.EarlierRelease;
+import computer.autonet.app.progress.ProgressTicker;
+import computer.autonet.app.progress.Screen;
+import computer.autonet.app.progress.Stopping;
 import computer.autonet.cli.common.OutputOptions;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -80,10 +83,11 @@ public final class DemoCommand implements Callable<Integer> {
      */
     private static int run(Screen screen, Supplier<String> farewell, Callable<Integer> demo) throws Exception {
         PrintStream errors = System.err;
-        try (var stopping = new Stopping(errors, () -> {
-            screen.close();
-            return farewell.get();
-        })) {
+        try (var ticker = new ProgressTicker(screen, errors);
+                var stopping = new Stopping(errors, () -> {
+                    screen.close();
+                    return farewell.get();
+                })) {
             try {
                 return demo.call();
             } catch (Exception e) { // also what Scala throws without declaring it

@@ -2,6 +2,7 @@ package computer.autonet.app.demo;
 
 import computer.autonet.app.node.Node;
 import computer.autonet.app.node.NodeConfig;
+import computer.autonet.app.progress.Screen;
 import computer.autonet.audit.AuditReport;
 import computer.autonet.audit.ExportFolder;
 import computer.autonet.audit.Exporter;

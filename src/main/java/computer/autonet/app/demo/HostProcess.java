@@ -3,6 +3,7 @@ package computer.autonet.app.demo;
 import computer.autonet.adapter.training.PyTorchTrainer;
 import computer.autonet.app.node.Node;
 import computer.autonet.app.node.SiblingJvm;
+import computer.autonet.app.progress.Screen;
 import computer.autonet.base.HostPort;
 import computer.autonet.client.RemoteGateway;
 import java.io.BufferedReader;

@@ -1,5 +1,6 @@
 package computer.autonet.app.demo;
 
+import computer.autonet.app.progress.Screen;
 import computer.autonet.base.Identity;
 import computer.autonet.engine.work.training.WorkEvent;
 import computer.autonet.engine.work.training.WorkListener;

@@ -1,5 +1,6 @@
 package computer.autonet.app.demo;
 
+import computer.autonet.app.progress.Screen;
 import computer.autonet.app.work.RoundRemarks;
 import computer.autonet.base.Amount;
 import computer.autonet.base.BlobId;

@@ -61,6 +61,13 @@ record TrainingScenario(
             var model = new ModelSpec(
                     ModelSpec.Architecture.ofLabel(architecture), test.rows(), test.cols(), test.classes());
             List<GreyImages> shares = partition.shares(solvers, Split.parse(split));
+            if (shares.stream().map(GreyImages::root).distinct().count() < solvers) {
+                throw new UserError(
+                        "DATASET_TOO_SMALL",
+                        dataset + " has only " + set.examples().canonical().count()
+                                + " different images, so two solvers would hold the same data",
+                        "use more varied images, or the train command");
+            }
             return new TrainingScenario(
                     DataSets.distinctName(dataset, set),
                     partition,

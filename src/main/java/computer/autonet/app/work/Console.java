@@ -5,6 +5,7 @@ import computer.autonet.base.Identity;
 import computer.autonet.base.ProcessId;
 import computer.autonet.cli.common.OutputOptions;
 import computer.autonet.cli.common.Report;
+import computer.autonet.port.training.Metric;
 import computer.autonet.protocol.project.MemberKey;
 import computer.autonet.protocol.project.RoundSummary;
 import java.time.Instant;
@@ -49,6 +50,15 @@ public record Console(OutputOptions output) implements ProjectWork.Listener {
                         .with("who forged", remarks.forged())
                         .with("void", round.voided())
                         .with("model", round.model()));
+        round.report()
+                .ifPresent(report -> say(
+                        "metric",
+                        project.hash().brief() + " after round " + round.round() + ": " + report.metric() + " "
+                                + Metric.format(report.metric(), report.value()),
+                        event -> event.with("project", project)
+                                .with("round", round.round())
+                                .with("metric", report.metric())
+                                .with("value", report.value())));
     }
 
     @Override
@@ -85,6 +95,14 @@ public record Console(OutputOptions output) implements ProjectWork.Listener {
                 "waits for",
                 project + ": " + why,
                 event -> event.with("project", project).with("why", why));
+    }
+
+    @Override
+    public void discloses(ProcessId project, String identity, String what) {
+        say(
+                "data",
+                identity + " in " + project.hash().brief() + ": " + what,
+                event -> event.with("project", project).with("who", identity).with("what", what));
     }
 
     /** What holds as long as the node runs, such as an address. Only for people. */

@@ -53,4 +53,9 @@ public record CountingListener(Metrics metrics, ProjectWork.Listener next) imple
     public void waiting(ProcessId project, String why) {
         next.waiting(project, why);
     }
+
+    @Override
+    public void discloses(ProcessId project, String identity, String what) {
+        next.discloses(project, identity, what);
+    }
 }

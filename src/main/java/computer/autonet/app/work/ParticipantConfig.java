@@ -6,15 +6,19 @@ import computer.autonet.adapter.data.DataException;
 import computer.autonet.adapter.data.DataSets;
 import computer.autonet.adapter.data.Partition;
 import computer.autonet.adapter.data.Split;
+import computer.autonet.adapter.data.dataset.DataImporter;
 import computer.autonet.app.settings.UserError;
 import computer.autonet.base.Amount;
 import computer.autonet.engine.work.Stake;
 import computer.autonet.engine.work.training.HoldoutSource;
 import computer.autonet.port.training.Examples;
 import computer.autonet.protocol.role.Role;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import org.slf4j.LoggerFactory;
 
 /**
  * Configures one participant of a node or worker: its identity, role and stake per project.
@@ -25,9 +29,25 @@ public record ParticipantConfig(Role role, String identity, Stake stake, Optiona
     /**
      * Which part of which data set: the same division gives disjoint parts to solvers that agree on set, seed, shares and
      * split, and to proposers that agree on set, seed and shares.
+     *
+     * @param whole whether an IDX folder or built-in set is used in full, as other inputs always are
+     * @param keepPrivate whether projects that would upload the examples are refused
      */
-    public record Data(String set, long seed, int share, int shares, String split) {
-        private Partition partition() {
+    public record Data(String set, long seed, int share, int shares, String split, boolean whole, boolean keepPrivate) {
+        public Data(String set, long seed, int share, int shares, String split) {
+            this(set, seed, share, shares, split, false, false);
+        }
+
+        boolean isIdx() {
+            return !Files.exists(Path.of(set)) || DataImporter.isIdx(Path.of(set));
+        }
+
+        /** Whether parts of the set are reserved for proposers and for testing. */
+        boolean isDivided() {
+            return !whole && isIdx();
+        }
+
+        Partition partition() {
             try {
                 return Partition.of(DataSets.named(set), seed);
             } catch (DataException e) {
@@ -45,7 +65,7 @@ public record ParticipantConfig(Role role, String identity, Stake stake, Optiona
             }
         }
 
-        private void requireShare() {
+        void requireShare() {
             if (share < 0 || share >= shares) {
                 throw new UserError("DATA_INVALID", "share " + share + " of " + shares, "count shares from 0");
             }
@@ -85,19 +105,52 @@ public record ParticipantConfig(Role role, String identity, Stake stake, Optiona
     }
 
     private static ParticipantConfig of(Config job) {
+        requireKnown(job, List.of("role", "identity", "stake", "data"));
         Role role = role(job.getString("role"));
         Stake stake = job.hasPath("stake") ? stake(job.getString("stake")) : Stake.USUAL;
         Optional<Data> data = Optional.empty();
         if (job.hasPath("data")) {
             Config d = job.getConfig("data");
+            requireKnown(d, List.of("set", "seed", "share", "shares", "split", "whole", "keep-private"));
+            if (role == Role.COORDINATOR || role == Role.AGGREGATOR) {
+                LoggerFactory.getLogger(ParticipantConfig.class)
+                        .warn(
+                                "autonet.work: the data of the {} {} has no effect",
+                                role.label(),
+                                job.getString("identity"));
+            }
             data = Optional.of(new Data(
                     d.getString("set"),
-                    d.getLong("seed"),
-                    d.hasPath("share") ? d.getInt("share") : 0,
-                    d.hasPath("shares") ? d.getInt("shares") : 1,
-                    d.hasPath("split") ? d.getString("split") : "iid"));
+                    d.hasPath("seed") ? d.getLong("seed") : 1,
+                    integer(d, "share", 0),
+                    integer(d, "shares", 1),
+                    d.hasPath("split") ? d.getString("split") : "iid",
+                    d.hasPath("whole") && d.getBoolean("whole"),
+                    d.hasPath("keep-private") && d.getBoolean("keep-private")));
         }
         return of(role, job.getString("identity"), stake, data);
+    }
+
+    private static void requireKnown(Config block, List<String> known) {
+        for (String key : block.root().keySet()) {
+            if (!known.contains(key)) {
+                throw new UserError(
+                        "CONFIG_INVALID",
+                        "autonet.work has the unknown key '" + key + "'",
+                        "use " + String.join(", ", known));
+            }
+        }
+    }
+
+    private static int integer(Config block, String key, int fallback) {
+        if (!block.hasPath(key)) {
+            return fallback;
+        }
+        if (block.getDouble(key) != block.getInt(key)) {
+            throw new UserError(
+                    "CONFIG_INVALID", "autonet.work has " + key + " = " + block.getString(key), "write a whole number");
+        }
+        return block.getInt(key);
     }
 
     public static ParticipantConfig of(Role role, String identity, Stake stake, Optional<Data> data) {
@@ -134,7 +187,13 @@ public record ParticipantConfig(Role role, String identity, Stake stake, Optiona
      * @throws UserError if they cannot be had
      */
     public void requireReadable() {
-        if (role == Role.SOLVER) {
+        if (data.isEmpty() || !data.get().isIdx()) {
+            // Tables and image folders are read with the preprocessing of each project.
+            return;
+        }
+        if (data.get().whole()) {
+            var unused = DataSets.named(data.get().set());
+        } else if (role == Role.SOLVER) {
             var unused = requiredData().examples();
         } else if (role == Role.PROPOSER) {
             var unused = requiredData().partition();
@@ -142,6 +201,9 @@ public record ParticipantConfig(Role role, String identity, Stake stake, Optiona
     }
 
     Data requiredData() {
-        return data.orElseThrow();
+        return data.orElseThrow(() -> new UserError(
+                "DATA_MISSING",
+                "the " + role.label() + " " + identity + " has no data, and the project supplies none",
+                "name yours with --data"));
     }
 }

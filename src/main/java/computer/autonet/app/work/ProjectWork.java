@@ -8,16 +8,16 @@ import computer.autonet.base.ProcessId;
 import computer.autonet.client.NetworkClient;
 import computer.autonet.client.Subscription;
 import computer.autonet.codec.SealedEntry;
+import computer.autonet.engine.work.Participant;
 import computer.autonet.engine.work.WorkEngine;
-import computer.autonet.engine.work.training.Duties;
 import computer.autonet.port.keys.Keys;
 import computer.autonet.protocol.account.AccountEvent;
 import computer.autonet.protocol.committee.CommitteeEvent;
-import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.process.Event;
 import computer.autonet.protocol.project.MemberKey;
 import computer.autonet.protocol.project.ProjectEvent;
 import computer.autonet.protocol.project.ProjectState;
+import computer.autonet.protocol.project.ProjectTerms;
 import computer.autonet.protocol.project.RoundSummary;
 import computer.autonet.protocol.project.Stage;
 import computer.autonet.protocol.role.Role;
@@ -70,6 +70,9 @@ public final class ProjectWork implements AutoCloseable {
         /** It cannot be worked for yet; called when the reason changes. */
         void waiting(ProcessId project, String why);
 
+        /** Says, before a participant stakes, which of its data will leave the machine. */
+        default void discloses(ProcessId project, String identity, String what) {}
+
         /**
          * One of this node's participants has staked, was charged, or is paid.
          *
@@ -87,7 +90,7 @@ public final class ProjectWork implements AutoCloseable {
 
     private final NetworkClient client;
     private final WorkEngine engine;
-    private final Keys keys;
+    private final ParticipantStarter starter;
     private final List<ParticipantConfig> jobs;
     private final Set<MemberKey> participants;
     private final Executor executor;
@@ -108,6 +111,7 @@ public final class ProjectWork implements AutoCloseable {
     private final Set<ProcessId> paused = ConcurrentHashMap.newKeySet();
 
     private volatile boolean closed;
+    private volatile boolean ownerDataDelegated;
 
     public ProjectWork(
             NetworkClient client,
@@ -130,12 +134,12 @@ public final class ProjectWork implements AutoCloseable {
             int most) {
         this.client = client;
         this.engine = engine;
-        this.keys = keys;
+        this.starter = new ParticipantStarter(client, engine, keys, listener);
         this.jobs = List.copyOf(jobs);
         this.participants = jobs.stream()
                 .map(job ->
                         new MemberKey(job.role(), keys.signer(job.identity()).identity()))
-                .collect(Collectors.toUnmodifiableSet());
+                .collect(Collectors.toCollection(ConcurrentHashMap::newKeySet));
         this.executor = executor;
         this.listener = listener;
         this.most = most;
@@ -195,6 +199,21 @@ public final class ProjectWork implements AutoCloseable {
             }
         }
         next();
+    }
+
+    /** Leaves it to an {@link AutoJoiner} with these participants to start work for projects with owner-supplied data. */
+    void delegateOwnerData(Set<MemberKey> automatic) {
+        participants.addAll(automatic);
+        ownerDataDelegated = true;
+    }
+
+    /** Starts one participant and follows its project, unless this machine is stopping. */
+    synchronized Optional<Participant> join(ProcessId project, ProjectTerms terms, ParticipantConfig job) {
+        if (closed) {
+            return Optional.empty();
+        }
+        project(project);
+        return Optional.of(starter.start(job, project, terms));
     }
 
     private void next() {
@@ -268,14 +287,23 @@ public final class ProjectWork implements AutoCloseable {
             pause(project, already.reason());
         }
         follow(project, nextSlot);
-        if (jobs.stream().anyMatch(job -> job.role() == Role.COORDINATOR) && !followsCommittee.getAndSet(true)) {
+        if (participants.stream().anyMatch(member -> member.role() == Role.COORDINATOR)
+                && !followsCommittee.getAndSet(true)) {
             followCommittee();
         }
+        boolean ownerData = founded.terms().ownerData().isPresent();
+        if (ownerData && ownerDataDelegated) {
+            return;
+        }
         for (ParticipantConfig job : jobs) {
+            // Such a project needs no proposer. That is a failure only for a worker with no other role.
+            if (ownerData && job.role() == Role.PROPOSER && jobs.size() > 1) {
+                continue;
+            }
             try {
-                start(job, project, founded.terms().rounds());
+                var unused = starter.start(job, project, founded.terms());
             } catch (RuntimeException e) {
-                listener.failed(project, e);
+                listener.failed(project, Causes.of(e));
             }
         }
     }
@@ -290,18 +318,6 @@ public final class ProjectWork implements AutoCloseable {
         if (!needed) {
             watch.close();
         }
-    }
-
-    private void start(ParticipantConfig job, ProcessId project, int rounds) {
-        SigningKey key = keys.signer(job.identity());
-        var unused = switch (job.role()) {
-            case PROPOSER ->
-                engine.proposer(key, project, job.stake(), job.requiredData().truth(rounds), Duties.OWED);
-            case SOLVER ->
-                engine.solver(key, project, job.stake(), job.requiredData().examples(), Duties.OWED);
-            case COORDINATOR -> engine.coordinator(key, project, job.stake(), Duties.OWED);
-            case AGGREGATOR -> engine.aggregator(key, project, job.stake(), Duties.OWED);
-        };
     }
 
     private void follow(ProcessId project, SealedEntry entry) {

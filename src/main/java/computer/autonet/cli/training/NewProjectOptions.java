@@ -3,21 +3,30 @@ package computer.autonet.cli.training;
 import computer.autonet.base.Amount;
 import computer.autonet.base.BlobId;
 import computer.autonet.base.Identity;
+import computer.autonet.cli.common.CliContext;
 import computer.autonet.cli.common.CliException;
 import computer.autonet.cli.common.Parse;
 import computer.autonet.cli.common.Report;
+import computer.autonet.cli.common.TimeConverters;
 import computer.autonet.cli.common.Topic;
 import computer.autonet.port.training.GreyImages;
 import computer.autonet.port.training.ImageSets;
+import computer.autonet.port.training.ModelDesigner;
+import computer.autonet.port.training.ModelFamily;
 import computer.autonet.port.training.ModelSpec;
+import computer.autonet.port.training.TrainingPlan;
 import computer.autonet.protocol.law.Unit;
+import computer.autonet.protocol.learning.Parameters;
 import computer.autonet.protocol.project.PhaseTimes;
 import computer.autonet.protocol.project.ProjectTerms;
 import computer.autonet.protocol.project.Recipe;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -36,17 +45,37 @@ final class NewProjectOptions {
 
     @Option(
             names = "--model",
-            paramLabel = "mlp|cnn",
-            defaultValue = "mlp",
-            description = "mlp or cnn; default: ${DEFAULT-VALUE}.")
-    String model = "mlp";
+            paramLabel = "NAME",
+            description =
+                    "mlp or cnn; with --text, a BERT-family encoder by name or folder. Default: cnn for a folder of images, all-MiniLM-L6-v2 for text, else mlp.")
+    @Nullable
+    String model;
 
     @Option(
             names = "--dataset",
             paramLabel = "SET",
             defaultValue = "digits",
-            description = "digits, fashion, or ROWSxCOLSxCLASSES of the images; default: ${DEFAULT-VALUE}.")
+            description =
+                    "digits, fashion, ROWSxCOLSxCLASSES of grey images, or a sample of the solvers' data as train reads it. The sample is not uploaded, but its column names, statistics, categories and labels become public; default: ${DEFAULT-VALUE}.")
     String dataset = "digits";
+
+    @Option(names = "--label", paramLabel = "COLUMN", description = "The column of the sample to predict.")
+    @Nullable
+    String label;
+
+    @Option(names = "--text", paramLabel = "COLUMN", description = "The column of the sample that has free text.")
+    @Nullable
+    String text;
+
+    @Option(names = "--lora", paramLabel = "RANK", description = "With --text: also train LoRA adapters of this rank.")
+    int loraRank;
+
+    @Option(
+            names = "--from",
+            paramLabel = "MODEL_DIR",
+            description = "Start from a model that train wrote, with its preprocessing and labels.")
+    @Nullable
+    Path from;
 
     @Option(
             names = "--rounds",
@@ -102,6 +131,7 @@ final class NewProjectOptions {
 
     @Option(
             names = "--phase-seconds",
+            converter = TimeConverters.FractionalSeconds.class,
             paramLabel = "SECONDS",
             defaultValue = "60",
             description = "How long each phase stays open at most; default: ${DEFAULT-VALUE}.")
@@ -174,7 +204,7 @@ final class NewProjectOptions {
         @Override
         public Long convert(String text) {
             try {
-                return Unit.SHARE.parse(text);
+                return Unit.SHARE.parseUnambiguous(text);
             } catch (IllegalArgumentException e) {
                 throw new TypeConversionException(e.getMessage());
             }
@@ -185,8 +215,37 @@ final class NewProjectOptions {
         return fund == null ? Amount.ZERO : Parse.amount(fund);
     }
 
-    ModelSpec spec(ImageSets images) {
-        ModelSpec.Architecture architecture = ModelSpec.Architecture.ofLabel(model);
+    /** A model's default plan, its initial parameters, and all blobs that participants need. */
+    record StartingPoint(TrainingPlan plan, BlobId parameters, List<byte[]> blobs) {}
+
+    StartingPoint startingPoint(CliContext context, Consumer<String> progress) {
+        boolean builtIn = label == null
+                && text == null
+                && from == null
+                && loraRank == 0
+                && (SHAPE.matcher(dataset).matches()
+                        || !Files.exists(Path.of(dataset))
+                        || context.images().test(dataset).isPresent());
+        if (builtIn) {
+            ModelSpec spec = spec(context.images());
+            progress.accept("computing initial parameters of " + spec);
+            Parameters initial = Parameters.of(context.trainer().get().initial(spec, seed));
+            return new StartingPoint(TrainingPlan.standard(spec, seed), initial.id(), List.of(initial.encode()));
+        }
+        ModelDesigner.Designed designed = context.designer()
+                .design(
+                        new ModelDesigner.SampleData(
+                                Path.of(dataset), Optional.ofNullable(label), Optional.ofNullable(text)),
+                        new ModelDesigner.Choice(Optional.ofNullable(model), loraRank, Optional.ofNullable(from), seed),
+                        progress);
+        ModelFamily.Hyperparameters defaults = designed.defaults();
+        var plan = new TrainingPlan(
+                designed.model().manifest(), seed, defaults.steps(), defaults.batch(), defaults.learningRateMicros());
+        return new StartingPoint(plan, designed.model().id(), designed.model().blobs());
+    }
+
+    private ModelSpec spec(ImageSets images) {
+        ModelSpec.Architecture architecture = ModelSpec.Architecture.ofLabel(Objects.requireNonNullElse(model, "mlp"));
         Optional<GreyImages> known = images.test(dataset);
         if (known.isPresent()) {
             GreyImages set = known.get();
@@ -196,7 +255,7 @@ final class NewProjectOptions {
         if (!shape.matches()) {
             throw CliException.users(
                     "DATASET_UNKNOWN",
-                    "'" + dataset + "' is neither a set nor a shape",
+                    "'" + dataset + "' is neither a set nor a shape nor a file",
                     "write digits, fashion, or ROWSxCOLSxCLASSES such as 28x28x10");
         }
         return new ModelSpec(
@@ -218,24 +277,25 @@ final class NewProjectOptions {
         }
     }
 
-    ProjectTerms terms(ModelSpec spec, BlobId initialModel, List<Identity> named) {
-        var standard = computer.autonet.port.training.TrainingPlan.standard(spec, seed);
+    ProjectTerms terms(StartingPoint start, List<Identity> named) {
+        Recipe standard = start.plan().toRecipe();
         var recipe = new Recipe(
-                model,
-                spec.rows(),
-                spec.cols(),
-                spec.classes(),
+                standard.model(),
+                standard.rows(),
+                standard.cols(),
+                standard.classes(),
                 seed,
                 steps == null ? standard.steps() : steps,
                 batch == null ? standard.batch() : batch,
                 learningRateMicros == null ? standard.learningRateMicros() : learningRateMicros,
-                standard.segmentSteps());
+                standard.segmentSteps(),
+                standard.manifest());
         long phase = Math.round(phaseSeconds * MILLIS);
         Amount perRound = Parse.amount(reward);
         return new ProjectTerms(
                 name,
                 recipe,
-                initialModel,
+                start.parameters(),
                 rounds,
                 perRound,
                 solvers,

@@ -1,7 +1,6 @@
 package computer.autonet.cli.training;
 
 import computer.autonet.base.Amount;
-import computer.autonet.base.BlobId;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
 import computer.autonet.base.Kind;
@@ -21,6 +20,7 @@ import computer.autonet.cli.common.SignerOptions;
 import computer.autonet.codec.Ids;
 import computer.autonet.codec.SealedEntry;
 import computer.autonet.codec.StorageCodec.Wish;
+import computer.autonet.port.training.ModelDefinition;
 import computer.autonet.port.training.ModelSpec;
 import computer.autonet.protocol.account.AccountCommand;
 import computer.autonet.protocol.account.AccountEvent;
@@ -82,23 +82,27 @@ public final class ProjectCommands implements Runnable {
             @Mixin SignerOptions signer,
             @Mixin MandateOptions mandate,
             @Mixin NewProjectOptions options) {
-        ModelSpec model = options.spec(equipment.images());
+        NewProjectOptions.StartingPoint start = options.startingPoint(equipment, output::progress);
+        ModelDefinition model = start.plan().model();
         Amount funds = options.funds();
         SigningKey key = signer.key(equipment.keyFiles());
         Hash owner = mandate.owner(signer, equipment.keyFiles());
-        output.progress("computing initial parameters of " + model);
-        byte[] initial = encoded(equipment.trainer().get().initial(model, options.seed));
+
         List<Identity> named = options.proposers.stream()
                 .map(who -> new Identity(signer.owner(equipment.keyFiles(), who)))
                 .toList();
-        ProjectTerms terms = options.terms(model, BlobId.of(initial), named);
+        ProjectTerms terms = options.terms(start, named);
         try (Session session = gateway.open(equipment.connector())) {
             requireFit(terms, session.await(session.client().law()));
-            options.requireTruth(equipment.images());
+            if (model instanceof ModelSpec) {
+                options.requireTruth(equipment.images());
+            }
             requireBalance(session, owner, funds);
             ProcessId account = session.account(owner);
-            output.progress("storing " + initial.length + " bytes");
-            session.await(session.client().putBlob(key, Wish.of(initial).forAccount(owner), initial));
+            for (byte[] blob : start.blobs()) {
+                output.progress("storing " + blob.length + " bytes");
+                session.await(session.client().putBlob(key, Wish.of(blob).forAccount(owner), blob));
+            }
             var founding = new ProjectCommand.Found(new Identity(owner), terms);
             Receipt receipt = session.submit(key, account, mandate.create(founding, funds));
             ProcessId project = founded(session, receipt);
@@ -136,11 +140,6 @@ public final class ProjectCommands implements Runnable {
                     "balance " + balance + " ATN, --fund " + funds,
                     "fund it with less, or receive " + funds.minus(balance) + " ATN first; nothing was founded");
         }
-    }
-
-    /** Named in full: picocli's Parameters are another thing. */
-    private static byte[] encoded(float[] parameters) {
-        return computer.autonet.protocol.learning.Parameters.of(parameters).encode();
     }
 
     /** The entry of the receipt says which project it founded. */

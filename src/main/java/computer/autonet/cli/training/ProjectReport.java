@@ -4,10 +4,14 @@ import computer.autonet.base.Amount;
 import computer.autonet.base.Identity;
 import computer.autonet.base.ProcessId;
 import computer.autonet.cli.common.Report;
+import computer.autonet.port.training.ModelDefinition;
+import computer.autonet.port.training.TrainingException;
 import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.law.Unit;
+import computer.autonet.protocol.project.OwnerData;
 import computer.autonet.protocol.project.ProjectState;
 import computer.autonet.protocol.project.ProjectTerms;
+import computer.autonet.protocol.project.Recipe;
 import computer.autonet.protocol.project.RoundSummary;
 import computer.autonet.protocol.project.Stage;
 import computer.autonet.protocol.role.Role;
@@ -16,7 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Formats a project's state for display. */
-final class ProjectReport {
+public final class ProjectReport {
     private ProjectReport() {}
 
     /** A project as one of many; its id is whole, since a worker wants it so. */
@@ -57,7 +61,7 @@ final class ProjectReport {
                 .with("reward", terms.reward())
                 .with("pay", pay(terms))
                 .with("escrow", escrow)
-                .with("model", recipe.model() + " " + recipe.rows() + "x" + recipe.cols() + " -> " + recipe.classes())
+                .with("model", model(recipe))
                 .with("data", data(state))
                 .with("truth", truth(terms))
                 .with("committee", CommitteeSecurity.of(terms.coordinators()))
@@ -67,8 +71,20 @@ final class ProjectReport {
                         state.summaries().stream().map(ProjectReport::round).toList());
     }
 
+    /** Anybody can create a project, so its manifest may be malformed. */
+    static String model(Recipe recipe) {
+        try {
+            return ModelDefinition.of(recipe).toString();
+        } catch (TrainingException e) {
+            return recipe.model() + " (unreadable manifest)";
+        }
+    }
+
     /** REWARD-05, SCORE-09. */
     private static String pay(ProjectTerms terms) {
+        if (terms.ownerData().isPresent()) {
+            return "in full for each update that replays";
+        }
         return (terms.privateData() ? "at most " : Unit.SHARE.write(terms.workPay()) + " for work, ")
                 + Unit.SHARE.write(terms.usefulnessPay())
                 + " for what an update improves; that falls as the model converges, and the rest returns to the escrow";
@@ -84,6 +100,16 @@ final class ProjectReport {
 
     private static String data(ProjectState.Founded state) {
         ProjectTerms terms = state.terms();
+        if (terms.ownerData().isPresent()) {
+            OwnerData data = terms.ownerData().get();
+            return "supplied by the owner in " + Report.count(data.shards().size(), "shard")
+                    + data.membership()
+                            .map(named -> ", encrypted to "
+                                    + Report.count(named.members().size(), "member"))
+                            .orElse(", public")
+                    + "; committees replay " + (terms.samples() == 0 ? "all" : Report.count(terms.samples(), "segment"))
+                    + " of each training";
+        }
         return data(terms.privateData(), terms.weight(), terms.samples());
     }
 
@@ -103,6 +129,9 @@ final class ProjectReport {
 
     /** Who says what a good model is. */
     static String truth(int truths) {
+        if (truths == 0) {
+            return "the owner's validation set measures each round";
+        }
         return truths == 1
                 ? "one party's held-out set judges each round"
                 : "held-out sets of " + truths + " proposers judge each round";
@@ -121,10 +150,17 @@ final class ProjectReport {
                 .with("forged", summary.wrong().size())
                 .with("earned", summary.earned())
                 .with("task", summary.task())
-                .with("model", summary.model());
+                .with("model", summary.model())
+                .with(
+                        "metric",
+                        summary.report()
+                                .map(report -> new Report()
+                                        .with("name", report.metric())
+                                        .with("value", report.value())));
     }
 
-    private static String stage(ProjectState.Founded state, Law law) {
+    /** What the project is doing or waiting for. */
+    public static String stage(ProjectState.Founded state, Law law) {
         Stage stage = state.stage();
         if (stage instanceof Stage.Proposing proposing) {
             return "waiting for proposer "

@@ -220,6 +220,11 @@ public final class GreyImages implements Examples {
         return checked(rows, cols, classes, brightest, someLabels, somePixels);
     }
 
+    /** The same images and labels in a task with {@code count} classes. */
+    public GreyImages withClasses(int count) {
+        return checked(rows, cols, count, brightest, labels, pixels);
+    }
+
     /** The same images, each labelled as the class that follows its own. */
     public GreyImages mislabelled() {
         byte[] wrong = new byte[labels.length];

@@ -17,7 +17,12 @@ public enum Metric {
 
     /** For example {@code 97.1%} or {@code 312.48}. */
     public String format(double value) {
-        return this == ACCURACY
+        return format(label(), value);
+    }
+
+    /** Formats a value of the metric with that label, which may be unknown to this version. */
+    public static String format(String label, double value) {
+        return label.equals(ACCURACY.label())
                 ? String.format(Locale.ROOT, "%.1f%%", 100 * value)
                 : String.format(Locale.ROOT, "%.5g", value);
     }

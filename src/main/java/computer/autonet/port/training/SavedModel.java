@@ -2,7 +2,10 @@ package computer.autonet.port.training;
 
 import computer.autonet.base.BlobId;
 import computer.autonet.protocol.learning.Parameters;
+import java.util.Collection;
+import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /** A trained model with everything needed to run it: the contents of its manifest's blobs, by name, and its parameters. */
 public record SavedModel(
@@ -14,5 +17,12 @@ public record SavedModel(
 
     public TrainableModel open(int threads) {
         return ModelFamily.named(manifest.family()).open(manifest, frozen, threads);
+    }
+
+    /** All that participants need of the model: frozen weights, preprocessing files and parameters. */
+    public List<byte[]> blobs() {
+        return Stream.of(frozen.values(), preprocessing.values(), List.of(parameters.encode()))
+                .flatMap(Collection::stream)
+                .toList();
     }
 }

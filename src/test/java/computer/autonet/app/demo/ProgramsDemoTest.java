@@ -3,6 +3,7 @@ package computer.autonet.app.demo;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import computer.autonet.adapter.training.PyTorchTrainer;
+import computer.autonet.app.progress.Screen;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;

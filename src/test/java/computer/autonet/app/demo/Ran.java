@@ -1,6 +1,7 @@
 package computer.autonet.app.demo;
 
 import computer.autonet.adapter.training.PyTorchTrainer;
+import computer.autonet.app.progress.Screen;
 import computer.autonet.base.Hash;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

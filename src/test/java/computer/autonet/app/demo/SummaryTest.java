@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import computer.autonet.app.progress.Screen;
 import computer.autonet.audit.ExportException;
 import computer.autonet.audit.KernelNetwork;
 import computer.autonet.audit.RelayedLogs;

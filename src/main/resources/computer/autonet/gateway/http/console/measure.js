@@ -82,8 +82,22 @@ async function measureAll(project, found) {
   found.busy = false;
 }
 
+/** Curves of the metric and loss that each round's committee reported. */
+function reported(summaries) {
+  const reports = summaries.filter(({ model, report }) => model && report).map(({ report }) => report);
+  if (!reports.length) return undefined;
+  const { metric } = reports[0];
+  const curve = key => reports.map(report => Number(report[key] ?? 0) / 1e6);
+  return section('Models',
+    el('div', { class: 'charts' },
+      chart(`${metric} by round`, curve('valueMicros'), value => metric === 'accuracy' ? `${(100 * value).toFixed(1)}%` : value.toPrecision(5)),
+      chart('loss by round', curve('lossMicros'), value => value.toFixed(3))),
+    el('p', { role: 'status' }, `As the committees of the last ${reports.length} published rounds measured them on held-out examples.`));
+}
+
 /** Curves over the published rounds, as far as they are measured: all on the same examples. */
 export function measured(project, { terms, models, summaries }) {
+  if (terms.recipe.manifest || terms.ownerData) return reported(summaries ?? []);
   const { rows, cols, classes } = terms.recipe;
   const first = summaries?.find(({ model }) => model);
   if (!models.length || !first) return undefined;

@@ -29,9 +29,11 @@ const data = (isPrivate, weight, samples) => isPrivate
   ? `private, so nobody checks the training: it counts and earns ${Number(weight) / 1e4}%`
   : `public to committees, which repeat ${samples ? `${samples} segment${samples === 1 ? '' : 's'} of ` : ''}each training`;
 
-const projectData = terms => data(terms.privateData, terms.privateWeight, terms.samples);
+const projectData = terms => terms.ownerData ? `supplied by the owner, ${terms.ownerData.membership ? 'encrypted to named members' : 'public'}`
+  : data(terms.privateData, terms.privateWeight, terms.samples);
 
-const truth = sets => sets === 1 ? "one party's held-out set judges each round" : `held-out sets of ${sets} proposers judge each round`;
+const truth = sets => !sets ? "the owner's validation set measures each round"
+  : sets === 1 ? "one party's held-out set judges each round" : `held-out sets of ${sets} proposers judge each round`;
 
 const projectRow = ({ id, state }) => [
   link(id, state.terms?.name || brief(id)), `${Math.min(state.round, state.terms.rounds)} of ${state.terms.rounds}`,
@@ -245,7 +247,8 @@ function project(id, state, entries) {
   const rounds = state.summaries ?? [];
   return [
     facts([['stage', stage(state)], ['owner', person(state.owner)], ['reward', `${atn(state.terms.reward)} ATN a round`],
-      ['model', `${state.terms.recipe.model} ${state.terms.recipe.rows}x${state.terms.recipe.cols}, ${state.terms.recipe.classes} classes`],
+      ['model', state.terms.recipe.manifest ? `${state.terms.recipe.model}, ${state.terms.recipe.manifest.parameterCount} trainable parameters`
+        : `${state.terms.recipe.model} ${state.terms.recipe.rows}x${state.terms.recipe.cols}, ${state.terms.recipe.classes} classes`],
       ['data', projectData(state.terms)], ['truth', truth(state.terms.truths)]]),
     measured(id, state),
     section('Rounds', table('Attempts', ['#round', '#attempt', 'accepted', 'rejected', 'silent', 'outcome', '#earned in ATN', 'task'],

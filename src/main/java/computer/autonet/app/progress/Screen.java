@@ -1,14 +1,17 @@
-package computer.autonet.app.demo;
+package computer.autonet.app.progress;
 
+import computer.autonet.base.TerminalText;
 import java.io.PrintStream;
 import java.util.Locale;
 
 /** What a demo shows while it runs: on a terminal a line that lives below the others, elsewhere a line per round. */
-final class Screen {
+public final class Screen {
     private static final int COLUMNS = Integer.getInteger("autonet.columns", 80);
     private static final String CLEAR_ROW = "\r\u001b[2K";
     private static final String DIM = "\u001b[2m";
     private static final String PLAIN = "\u001b[0m";
+
+    private static final int MAX_QUIET_SECONDS = 10;
 
     private final PrintStream out;
     private final boolean live;
@@ -20,14 +23,16 @@ final class Screen {
     private final long startedNanos = System.nanoTime();
     private String status = "";
     private boolean closed;
+    private String activity = "";
+    private int quietSeconds;
 
     /** @param unread runs once when nobody reads the output any more, as behind {@code | head} */
-    Screen(PrintStream out, boolean live, Runnable unread) {
+    public Screen(PrintStream out, boolean live, Runnable unread) {
         this(out, live, unread, COLUMNS);
     }
 
     /** @param columns of the terminal */
-    Screen(PrintStream out, boolean live, Runnable unread, int columns) {
+    public Screen(PrintStream out, boolean live, Runnable unread, int columns) {
         this.out = out;
         this.live = live;
         this.unread = unread;
@@ -35,10 +40,11 @@ final class Screen {
     }
 
     /** A line that stays. */
-    synchronized void line(String format, Object... values) {
+    public synchronized void line(String format, Object... values) {
         if (closed) {
             return;
         }
+        quietSeconds = 0;
         clear();
         out.println(String.format(Locale.ROOT, format, values));
         redraw();
@@ -48,8 +54,13 @@ final class Screen {
         }
     }
 
+    /** A line that may contain text from users' files. */
+    public void note(String text) {
+        line("%s", TerminalText.escape(text));
+    }
+
     /** A line that stays, on a terminal only: what would be too much in a file. */
-    synchronized void detail(String format, Object... values) {
+    public synchronized void detail(String format, Object... values) {
         if (live && !closed) {
             clear();
             out.println(DIM + String.format(Locale.ROOT, format, values) + PLAIN);
@@ -58,24 +69,39 @@ final class Screen {
     }
 
     /** The current activity; replaces the previous one. Prints nothing without a terminal. */
-    synchronized void status(String format, Object... values) {
+    public synchronized void status(String format, Object... values) {
+        activity = String.format(Locale.ROOT, format, values);
         if (live && !closed) {
             clear();
             long seconds = (System.nanoTime() - startedNanos) / 1_000_000_000;
-            String text = String.format(Locale.ROOT, "%3d s  ", seconds) + String.format(Locale.ROOT, format, values);
+            String text = String.format(Locale.ROOT, "%3d s  ", seconds) + activity;
             status = text.length() > width ? text.substring(0, width) : text;
             redraw();
         }
     }
 
-    synchronized void endStatus() {
+    /** Called once a second: advances the clock on a terminal, and elsewhere reports the activity to {@code log} after a silence. */
+    synchronized void tick(PrintStream log) {
+        if (closed || activity.isEmpty()) {
+            return;
+        }
+        if (live) {
+            status("%s", activity);
+        } else if (++quietSeconds >= MAX_QUIET_SECONDS) {
+            quietSeconds = 0;
+            log.println("... " + activity);
+        }
+    }
+
+    public synchronized void endStatus() {
+        activity = "";
         clear();
         status = "";
         out.flush();
     }
 
     /** Shows nothing more, whatever is still in progress. */
-    synchronized void close() {
+    public synchronized void close() {
         endStatus();
         closed = true;
     }

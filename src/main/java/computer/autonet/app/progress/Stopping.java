@@ -1,16 +1,16 @@
-package computer.autonet.app.demo;
+package computer.autonet.app.progress;
 
 import computer.autonet.app.log.TerminalLog;
 import java.io.PrintStream;
 import java.util.function.Supplier;
 
 /** Prints how to continue when the demo is stopped from outside. */
-final class Stopping implements AutoCloseable {
+public final class Stopping implements AutoCloseable {
     private final Thread hook;
     private volatile boolean begun;
 
     /** @param farewell asked when the program is told to stop */
-    Stopping(PrintStream out, Supplier<String> farewell) {
+    public Stopping(PrintStream out, Supplier<String> farewell) {
         hook = new Thread(
                 () -> {
                     begun = true;
@@ -24,7 +24,7 @@ final class Stopping implements AutoCloseable {
     }
 
     /** The program is going down; what fails from now on fails for that reason. */
-    boolean begun() {
+    public boolean begun() {
         return begun;
     }
 

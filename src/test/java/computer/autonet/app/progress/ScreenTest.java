@@ -1,4 +1,4 @@
-package computer.autonet.app.demo;
+package computer.autonet.app.progress;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -28,5 +28,18 @@ class ScreenTest {
         assertThat(rows[2]).isEqualTo(rows[0]);
         assertThat(rows[3]).isEqualTo("  0 s  short");
         assertThat(rows[4]).isEmpty();
+    }
+
+    @Test
+    void withoutATerminalALongWaitIsExplainedEveryTenSeconds() {
+        var log = new ByteArrayOutputStream();
+        var piped =
+                new Screen(new PrintStream(new ByteArrayOutputStream(), true, StandardCharsets.UTF_8), false, () -> {});
+        piped.status("waiting for %d solvers", 2);
+        for (int second = 0; second < 25; second++) {
+            piped.tick(new PrintStream(log, true, StandardCharsets.UTF_8));
+        }
+        assertThat(log.toString(StandardCharsets.UTF_8).lines())
+                .containsExactly("... waiting for 2 solvers", "... waiting for 2 solvers");
     }
 }

@@ -1,0 +1,100 @@
+package computer.autonet.app.train;
+
+import computer.autonet.adapter.data.folder.ModelFolder;
+import computer.autonet.app.progress.Screen;
+import computer.autonet.app.settings.UserError;
+import computer.autonet.audit.Exporter;
+import computer.autonet.base.BlobId;
+import computer.autonet.cli.common.Folders;
+import computer.autonet.cli.common.GatewayLogSource;
+import computer.autonet.cli.common.Session;
+import computer.autonet.port.training.BlobSource;
+import computer.autonet.port.training.EncodedExamples;
+import computer.autonet.port.training.ModelDefinition;
+import computer.autonet.port.training.ModelManifest;
+import computer.autonet.port.training.SavedModel;
+import computer.autonet.port.training.Trainer;
+import computer.autonet.protocol.learning.Parameters;
+import computer.autonet.protocol.project.ProjectTerms;
+import computer.autonet.protocol.project.RoundSummary;
+import computer.autonet.protocol.task.RoundReport;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+
+/** Turns a finished project into local files: the model folder, and an export of the logs that {@code verify} checks. */
+record ModelDelivery(Session session, Trainer trainer, Screen screen, Path out, Path runFolder) {
+    /**
+     * What the owner's machine knows of a project.
+     *
+     * @param data lines that describe the training data
+     * @param test empty without test data
+     */
+    record LocalInputs(SavedModel initial, List<String> data, List<EncodedExamples> test) {}
+
+    /** Downloads the model that a project started from. */
+    static SavedModel fetchInitial(Session session, ProjectTerms terms) {
+        if (!(ModelDefinition.of(terms.recipe()) instanceof ModelManifest manifest)) {
+            throw new UserError(
+                    "MODEL_UNSUPPORTED",
+                    "this project trains a built-in grey-image network",
+                    "use project watch and model get");
+        }
+        BlobSource blobs = blob -> session.client().getBlob(blob.id(), blob.size());
+        return new SavedModel(
+                manifest,
+                blobs.readAll(manifest.frozen()).toCompletableFuture().join(),
+                blobs.readAll(manifest.preprocessing()).toCompletableFuture().join(),
+                parameters(session, manifest, terms.initialModel()));
+    }
+
+    private static Parameters parameters(Session session, ModelManifest manifest, BlobId id) {
+        return Parameters.decode(
+                session.await(session.client().getBlob(id, Parameters.size(manifest.parameterCount()))));
+    }
+
+    TrainingResult deliver(ProjectFollower.Finished run, LocalInputs inputs) throws IOException {
+        if (run.rounds().isEmpty()) {
+            throw new UserError("NO_SUCH_MODEL", "the project was closed before it published a model", "train again");
+        }
+        RoundSummary last = run.rounds().get(run.rounds().size() - 1);
+        SavedModel initial = inputs.initial();
+        var model = new SavedModel(
+                initial.manifest(),
+                initial.frozen(),
+                initial.preprocessing(),
+                parameters(session, initial.manifest(), last.model().orElseThrow()));
+        if (model.id().equals(initial.id())) {
+            screen.line("warning    no update improved the model, so it is unchanged; try a smaller --learning-rate");
+        }
+        Path export = runFolder.resolve("export-" + run.project().hash().brief());
+        TrainingResult result = inputs.test().isEmpty()
+                ? new TrainingResult(run, model, last.report().map(RoundReport::value), "validation", out, export)
+                : new TrainingResult(run, model, Optional.of(measure(model, inputs.test())), "test", out, export);
+        screen.status("writing the model");
+        ModelFolder.write(out, model, result.card(inputs.data()));
+        screen.status("the model is saved; exporting the project's logs");
+        if (Files.exists(export)) {
+            Folders.delete(export);
+        }
+        var unused = new Exporter(new GatewayLogSource(session), note -> {}).write(export, List.of(run.project()));
+        screen.endStatus();
+        return result;
+    }
+
+    private double measure(SavedModel model, List<EncodedExamples> test) {
+        screen.status("measuring the model on the test set");
+        Trainer local = trainer.withBlobs(BlobSource.of(model.frozen().values()));
+        return model.manifest()
+                .schema()
+                .metric()
+                .over(test.stream()
+                        .map(part -> local.measure(
+                                        model.manifest(), model.parameters().toArray(), part)
+                                .toCompletableFuture()
+                                .join())
+                        .toList());
+    }
+}

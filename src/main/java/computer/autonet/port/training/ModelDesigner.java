@@ -1,0 +1,26 @@
+package computer.autonet.port.training;
+
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/** Derives a new project's model from a sample of the data that its solvers will bring. */
+@FunctionalInterface
+public interface ModelDesigner {
+    /**
+     * Which model an owner wants; with nothing given, the data decides.
+     *
+     * @param model a family, or the name or folder of a pretrained model
+     * @param loraRank 0 for no LoRA
+     * @param from a model folder to continue from
+     */
+    record Choice(Optional<String> model, int loraRank, Optional<Path> from, long seed) {}
+
+    /** A table or image folder, and the columns to read. */
+    record SampleData(Path path, Optional<String> label, Optional<String> text) {}
+
+    /** The model before training, and the settings for a solver with as much data as the sample. */
+    record Designed(SavedModel model, ModelFamily.Hyperparameters defaults) {}
+
+    Designed design(SampleData sample, Choice choice, Consumer<String> progress);
+}
