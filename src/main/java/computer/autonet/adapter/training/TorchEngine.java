@@ -45,6 +45,7 @@ final class TorchEngine {
      * start at once from both unpacking half a gigabyte.
      */
     static TorchEngine load(Path cache) {
+
         try {
             Files.createDirectories(cache);
             System.setProperty("ai.djl.offline", "true");
@@ -59,11 +60,12 @@ final class TorchEngine {
                 return new TorchEngine(Engine.getEngine("PyTorch"));
             }
         } catch (IOException | RuntimeException | LinkageError e) {
+TorchPlatform.requireSupported(System.getProperty("os.name"), System.getProperty("os.arch"));
             throw new TrainingException(
                     TrainingException.Reason.ENGINE_UNAVAILABLE,
                     "PyTorch did not load: " + e.getMessage(),
                     "check that " + cache + " is writable, has 500 MB free and is not mounted noexec (another folder:"
-                            + " XDG_CACHE_HOME=DIR), and that the program was built for this platform",
+                            + " XDG_CACHE_HOME=DIR)",
                     e);
         }
     }
