@@ -31,12 +31,15 @@ final class TensorFile {
 
     private static final String OFFSETS = "data_offsets";
 
-    private final List<Tensor> tensors;
+    private static final String METADATA = "__metadata__";
+
+private final List<Tensor> tensors;
+private final JsonNode metadata;
 
     /** @param from where it begins in the file */
     record Tensor(String name, ObjectNode facts, long from, long size) {}
 
-    private TensorFile(List<Tensor> tensors) {
+    private TensorFile(List<Tensor> tensors, JsonNode metadata) { this.metadata = metadata;
         this.tensors = tensors;
     }
 
@@ -76,7 +79,7 @@ final class TensorFile {
         }
         List<Tensor> tensors = new ArrayList<>();
         for (Map.Entry<String, JsonNode> entry : all.properties()) {
-            if (entry.getKey().equals("__metadata__")) {
+            if (entry.getKey().equals(METADATA)) {
                 continue;
             }
             JsonNode offsets = entry.getValue().path(OFFSETS);
@@ -91,7 +94,7 @@ final class TensorFile {
             tensors.add(new Tensor(entry.getKey(), facts, LENGTH_BYTES + header.length + from, to - from));
         }
         tensors.sort(Comparator.comparing(Tensor::from));
-        return new TensorFile(tensors);
+        return new TensorFile(tensors, all.path(METADATA));
     }
 
     /** The tensor of that name, or all whose names go on from there after a dot: {@code layers.3} is a layer. */
@@ -114,10 +117,11 @@ final class TensorFile {
     }
 
     /** What a file with only these tensors, one after the other, begins with. */
-    static byte[] head(List<Tensor> tensors) throws IOException {
+    byte[] head(List<Tensor> tensors) throws IOException {
         var mapper = new ObjectMapper();
         ObjectNode all = mapper.createObjectNode();
-        long at = 0;
+        if (metadata.isObject()) { all.set(METADATA, metadata); }
+long at = 0;
         for (Tensor tensor : tensors) {
             ObjectNode facts = tensor.facts().deepCopy();
             facts.putArray(OFFSETS).add(at).add(at + tensor.size());

@@ -246,7 +246,7 @@ class BlobCommandsTest extends AtAShell {
             assertThat(Arrays.copyOfRange(alone, alone.length - 60_000, alone.length))
                     .isEqualTo(Arrays.copyOfRange(weights, 1_000_000, 1_060_000));
             assertThat(new String(alone, 8, alone.length - 60_008, StandardCharsets.UTF_8))
-                    .contains("\"layers.1.weight\"", "[0,60000]")
+                    .contains("\"layers.1.weight\"", "[0,60000]", "\"__metadata__\":{\"format\":\"pt\"}")
                     .doesNotContain("layers.2");
             assertThat(shell.runAgainst(node.endpoint, "blob", "get", id, "--layer", "layers", "--out", out + "")
                             .exit())
