@@ -1,5 +1,6 @@
 package computer.autonet.audit;
 
+import java.util.Set;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.util.JsonFormat;
 import computer.autonet.base.BlobId;
@@ -214,27 +215,30 @@ public final class ExportFolder {
         return new LogReader(process);
     }
 
-    /** @throws NotALog if a file is called otherwise than a log is */
-    List<ProcessId> processes() throws NotALog {
-        if (Files.exists(root.resolve("genesis.json"))) {
+
+    /** The processes whose logs are there, in order. */
+List<ProcessId> processes() {
+if (Files.exists(root.resolve("genesis.json"))) {
             // The logs of the earlier release have the same names, but would be misread.
             var unused = genesis();
         }
-        List<ProcessId> processes = new ArrayList<>();
-        for (String name : names("log")) {
-            try {
-                ProcessId process = ProcessId.parse(name.replaceFirst("-", ":"));
-                if (!fileName(process).equals(name)) {
-                    throw new NotALog(name);
-                }
-                processes.add(process);
-            } catch (IllegalArgumentException e) {
-                throw new NotALog(name);
-            }
-        }
-        Collections.sort(processes);
-        return processes;
-    }
+ return names("log").stream().flatMap(name -> process(name).stream()).sorted().toList();
+}
+
+private static Optional<ProcessId> process(String name) {
+ try {
+  return Optional.of(ProcessId.parse(name.replaceFirst("-", ":"))).filter(process -> fileName(process).equals(name));
+ } catch (IllegalArgumentException notALog) {
+  return Optional.empty();
+ }
+}
+
+/** The files among logs and blobs that are neither, such as those that a file manager leaves. */
+List<String> strays(Set<String> listedBlobs) {
+ return Stream.concat(names("log").stream().filter(name -> process(name).isEmpty()).map(name -> "log/" + name),
+   blobs().stream().filter(name -> !listedBlobs.contains(name)).map(name -> "blobs/" + name)).toList();
+}
+
 
     private static String fileName(ProcessId process) {
         return process.toString().replace(':', '-');
@@ -256,14 +260,7 @@ public final class ExportFolder {
         }
     }
 
-    /** A file among the logs that is called otherwise. */
-    static final class NotALog extends Exception {
-        private static final long serialVersionUID = 1L;
-
-        NotALog(String name) {
-            super("the file log/" + name + " is called as no log is");
-        }
-    }
+    
 
     void writeBlob(BlobId id, byte[] content) {
         try {

@@ -86,7 +86,7 @@ final class ManifestCheck {
         return Optional.empty();
     }
 
-    /** AUDIT-06: what the logs name is there and is what its name says, or is said to be absent; nothing else is there. */
+    /** AUDIT-06: what the logs name is there and is what its name says, or is said to be absent. */
     Optional<Finding> blobs(SortedMap<ProcessId, AuditedLog> logs) {
         SortedMap<String, Place> named = new TreeMap<>();
         logs.forEach((process, log) ->
@@ -106,13 +106,13 @@ final class ManifestCheck {
                         "it names blob " + id + ", which is missing or is not what its name says");
             }
         }
-        for (String file : folder.blobs()) {
-            if (!there.contains(file)) {
-                return Optional.of(new Finding("blob " + file, -1, "manifest.json does not name this file"));
-            }
-        }
-        return Optional.empty();
-    }
+        return Optional.empty(); }
+
+/** AUDIT-06: nothing else is there. Checked last, so that the finding can say that the rest is valid. */
+Optional<Finding> strays() {
+ List<String> strays = folder.strays(Set.copyOf(manifest.getBlobsList()));
+ return strays.isEmpty() ? Optional.empty() : Optional.of(Finding.stray(strays));
+}
 
     private static Optional<Finding> manifestProblem(String what) {
         return Optional.of(new Finding("manifest.json", -1, what));

@@ -1,5 +1,6 @@
 package computer.autonet.audit;
 
+import java.util.Set;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Bytes;
 import computer.autonet.base.Identity;
@@ -99,11 +100,12 @@ public final class Recount {
     }
 
     static List<ProcessId> processes(ExportFolder export) {
-        try {
-            return export.processes();
-        } catch (ExportFolder.NotALog e) {
-            throw new ExportException(e.getMessage() + ": remove what is no log from the export");
-        }
+        
+            List<ProcessId> processes = export.processes();
+List<String> strays = export.strays(Set.copyOf(export.blobs()));
+if (!strays.isEmpty()) { throw new ExportException(Finding.stray(strays) + "; move stray files out of the folder and retry"); }
+return processes;
+        
     }
 
     static void read(ExportFolder export, ProcessId process, Consumer<Draft> reader) {

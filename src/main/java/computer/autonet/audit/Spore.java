@@ -42,7 +42,7 @@ public final class Spore {
 
     /** The files that an export can have. */
     private static final Pattern FILE =
-            Pattern.compile("(genesis|manifest)\\.json|log/[a-z]+(-[a-z]+)*-[0-9a-f]{64}|blobs/[0-9a-f]{64}");
+            Pattern.compile("(genesis|manifest)\\.json|log/[a-z]+(-[a-z]+)*-[0-9a-f]{64}|(blobs|stored)/[0-9a-f]{64}");
 
     private final ExportFolder folder;
     private final ExportManifest manifest;
@@ -71,7 +71,7 @@ public final class Spore {
                 zip.write(JsonFormat.printer().print(note).getBytes(StandardCharsets.UTF_8));
                 for (Path each : files.filter(Files::isRegularFile).sorted().toList()) {
                     String name = export.relativize(each).toString().replace('\\', '/');
-                    if (whole || !name.contains("/")) {
+                    if (FILE.matcher(name).matches() && (whole || !name.contains("/"))) {
                         zip.putNextEntry(new ZipEntry(name));
                         Files.copy(each, zip);
                     }
@@ -176,7 +176,8 @@ public final class Spore {
 
     /** No file becomes larger than the zip says, for which there is room. */
     private static void unpack(Path file, ZipFile zip, ZipEntry entry, Path to) throws IOException {
-        var buffer = new byte[1 << 16];
+        Files.createDirectories(to.resolveSibling(""));
+var buffer = new byte[1 << 16];
         long left = entry.getSize();
         try (InputStream in = zip.getInputStream(entry);
                 OutputStream out = Files.newOutputStream(to)) {

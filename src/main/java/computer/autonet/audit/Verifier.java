@@ -84,7 +84,6 @@ public final class Verifier {
         String genesisJson = folder.genesis();
         Genesis genesis;
         ExportManifest manifest;
-        List<ProcessId> processes;
         try {
             genesis = GenesisCodec.fromJson(genesisJson);
         } catch (CodecException e) {
@@ -95,11 +94,7 @@ public final class Verifier {
         } catch (CodecException e) {
             return AuditReport.unread(new Finding("manifest.json", -1, String.valueOf(e.getMessage())));
         }
-        try {
-            processes = folder.processes();
-        } catch (ExportFolder.NotALog e) {
-            return AuditReport.unread(new Finding("log", -1, String.valueOf(e.getMessage())));
-        }
+        List<ProcessId> processes = folder.processes();
         if (manifest.getProcessesList().stream()
                         .mapToLong(ExportManifest.ExportedProcess::getEntries)
                         .sum()
@@ -127,7 +122,7 @@ public final class Verifier {
             logs.forEach((process, log) -> states.put(process, log.state()));
             SortedMap<Asset, Amount> sums = Ledger.held(genesis, states, underWay);
             held = Optional.of(sums);
-            problem = balance(issued(genesis, logs), sums);
+            problem = balance(issued(genesis, logs), sums).or(stated::strays);
         }
         return verdict(genesis, logs, manifest, certificates, held, problem);
     }

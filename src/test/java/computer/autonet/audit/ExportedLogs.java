@@ -17,11 +17,7 @@ public record ExportedLogs(ExportFolder folder) implements LogSource {
 
     @Override
     public List<ProcessId> processes() {
-        try {
-            return folder.processes();
-        } catch (ExportFolder.NotALog e) {
-            throw new IllegalArgumentException(e);
-        }
+        return folder.processes();
     }
 
     @Override

@@ -1,5 +1,7 @@
 package computer.autonet.audit;
 
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -110,7 +112,16 @@ class TamperedFilesTest extends Exported {
         assertThat(verify().held()).as("no sum can be made").isEmpty();
     }
 
-    /** AUDIT-05: whatever count the manifest claims. */
+    @ParameterizedTest
+@ValueSource(strings = {"log/.DS_Store", "blobs/Thumbs.db", "log/notes-1.txt"})
+void audit06AStrayFileIsNamedAsSuchUnlessSomethingIsDamaged(String name) throws IOException {
+ Files.writeString(folder.resolve(name), "stray");
+ assertThatThrownBy(() -> Backup.open(folder)).hasMessageContainingAll("stray file " + name, "everything else is valid").hasMessageNotContaining("another backup");
+ Files.delete(log(scene.project));
+ assertThatThrownBy(() -> Backup.open(folder)).hasMessageContainingAll("is missing", "take another backup");
+}
+
+/** AUDIT-05: whatever count the manifest claims. */
     @Test
     void audit05AMismatchIsToldOfTheLastEntryThatIsThere() throws IOException {
         int entries = scene.network.log(scene.project).size();

@@ -1,5 +1,7 @@
 package computer.autonet.adapter.chain;
 
+import computer.autonet.port.file.BoundedInput;
+import computer.autonet.port.file.IoFailure;
 import computer.autonet.adapter.disk.WholeFile;
 import computer.autonet.port.keys.KeysException;
 import computer.autonet.port.keys.KeysException.Reason;
@@ -18,6 +20,9 @@ import org.web3j.protocol.ObjectMapperFactory;
 public final class WalletFile {
     private static final int SECRET_BYTES = 32;
 
+/** A wallet has about 500 bytes. */
+private static final int MAX_FILE_BYTES = 1 << 20;
+
     private WalletFile() {}
 
     /**
@@ -32,7 +37,7 @@ public final class WalletFile {
         }
         try {
             org.web3j.crypto.WalletFile wallet =
-                    ObjectMapperFactory.getObjectMapper().readValue(file.toFile(), org.web3j.crypto.WalletFile.class);
+                    ObjectMapperFactory.getObjectMapper().readValue(read(file), org.web3j.crypto.WalletFile.class);
             WalletForm.require(file, wallet);
             Credentials key = Credentials.create(Wallet.decrypt(password, wallet));
             WalletForm.requireAddress(file, wallet, key);
@@ -49,7 +54,13 @@ public final class WalletFile {
         }
     }
 
-    /**
+    private static byte[] read(Path file) {
+ try { return BoundedInput.read(file, MAX_FILE_BYTES, "a wallet file"); } catch (IOException e) {
+ IoFailure failure = IoFailure.of(e, file);
+ throw new KeysException(Reason.FILE_DAMAGED, failure.cause(), failure.remedy(), e); }
+}
+
+/**
      * Makes a new key and writes it, readable by its owner only.
      *
      * @throws KeysException with {@link Reason#FILE_EXISTS} or {@link Reason#FILE_INACCESSIBLE}
@@ -66,9 +77,10 @@ public final class WalletFile {
                     ObjectMapperFactory.getObjectMapper().writeValueAsBytes(Wallet.createStandard(password, pair));
             // Whoever pays to its address must be able to count on the key.
             WholeFile.replacePrivate(file, ByteBuffer.wrap(wallet));
-        } catch (IOException | CipherException e) {
-            throw new KeysException(
-                    Reason.FILE_INACCESSIBLE, file + " cannot be written", "name a file in a folder of yours", e);
+        } catch (IOException e) {
+IoFailure failure = IoFailure.of(e, file);
+throw new KeysException(Reason.FILE_INACCESSIBLE, failure.cause(), failure.remedy(), e);
+} catch (CipherException e) { throw new IllegalStateException("every Java has AES", e);
         }
         return Credentials.create(pair);
     }

@@ -264,7 +264,7 @@ public final class Node implements AutoCloseable {
             throw new UserError(e);
         } catch (IOException e) {
             stop(system, threads, log);
-            throw NodeFiles.unusable(e.getMessage() + " cannot be used", e);
+            throw NodeFiles.unusable(e);
         } catch (Exception e) {
             // Turned away while it was still starting: whatever failed then is not the cause. A system that has ended
             // throws

@@ -1,5 +1,6 @@
 package computer.autonet.app.node;
 
+import computer.autonet.port.file.IoFailure;
 import com.typesafe.config.Config;
 import computer.autonet.adapter.disk.OwnedFile;
 import computer.autonet.adapter.journal.EmbeddedJournal;
@@ -48,7 +49,7 @@ record NodeFiles(Path data, Path keystore, Path password, List<TlsFolder> certif
         } catch (JournalException e) {
             throw new UserError(e);
         } catch (IOException e) {
-            throw unusable(e.getMessage() + " cannot be read", e);
+            throw unusable(e);
         }
     }
 
@@ -59,7 +60,7 @@ record NodeFiles(Path data, Path keystore, Path password, List<TlsFolder> certif
         try {
             Files.createDirectories(data);
         } catch (IOException e) {
-            throw unusable(data + " cannot be made", e);
+            throw unusable(e);
         }
         List<TlsFolder> certificates = new ArrayList<>();
         for (String key : List.of(CLUSTER_TLS, GATEWAY_TLS)) {
@@ -176,7 +177,7 @@ record NodeFiles(Path data, Path keystore, Path password, List<TlsFolder> certif
         return inside != null && inside.length == 0;
     }
 
-    static UserError unusable(String what, IOException cause) {
-        return new UserError("DATA_DIR_UNUSABLE", what, "name another folder (autonet.data-dir, --data-dir)", cause);
-    }
+    static UserError unusable(IOException cause) {
+IoFailure failure = IoFailure.of(cause);
+return new UserError("DATA_DIR_UNUSABLE", failure.cause(), failure.remedy() + " (the folder is set by autonet.data-dir, --data-dir)", cause); }
 }

@@ -1,5 +1,6 @@
 package computer.autonet.app.node;
 
+import computer.autonet.port.file.IoFailure;
 import computer.autonet.adapter.keystore.Pkcs12Keys;
 import computer.autonet.app.settings.UserError;
 import computer.autonet.cli.common.Password;
@@ -43,7 +44,7 @@ public final class NodeKeystore {
         } catch (IOException e) {
             throw new UserError(
                     "KEYSTORE_UNREADABLE",
-                    e.getMessage() + " cannot be read",
+                    IoFailure.of(e).cause(),
                     "point autonet.keystore.password-file at the password of " + file,
                     e);
         } catch (KeysException e) {

@@ -121,7 +121,7 @@ public final class Provider implements AutoCloseable {
             return new Provider(config, system, log, part, binding, keeping, beacon);
         } catch (IOException e) {
             stop(system, log);
-            throw NodeFiles.unusable(e.getMessage() + " cannot be used", e);
+            throw NodeFiles.unusable(e);
         } catch (RuntimeException e) {
             stop(system, log);
             throw e instanceof CompletionException wrapped && wrapped.getCause() instanceof UserError own ? own : e;

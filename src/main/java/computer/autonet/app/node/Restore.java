@@ -1,5 +1,7 @@
 package computer.autonet.app.node;
 
+import java.io.InputStream;
+import java.nio.file.Files;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigValueFactory;
 import computer.autonet.adapter.blob.DiskBlobs;
@@ -89,7 +91,7 @@ public final class Restore {
         } catch (JournalException e) {
             throw new UserError(e);
         } catch (IOException e) {
-            throw NodeFiles.unusable(e.getMessage() + " cannot be used", e);
+            throw NodeFiles.unusable(e);
         } catch (CompletionException e) {
             throw new UserError(
                     "RESTORE_INTERRUPTED",
@@ -224,6 +226,10 @@ public final class Restore {
                     .toCompletableFuture()
                     .join());
         }
+// These were spread over nodes, where the limit for whole blobs does not apply.
+try (DiskBlobs blobs = NodeStorage.disk(config, data, Long.MAX_VALUE)) {
+ for (Path file : backup.storedFiles()) { try (InputStream in = Files.newInputStream(file)) { blobs.put(in).toCompletableFuture().join(); } }
+}
     }
 
     /**

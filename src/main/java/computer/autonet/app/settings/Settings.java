@@ -1,5 +1,6 @@
 package computer.autonet.app.settings;
 
+import computer.autonet.port.file.IoFailure;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigFactory;
@@ -167,7 +168,8 @@ public final class Settings {
         } catch (TextFile.NoTextException e) {
             throw new UserError("CONFIG_INVALID", e.found(), e.remedy(), e);
         } catch (IOException e) {
-            throw new UserError("CONFIG_MISSING", file + " cannot be read (" + e + ")", "see that it is a file", e);
+            IoFailure failure = IoFailure.of(e, file);
+throw new UserError("CONFIG_MISSING", failure.cause(), failure.remedy(), e);
         } catch (ConfigException e) {
             String what = String.valueOf(e.getMessage());
             if (what.contains(NETWORK_FILE) && what.contains("not found")) {

@@ -1,5 +1,8 @@
 package computer.autonet.cli.audit;
 
+import java.util.Set;
+import java.io.InputStream;
+import java.util.HashSet;
 import computer.autonet.audit.ExportFolder;
 import computer.autonet.audit.Exporter;
 import computer.autonet.audit.Finding;
@@ -70,7 +73,8 @@ public final class BackupCommand implements Callable<Integer> {
         if (Files.exists(out)) {
             throw CliException.users("FOLDER_EXISTS", out + " is there already", "name a new folder");
         }
-        Path whole = out.toAbsolutePath();
+        requireKeystores();
+Path whole = out.toAbsolutePath();
         Path parent = Files.createDirectories(whole.resolveSibling(""));
         try (Session session = gateway.open(equipment.connector())) {
             Path unfinished = Files.createTempDirectory(parent, whole.getFileName() + ".unfinished-");
@@ -105,7 +109,19 @@ public final class BackupCommand implements Callable<Integer> {
         }
     }
 
-    private void keepKeys(Path folder) throws IOException {
+    /** Before the export, which can take hours. */
+private void requireKeystores() {
+ Set<Path> names = new HashSet<>();
+ for (Path keystore : keystores) {
+  try (InputStream in = Files.newInputStream(keystore)) { var unused = in.read(); }
+  catch (IOException e) { throw CliException.io("FILE_INACCESSIBLE", keystore, e); }
+  if (!names.add(keystore.getFileName())) {
+   throw CliException.users("FILE_EXISTS", "two keystores are named " + keystore.getFileName(), "copy one to another name first");
+  }
+ }
+}
+
+private void keepKeys(Path folder) throws IOException {
         if (!keystores.isEmpty()) {
             Files.createDirectory(folder);
         }

@@ -1,5 +1,12 @@
 package computer.autonet.cli.audit;
 
+import computer.autonet.client.RefusedException;
+import computer.autonet.cli.storage.FileTransfer;
+import computer.autonet.codec.Ids;
+import computer.autonet.audit.StoredBlobs;
+import computer.autonet.v1.ListBlobsRequest;
+import computer.autonet.base.Hash;
+import computer.autonet.base.BlobId;
 import computer.autonet.audit.Exporter;
 import computer.autonet.audit.Spore;
 import computer.autonet.base.HostPort;
@@ -102,13 +109,20 @@ public final class SporeCommands implements Runnable {
                             : new RemoteProgram(session, Parse.program(program)).export(output, export));
             BackupCommand.requireHolds(output, export);
             known.addAll(gateways(session));
+var stored = new StoredBlobs(export);
+int absent = exported.absent();
+if (whole && program == null) {
+ Set<BlobId> wanted = stored.wanted(owner -> storedBy(session, owner));
+absent += FileTransfer.run(gateway, equipment.connector(), output, (any, transfer) -> download(transfer, wanted, stored, output));
+}
             Spore.write(export, out, List.copyOf(known), Program.hash(), whole);
-            output.print(new Report()
+            if (whole && absent > 0) { output.progress("the file lacks " + absent + " blobs that the network could not deliver"); }
+output.print(new Report()
                     .with("file", out)
                     .with("bytes", Files.size(out))
                     .with("processes", exported.processes())
                     .with("entries", exported.entries())
-                    .with("blobs", exported.blobs())
+                    .with("blobs", exported.blobs() + stored.ids().size())
                     .with(
                             "seeds",
                             String.join(
@@ -118,7 +132,25 @@ public final class SporeCommands implements Runnable {
         return 0;
     }
 
-    private static HostPort address(String seed) {
+    /** @return how many the network lists and cannot deliver */
+private static int download(FileTransfer transfer, Set<BlobId> wanted, StoredBlobs into, OutputOptions output) throws IOException {
+ int absent = 0;
+ for (BlobId id : wanted) {
+  Files.createDirectories(into.file(id).resolveSibling(""));
+  try { transfer.get(id, into.file(id), null); } catch (RefusedException e) {
+   output.progress("blob " + id + " is left out: " + e.getMessage());
+   absent++;
+  }
+ }
+ return absent;
+}
+
+private static List<BlobId> storedBy(Session session, Hash owner) {
+ var request = ListBlobsRequest.newBuilder().setOwner(Ids.bytes(owner)).build();
+ return session.await(session.gateway().listBlobs(request)).getBlobsList().stream().map(blob -> new BlobId(Ids.hash(blob.getId()))).toList();
+}
+
+private static HostPort address(String seed) {
         try {
             return HostPort.parse(seed);
         } catch (IllegalArgumentException e) {

@@ -91,8 +91,8 @@ public final class VerifyCommand implements Callable<Integer> {
         List<Report> assets = assets(verdict);
         output.print(assets.isEmpty() ? report : report.with("assets", assets));
         if (problem.isPresent()) {
-            output.progress("DOES_NOT_HOLD: " + problem.get()
-                    + "; compare with an export from another node, and do not rely on this one");
+            String distrust = "compare with an export from another node, and do not rely on this one";
+output.progress("DOES_NOT_HOLD: " + problem.get() + "; " + verdict.problem().map(found -> found.remedy(distrust)).orElse(distrust));
             return CliException.OURS;
         }
         return 0;
