@@ -80,18 +80,18 @@ public final class Backup {
     private static void requireVerified(ExportFolder folder) {
         Optional<Finding> problem = new Verifier(folder).verify().problem();
         if (problem.isPresent()) {
-            throw new ExportException(folder.root() + " does not hold: " + problem.get() + "; " + problem.get().remedy("take another backup"));
+            throw new ExportException(folder.root() + " does not hold: " + problem.get() + "; "
+                    + problem.get().remedy("take another backup"));
         }
     }
 
     private static Backup read(ExportFolder folder) {
-// A damaged blob is found before a restore has written anything.
-new StoredBlobs(folder.root()).verify();
+        // A damaged blob is found before a restore has written anything.
+        new StoredBlobs(folder.root()).verify();
         var backup = new Backup(folder, folder.processes());
-            backup.processes.forEach(process -> backup.forEachPart(
-                    process, part -> part.forEach(entry -> backup.note(process, EntryCodec.read(process, entry)))));
-            return backup;
-        
+        backup.processes.forEach(process -> backup.forEachPart(
+                process, part -> part.forEach(entry -> backup.note(process, EntryCodec.read(process, entry)))));
+        return backup;
     }
 
     /** Messages are numbered, and logged in this order: so the last one that was received stands for all before. */
@@ -162,8 +162,8 @@ new StoredBlobs(folder.root()).verify();
         folder.blobs().stream()
                 .map(name -> folder.blob(BlobId.ofHex(name)).orElseThrow())
                 .forEach(blob -> action.accept(blob.toArray()));
-        
-programIds().forEach(program -> {
+
+        programIds().forEach(program -> {
             List<BlobId> gone = state(program, (log, entry) -> log.follow(entry)).image().map(Image::blobs).stream()
                     .flatMap(List::stream)
                     .filter(blob -> !folder.hasBlob(blob))
@@ -178,9 +178,12 @@ programIds().forEach(program -> {
     }
 
     /** The further blobs of a whole spore (AUDIT-13). */
-public List<Path> storedFiles() { var stored = new StoredBlobs(folder.root()); return stored.ids().stream().map(stored::file).toList(); }
+    public List<Path> storedFiles() {
+        var stored = new StoredBlobs(folder.root());
+        return stored.ids().stream().map(stored::file).toList();
+    }
 
-public int blobs() {
+    public int blobs() {
         return folder.blobs().size() + storedFiles().size();
     }
 }

@@ -1,6 +1,5 @@
 package computer.autonet.audit;
 
-import java.util.Set;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.util.JsonFormat;
 import computer.autonet.base.BlobId;
@@ -22,9 +21,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -215,30 +214,38 @@ public final class ExportFolder {
         return new LogReader(process);
     }
 
-
     /** The processes whose logs are there, in order. */
-List<ProcessId> processes() {
-if (Files.exists(root.resolve("genesis.json"))) {
+    List<ProcessId> processes() {
+        if (Files.exists(root.resolve("genesis.json"))) {
             // The logs of the earlier release have the same names, but would be misread.
             var unused = genesis();
         }
- return names("log").stream().flatMap(name -> process(name).stream()).sorted().toList();
-}
+        return names("log").stream()
+                .flatMap(name -> process(name).stream())
+                .sorted()
+                .toList();
+    }
 
-private static Optional<ProcessId> process(String name) {
- try {
-  return Optional.of(ProcessId.parse(name.replaceFirst("-", ":"))).filter(process -> fileName(process).equals(name));
- } catch (IllegalArgumentException notALog) {
-  return Optional.empty();
- }
-}
+    private static Optional<ProcessId> process(String name) {
+        try {
+            return Optional.of(ProcessId.parse(name.replaceFirst("-", ":")))
+                    .filter(process -> fileName(process).equals(name));
+        } catch (IllegalArgumentException notALog) {
+            return Optional.empty();
+        }
+    }
 
-/** The files among logs and blobs that are neither, such as those that a file manager leaves. */
-List<String> strays(Set<String> listedBlobs) {
- return Stream.concat(names("log").stream().filter(name -> process(name).isEmpty()).map(name -> "log/" + name),
-   blobs().stream().filter(name -> !listedBlobs.contains(name)).map(name -> "blobs/" + name)).toList();
-}
-
+    /** The files among logs and blobs that are neither, such as those that a file manager leaves. */
+    List<String> strays(Set<String> listedBlobs) {
+        return Stream.concat(
+                        names("log").stream()
+                                .filter(name -> process(name).isEmpty())
+                                .map(name -> "log/" + name),
+                        blobs().stream()
+                                .filter(name -> !listedBlobs.contains(name))
+                                .map(name -> "blobs/" + name))
+                .toList();
+    }
 
     private static String fileName(ProcessId process) {
         return process.toString().replace(':', '-');
@@ -259,8 +266,6 @@ List<String> strays(Set<String> listedBlobs) {
                     e);
         }
     }
-
-    
 
     void writeBlob(BlobId id, byte[] content) {
         try {

@@ -106,13 +106,14 @@ final class ManifestCheck {
                         "it names blob " + id + ", which is missing or is not what its name says");
             }
         }
-        return Optional.empty(); }
+        return Optional.empty();
+    }
 
-/** AUDIT-06: nothing else is there. Checked last, so that the finding can say that the rest is valid. */
-Optional<Finding> strays() {
- List<String> strays = folder.strays(Set.copyOf(manifest.getBlobsList()));
- return strays.isEmpty() ? Optional.empty() : Optional.of(Finding.stray(strays));
-}
+    /** AUDIT-06: nothing else is there. Checked last, so that the finding can say that the rest is valid. */
+    Optional<Finding> strays() {
+        List<String> strays = folder.strays(Set.copyOf(manifest.getBlobsList()));
+        return strays.isEmpty() ? Optional.empty() : Optional.of(Finding.stray(strays));
+    }
 
     private static Optional<Finding> manifestProblem(String what) {
         return Optional.of(new Finding("manifest.json", -1, what));

@@ -1,6 +1,5 @@
 package computer.autonet.audit;
 
-import java.util.Set;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Bytes;
 import computer.autonet.base.Identity;
@@ -27,6 +26,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /**
@@ -100,12 +100,13 @@ public final class Recount {
     }
 
     static List<ProcessId> processes(ExportFolder export) {
-        
-            List<ProcessId> processes = export.processes();
-List<String> strays = export.strays(Set.copyOf(export.blobs()));
-if (!strays.isEmpty()) { throw new ExportException(Finding.stray(strays) + "; move stray files out of the folder and retry"); }
-return processes;
-        
+
+        List<ProcessId> processes = export.processes();
+        List<String> strays = export.strays(Set.copyOf(export.blobs()));
+        if (!strays.isEmpty()) {
+            throw new ExportException(Finding.stray(strays) + "; move stray files out of the folder and retry");
+        }
+        return processes;
     }
 
     static void read(ExportFolder export, ProcessId process, Consumer<Draft> reader) {

@@ -177,7 +177,7 @@ public final class Spore {
     /** No file becomes larger than the zip says, for which there is room. */
     private static void unpack(Path file, ZipFile zip, ZipEntry entry, Path to) throws IOException {
         Files.createDirectories(to.resolveSibling(""));
-var buffer = new byte[1 << 16];
+        var buffer = new byte[1 << 16];
         long left = entry.getSize();
         try (InputStream in = zip.getInputStream(entry);
                 OutputStream out = Files.newOutputStream(to)) {

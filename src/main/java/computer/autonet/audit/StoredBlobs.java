@@ -1,30 +1,28 @@
 package computer.autonet.audit;
 
-import java.security.MessageDigest;
-import java.io.OutputStream;
-import java.io.InputStream;
-import computer.autonet.protocol.account.AccountState;
-import computer.autonet.base.ProcessId;
-import java.nio.file.Files;
-import java.util.stream.Stream;
-import computer.autonet.base.Kind;
-import computer.autonet.base.Bytes;
-import computer.autonet.codec.EntryCodec;
-import java.util.function.Consumer;
-import computer.autonet.protocol.genesis.Genesis;
-import java.util.function.Function;
-import computer.autonet.base.Hash;
-import computer.autonet.protocol.law.LawSchedule;
-import computer.autonet.codec.GenesisCodec;
 import computer.autonet.base.BlobId;
-import java.util.TreeSet;
-import java.util.Optional;
-import java.util.ArrayList;
-import java.nio.file.Path;
+import computer.autonet.base.Bytes;
+import computer.autonet.base.Hash;
+import computer.autonet.base.Kind;
+import computer.autonet.base.ProcessId;
+import computer.autonet.codec.EntryCodec;
+import computer.autonet.codec.GenesisCodec;
+import computer.autonet.protocol.account.AccountState;
+import computer.autonet.protocol.genesis.Genesis;
+import computer.autonet.protocol.law.LawSchedule;
 import java.io.IOException;
-import java.util.List;
-import java.util.Set;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.security.DigestInputStream;
+import java.security.MessageDigest;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** The blobs that users have stored and no log names, which a whole spore carries as {@code stored/HEX} (AUDIT-13). */
 public final class StoredBlobs {
@@ -37,25 +35,27 @@ public final class StoredBlobs {
     }
 
     /**
- * The blobs of all account owners that the export lacks.
- *
- * @param storedBy the blobs that the network stores for an address
- */
-public Set<BlobId> wanted(Function<Hash, List<BlobId>> storedBy) {
- Set<BlobId> wanted = new TreeSet<>();
- owners().forEach(owner -> wanted.addAll(storedBy.apply(owner)));
- export.blobs().forEach(name -> wanted.remove(BlobId.ofHex(name)));
- return wanted;
-}
+     * The blobs of all account owners that the export lacks.
+     *
+     * @param storedBy the blobs that the network stores for an address
+     */
+    public Set<BlobId> wanted(Function<Hash, List<BlobId>> storedBy) {
+        Set<BlobId> wanted = new TreeSet<>();
+        owners().forEach(owner -> wanted.addAll(storedBy.apply(owner)));
+        export.blobs().forEach(name -> wanted.remove(BlobId.ofHex(name)));
+        return wanted;
+    }
 
-/** Where a blob is kept. It can be larger than the heap. */
-public Path file(BlobId id) { return folder.resolve(id.toString()); }
+    /** Where a blob is kept. It can be larger than the heap. */
+    public Path file(BlobId id) {
+        return folder.resolve(id.toString());
+    }
 
     /** Storing needs ATN, which comes from the genesis or from a credit in the account's log. */
     private Set<Hash> owners() {
         Set<Hash> owners = new TreeSet<>();
         Genesis genesis = GenesisCodec.fromJson(export.genesis());
-genesis.allocations().keySet().forEach(who -> owners.add(who.address()));
+        genesis.allocations().keySet().forEach(who -> owners.add(who.address()));
         export.processes().stream()
                 .filter(process -> process.kind().equals(Kind.ACCOUNT))
                 .forEach(account -> owner(genesis, account).ifPresent(owners::add));
@@ -63,7 +63,7 @@ genesis.allocations().keySet().forEach(who -> owners.add(who.address()));
     }
 
     private Optional<Hash> owner(Genesis genesis, ProcessId account) {
-        
+
         Replay<?, ?, ?> log = Replay.of(genesis, LawSchedule.unchanged(genesis.law()), account);
         try (ExportFolder.LogReader reader = export.read(account)) {
             for (List<Bytes> part = reader.next(); !part.isEmpty(); part = reader.next()) {
@@ -98,12 +98,13 @@ genesis.allocations().keySet().forEach(who -> owners.add(who.address()));
     void verify() {
         for (BlobId id : ids()) {
             MessageDigest digest = Hash.sha256();
-try (InputStream in = new DigestInputStream(Files.newInputStream(file(id)), digest)) {
-in.transferTo(OutputStream.nullOutputStream());
-if (!Hash.of(digest.digest()).equals(id.hash())) {
-                    throw new ExportException("blob " + id + " in " + folder + " is damaged; use another copy of the spore");
+            try (InputStream in = new DigestInputStream(Files.newInputStream(file(id)), digest)) {
+                in.transferTo(OutputStream.nullOutputStream());
+                if (!Hash.of(digest.digest()).equals(id.hash())) {
+                    throw new ExportException(
+                            "blob " + id + " in " + folder + " is damaged; use another copy of the spore");
                 }
-                
+
             } catch (IOException e) {
                 throw unreadable(e);
             }

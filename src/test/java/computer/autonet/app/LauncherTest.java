@@ -94,6 +94,14 @@ class LauncherTest {
     }
 
     @Test
+    void withoutTheSourcesTestAndSoakSaySo() throws Exception {
+        for (String command : List.of("test", "soak")) {
+            assertThat(launch(command).waitFor()).isEqualTo(2);
+            assertThat(checkout.resolve("err")).content().startsWith("SOURCES_MISSING: " + command);
+        }
+    }
+
+    @Test
     void aBuildWithAKindThatIsNotCompleteSaysSoAndRunsNothing() throws Exception {
         script("jdk/bin/rehearsal", "echo 'KIND_UNFIT: counter: no field' >&2", "exit 2");
         Process status = launch("status");

@@ -1,30 +1,30 @@
 package computer.autonet.app;
 
-import computer.autonet.testkit.Patience;
-import computer.autonet.base.Kind;
-import computer.autonet.protocol.account.AccountCommand;
-import computer.autonet.adapter.keystore.Pkcs12KeyFiles;
-import computer.autonet.base.ProcessId;
-import java.nio.charset.StandardCharsets;
-import computer.autonet.base.BlobId;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import computer.autonet.adapter.keystore.Pkcs12KeyFiles;
 import computer.autonet.adapter.training.PyTorchTrainer;
 import computer.autonet.app.node.Node;
 import computer.autonet.app.node.NodeConfig;
 import computer.autonet.base.Amount;
+import computer.autonet.base.BlobId;
 import computer.autonet.base.Hash;
+import computer.autonet.base.Kind;
+import computer.autonet.base.ProcessId;
+import computer.autonet.protocol.account.AccountCommand;
 import computer.autonet.protocol.crypto.Ed25519Key;
 import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.genesis.Genesis;
 import computer.autonet.testkit.FirstGenesis;
 import computer.autonet.testkit.Forked;
 import computer.autonet.testkit.Local;
+import computer.autonet.testkit.Patience;
 import computer.autonet.testkit.Payments;
 import computer.autonet.testkit.Printed;
 import computer.autonet.testkit.SingleNode;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -82,32 +82,81 @@ class SporeGrowTest {
     }
 
     @Test
-void audit13AWholeSporeCarriesTheFilesThatUsersStored() throws Exception {
- SigningKey bob = Ed25519Key.ofSeed(Hash.digest("bob").toArray());
- String keys = folder.resolve("keys.p12") + "";
- new Pkcs12KeyFiles().create(Path.of(keys), "a long password".toCharArray()).add("bob", bob);
- String password = Files.writeString(folder.resolve("password"), "a long password") + "";
- byte[] content = "no log names this file".repeat(1_000).getBytes(StandardCharsets.UTF_8);
- String file = folder.resolve("whole.spore") + "";
- try (Node first = Node.start(NodeConfig.embedded(folder.resolve("first"), 0), GENESIS, new PyTorchTrainer(PyTorchTrainer.defaultCache()))) {
-  Local.await(first.joined(), 60);
-  Local.await(first.client().submit(ALICE, ProcessId.owned(Kind.ACCOUNT, GENESIS.networkId(), ALICE.identity().address()), new AccountCommand.Transfer(bob.identity().address(), Amount.ofTokens(5))), 60);
-  Patience.await("Bob is paid", 60, () -> !Local.await(first.client().account(bob.identity().address()), 60).state().balance().isZero());
-  String gateway = "127.0.0.1:" + first.gateway().orElseThrow().getPort();
-  Printed.by("blob", "put", Files.write(folder.resolve("file"), content) + "", "--gateway", gateway, "--keystore", keys, "--password-file", password, "--as", "bob");
-  Printed.by("spore", "make", "--whole", "--gateway", gateway, "--out", file);
- }
- // The limit is below the file's size: it does not apply to blob put.
- Path settings = Files.writeString(folder.resolve("ports.conf"), "autonet { gateway.port = 0, operator.port = -1, blobs.max-size = 8KiB }");
- try (Forked grown = Forked.start(folder.resolve("grown.log"), List.of(), "spore", "grow", file, "--out", folder.resolve("grown") + "", "--config", settings + "")) {
-  grown.await("joined", LIMIT_SECONDS);
-  Path back = folder.resolve("back");
-  Printed.by("blob", "get", BlobId.of(content) + "", "--out", back + "", "--gateway", grown.await("gateway", LIMIT_SECONDS));
-  assertThat(back).hasBinaryContent(content);
- }
-}
+    void audit13AWholeSporeCarriesTheFilesThatUsersStored() throws Exception {
+        SigningKey bob = Ed25519Key.ofSeed(Hash.digest("bob").toArray());
+        String keys = folder.resolve("keys.p12") + "";
+        new Pkcs12KeyFiles()
+                .create(Path.of(keys), "a long password".toCharArray())
+                .add("bob", bob);
+        String password = Files.writeString(folder.resolve("password"), "a long password") + "";
+        byte[] content = "no log names this file".repeat(1_000).getBytes(StandardCharsets.UTF_8);
+        String file = folder.resolve("whole.spore") + "";
+        try (Node first = Node.start(
+                NodeConfig.embedded(folder.resolve("first"), 0),
+                GENESIS,
+                new PyTorchTrainer(PyTorchTrainer.defaultCache()))) {
+            Local.await(first.joined(), 60);
+            Local.await(
+                    first.client()
+                            .submit(
+                                    ALICE,
+                                    ProcessId.owned(
+                                            Kind.ACCOUNT,
+                                            GENESIS.networkId(),
+                                            ALICE.identity().address()),
+                                    new AccountCommand.Transfer(bob.identity().address(), Amount.ofTokens(5))),
+                    60);
+            Patience.await(
+                    "Bob is paid",
+                    60,
+                    () -> !Local.await(first.client().account(bob.identity().address()), 60)
+                            .state()
+                            .balance()
+                            .isZero());
+            String gateway = "127.0.0.1:" + first.gateway().orElseThrow().getPort();
+            Printed.by(
+                    "blob",
+                    "put",
+                    Files.write(folder.resolve("file"), content) + "",
+                    "--gateway",
+                    gateway,
+                    "--keystore",
+                    keys,
+                    "--password-file",
+                    password,
+                    "--as",
+                    "bob");
+            Printed.by("spore", "make", "--whole", "--gateway", gateway, "--out", file);
+        }
+        // The limit is below the file's size: it does not apply to blob put.
+        Path settings = Files.writeString(
+                folder.resolve("ports.conf"),
+                "autonet { gateway.port = 0, operator.port = -1, blobs.max-size = 8KiB }");
+        try (Forked grown = Forked.start(
+                folder.resolve("grown.log"),
+                List.of(),
+                "spore",
+                "grow",
+                file,
+                "--out",
+                folder.resolve("grown") + "",
+                "--config",
+                settings + "")) {
+            grown.await("joined", LIMIT_SECONDS);
+            Path back = folder.resolve("back");
+            Printed.by(
+                    "blob",
+                    "get",
+                    BlobId.of(content) + "",
+                    "--out",
+                    back + "",
+                    "--gateway",
+                    grown.await("gateway", LIMIT_SECONDS));
+            assertThat(back).hasBinaryContent(content);
+        }
+    }
 
-private static JsonNode account(String gateway) throws Exception {
+    private static JsonNode account(String gateway) throws Exception {
         return new ObjectMapper()
                 .readTree(Printed.by("account", "show", ALICE.identity().toString(), "--gateway", gateway, "--json"));
     }

@@ -1,7 +1,5 @@
 package computer.autonet.audit;
 
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -17,6 +15,8 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Exports whose manifest, genesis or blobs were changed, or from which a file is missing. */
 class TamperedFilesTest extends Exported {
@@ -113,15 +113,17 @@ class TamperedFilesTest extends Exported {
     }
 
     @ParameterizedTest
-@ValueSource(strings = {"log/.DS_Store", "blobs/Thumbs.db", "log/notes-1.txt"})
-void audit06AStrayFileIsNamedAsSuchUnlessSomethingIsDamaged(String name) throws IOException {
- Files.writeString(folder.resolve(name), "stray");
- assertThatThrownBy(() -> Backup.open(folder)).hasMessageContainingAll("stray file " + name, "everything else is valid").hasMessageNotContaining("another backup");
- Files.delete(log(scene.project));
- assertThatThrownBy(() -> Backup.open(folder)).hasMessageContainingAll("is missing", "take another backup");
-}
+    @ValueSource(strings = {"log/.DS_Store", "blobs/Thumbs.db", "log/notes-1.txt"})
+    void audit06AStrayFileIsNamedAsSuchUnlessSomethingIsDamaged(String name) throws IOException {
+        Files.writeString(folder.resolve(name), "stray");
+        assertThatThrownBy(() -> Backup.open(folder))
+                .hasMessageContainingAll("stray file " + name, "everything else is valid")
+                .hasMessageNotContaining("another backup");
+        Files.delete(log(scene.project));
+        assertThatThrownBy(() -> Backup.open(folder)).hasMessageContainingAll("is missing", "take another backup");
+    }
 
-/** AUDIT-05: whatever count the manifest claims. */
+    /** AUDIT-05: whatever count the manifest claims. */
     @Test
     void audit05AMismatchIsToldOfTheLastEntryThatIsThere() throws IOException {
         int entries = scene.network.log(scene.project).size();

@@ -1,8 +1,8 @@
 package computer.autonet.adapter.chain;
 
+import computer.autonet.adapter.disk.WholeFile;
 import computer.autonet.port.file.BoundedInput;
 import computer.autonet.port.file.IoFailure;
-import computer.autonet.adapter.disk.WholeFile;
 import computer.autonet.port.keys.KeysException;
 import computer.autonet.port.keys.KeysException.Reason;
 import java.io.IOException;
@@ -20,8 +20,8 @@ import org.web3j.protocol.ObjectMapperFactory;
 public final class WalletFile {
     private static final int SECRET_BYTES = 32;
 
-/** A wallet has about 500 bytes. */
-private static final int MAX_FILE_BYTES = 1 << 20;
+    /** A wallet has about 500 bytes. */
+    private static final int MAX_FILE_BYTES = 1 << 20;
 
     private WalletFile() {}
 
@@ -55,12 +55,15 @@ private static final int MAX_FILE_BYTES = 1 << 20;
     }
 
     private static byte[] read(Path file) {
- try { return BoundedInput.read(file, MAX_FILE_BYTES, "a wallet file"); } catch (IOException e) {
- IoFailure failure = IoFailure.of(e, file);
- throw new KeysException(Reason.FILE_DAMAGED, failure.cause(), failure.remedy(), e); }
-}
+        try {
+            return BoundedInput.read(file, MAX_FILE_BYTES, "a wallet file");
+        } catch (IOException e) {
+            IoFailure failure = IoFailure.of(e, file);
+            throw new KeysException(Reason.FILE_DAMAGED, failure.cause(), failure.remedy(), e);
+        }
+    }
 
-/**
+    /**
      * Makes a new key and writes it, readable by its owner only.
      *
      * @throws KeysException with {@link Reason#FILE_EXISTS} or {@link Reason#FILE_INACCESSIBLE}
@@ -78,9 +81,10 @@ private static final int MAX_FILE_BYTES = 1 << 20;
             // Whoever pays to its address must be able to count on the key.
             WholeFile.replacePrivate(file, ByteBuffer.wrap(wallet));
         } catch (IOException e) {
-IoFailure failure = IoFailure.of(e, file);
-throw new KeysException(Reason.FILE_INACCESSIBLE, failure.cause(), failure.remedy(), e);
-} catch (CipherException e) { throw new IllegalStateException("every Java has AES", e);
+            IoFailure failure = IoFailure.of(e, file);
+            throw new KeysException(Reason.FILE_INACCESSIBLE, failure.cause(), failure.remedy(), e);
+        } catch (CipherException e) {
+            throw new IllegalStateException("every Java has AES", e);
         }
         return Credentials.create(pair);
     }

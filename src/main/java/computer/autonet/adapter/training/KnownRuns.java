@@ -24,11 +24,13 @@ final class KnownRuns {
             Architecture.CNN, Hash.ofHex("df8f5b7456aafb9e8633d5140d8a1d7960b0994d65b0ebe246a8f4a3813723c1")));
 
     /** oneDNN splits the convolutions of large images by the size of the processor's cache, which 8 x 8 pixels never fill. */
-private static final TrainingPlan LARGE_CNN = new TrainingPlan(new ModelSpec(Architecture.CNN, 64, 64, 10), 1, 2, 8, 2_000, 2);
+    private static final TrainingPlan LARGE_CNN =
+            new TrainingPlan(new ModelSpec(Architecture.CNN, 64, 64, 10), 1, 2, 8, 2_000, 2);
 
-private static final Hash LARGE_CNN_ROOT = Hash.ofHex("1c2186055dd6826d4ddb3f5097dbdf40d80e04ec52a4a76c0bcadc83e37271f6");
+    private static final Hash LARGE_CNN_ROOT =
+            Hash.ofHex("1c2186055dd6826d4ddb3f5097dbdf40d80e04ec52a4a76c0bcadc83e37271f6");
 
-/** Touched by the training thread only. */
+    /** Touched by the training thread only. */
     private static boolean passed;
 
     private KnownRuns() {}
@@ -40,7 +42,7 @@ private static final Hash LARGE_CNN_ROOT = Hash.ofHex("1c2186055dd6826d4ddb3f509
                 mustBe(architecture, Tables.at(ROOTS, architecture), root(engine, architecture));
             }
             mustBe(Architecture.CNN, LARGE_CNN_ROOT, root(engine, LARGE_CNN));
-passed = true;
+            passed = true;
         }
     }
 
@@ -55,10 +57,11 @@ passed = true;
     }
 
     static Hash root(TorchEngine engine, Architecture architecture) {
-        return root(engine, new TrainingPlan(new ModelSpec(architecture, 8, 8, 10), 1, 12, 32, 2_000, 8)); }
+        return root(engine, new TrainingPlan(new ModelSpec(architecture, 8, 8, 10), 1, 12, 32, 2_000, 8));
+    }
 
-private static Hash root(TorchEngine engine, TrainingPlan plan) {
-var model = (ModelSpec) plan.model();
+    private static Hash root(TorchEngine engine, TrainingPlan plan) {
+        var model = (ModelSpec) plan.model();
         var random = new SplittableRandom(IMAGES);
         byte[] labels = new byte[IMAGES];
         byte[] pixels = new byte[IMAGES * model.pixels()];

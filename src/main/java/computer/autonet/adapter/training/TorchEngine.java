@@ -60,7 +60,7 @@ final class TorchEngine {
                 return new TorchEngine(Engine.getEngine("PyTorch"));
             }
         } catch (IOException | RuntimeException | LinkageError e) {
-TorchPlatform.requireSupported(System.getProperty("os.name"), System.getProperty("os.arch"));
+            TorchPlatform.requireSupported(System.getProperty("os.name"), System.getProperty("os.arch"));
             throw new TrainingException(
                     TrainingException.Reason.ENGINE_UNAVAILABLE,
                     "PyTorch did not load: " + e.getMessage(),

@@ -1,6 +1,5 @@
 package computer.autonet.app.node;
 
-import computer.autonet.port.file.IoFailure;
 import com.typesafe.config.Config;
 import computer.autonet.adapter.disk.OwnedFile;
 import computer.autonet.adapter.journal.EmbeddedJournal;
@@ -11,6 +10,7 @@ import computer.autonet.app.settings.UserError;
 import computer.autonet.base.Hash;
 import computer.autonet.cli.common.Program;
 import computer.autonet.gateway.TransportSettings;
+import computer.autonet.port.file.IoFailure;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -178,6 +178,11 @@ record NodeFiles(Path data, Path keystore, Path password, List<TlsFolder> certif
     }
 
     static UserError unusable(IOException cause) {
-IoFailure failure = IoFailure.of(cause);
-return new UserError("DATA_DIR_UNUSABLE", failure.cause(), failure.remedy() + " (the folder is set by autonet.data-dir, --data-dir)", cause); }
+        IoFailure failure = IoFailure.of(cause);
+        return new UserError(
+                "DATA_DIR_UNUSABLE",
+                failure.cause(),
+                failure.remedy() + " (the folder is set by autonet.data-dir, --data-dir)",
+                cause);
+    }
 }

@@ -1,10 +1,10 @@
 package computer.autonet.app.node;
 
-import computer.autonet.port.file.IoFailure;
 import computer.autonet.adapter.keystore.Pkcs12Keys;
 import computer.autonet.app.settings.UserError;
 import computer.autonet.cli.common.Password;
 import computer.autonet.cli.common.TextFile;
+import computer.autonet.port.file.IoFailure;
 import computer.autonet.port.keys.KeysException;
 import computer.autonet.protocol.crypto.Ed25519Key;
 import computer.autonet.protocol.crypto.SigningKey;

@@ -84,10 +84,11 @@ final class NodeStorage implements AutoCloseable {
 
     /** The blobs that a node has whole. */
     static DiskBlobs disk(Config config, Path data) throws IOException {
-        return disk(config, data, config.getBytes("autonet.blobs.max-size")); }
+        return disk(config, data, config.getBytes("autonet.blobs.max-size"));
+    }
 
-static DiskBlobs disk(Config config, Path data, long maxBytes) throws IOException { return DiskBlobs.open(data.resolve("blobs"), maxBytes,
-                config.getInt("autonet.blobs.threads"));
+    static DiskBlobs disk(Config config, Path data, long maxBytes) throws IOException {
+        return DiskBlobs.open(data.resolve("blobs"), maxBytes, config.getInt("autonet.blobs.threads"));
     }
 
     /** The node's own key. */

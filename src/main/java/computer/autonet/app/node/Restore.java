@@ -1,7 +1,5 @@
 package computer.autonet.app.node;
 
-import java.io.InputStream;
-import java.nio.file.Files;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigValueFactory;
 import computer.autonet.adapter.blob.DiskBlobs;
@@ -21,6 +19,8 @@ import computer.autonet.process.access.RestoredLogs;
 import computer.autonet.process.host.ProcessRegions;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -226,10 +226,14 @@ public final class Restore {
                     .toCompletableFuture()
                     .join());
         }
-// These were spread over nodes, where the limit for whole blobs does not apply.
-try (DiskBlobs blobs = NodeStorage.disk(config, data, Long.MAX_VALUE)) {
- for (Path file : backup.storedFiles()) { try (InputStream in = Files.newInputStream(file)) { blobs.put(in).toCompletableFuture().join(); } }
-}
+        // These were spread over nodes, where the limit for whole blobs does not apply.
+        try (DiskBlobs blobs = NodeStorage.disk(config, data, Long.MAX_VALUE)) {
+            for (Path file : backup.storedFiles()) {
+                try (InputStream in = Files.newInputStream(file)) {
+                    blobs.put(in).toCompletableFuture().join();
+                }
+            }
+        }
     }
 
     /**

@@ -1,6 +1,5 @@
 package computer.autonet.app.settings;
 
-import computer.autonet.port.file.IoFailure;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigFactory;
@@ -10,6 +9,7 @@ import com.typesafe.config.ConfigValue;
 import computer.autonet.base.HostPort;
 import computer.autonet.cli.common.Program;
 import computer.autonet.cli.common.TextFile;
+import computer.autonet.port.file.IoFailure;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -169,7 +169,7 @@ public final class Settings {
             throw new UserError("CONFIG_INVALID", e.found(), e.remedy(), e);
         } catch (IOException e) {
             IoFailure failure = IoFailure.of(e, file);
-throw new UserError("CONFIG_MISSING", failure.cause(), failure.remedy(), e);
+            throw new UserError("CONFIG_MISSING", failure.cause(), failure.remedy(), e);
         } catch (ConfigException e) {
             String what = String.valueOf(e.getMessage());
             if (what.contains(NETWORK_FILE) && what.contains("not found")) {

@@ -1,8 +1,5 @@
 package computer.autonet.cli.audit;
 
-import java.util.Set;
-import java.io.InputStream;
-import java.util.HashSet;
 import computer.autonet.audit.ExportFolder;
 import computer.autonet.audit.Exporter;
 import computer.autonet.audit.Finding;
@@ -16,10 +13,13 @@ import computer.autonet.cli.common.OutputOptions;
 import computer.autonet.cli.common.Reports;
 import computer.autonet.cli.common.Session;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.function.Supplier;
 import picocli.CommandLine.Command;
@@ -74,7 +74,7 @@ public final class BackupCommand implements Callable<Integer> {
             throw CliException.users("FOLDER_EXISTS", out + " is there already", "name a new folder");
         }
         requireKeystores();
-Path whole = out.toAbsolutePath();
+        Path whole = out.toAbsolutePath();
         Path parent = Files.createDirectories(whole.resolveSibling(""));
         try (Session session = gateway.open(equipment.connector())) {
             Path unfinished = Files.createTempDirectory(parent, whole.getFileName() + ".unfinished-");
@@ -110,18 +110,24 @@ Path whole = out.toAbsolutePath();
     }
 
     /** Before the export, which can take hours. */
-private void requireKeystores() {
- Set<Path> names = new HashSet<>();
- for (Path keystore : keystores) {
-  try (InputStream in = Files.newInputStream(keystore)) { var unused = in.read(); }
-  catch (IOException e) { throw CliException.io("FILE_INACCESSIBLE", keystore, e); }
-  if (!names.add(keystore.getFileName())) {
-   throw CliException.users("FILE_EXISTS", "two keystores are named " + keystore.getFileName(), "copy one to another name first");
-  }
- }
-}
+    private void requireKeystores() {
+        Set<Path> names = new HashSet<>();
+        for (Path keystore : keystores) {
+            try (InputStream in = Files.newInputStream(keystore)) {
+                var unused = in.read();
+            } catch (IOException e) {
+                throw CliException.io("FILE_INACCESSIBLE", keystore, e);
+            }
+            if (!names.add(keystore.getFileName())) {
+                throw CliException.users(
+                        "FILE_EXISTS",
+                        "two keystores are named " + keystore.getFileName(),
+                        "copy one to another name first");
+            }
+        }
+    }
 
-private void keepKeys(Path folder) throws IOException {
+    private void keepKeys(Path folder) throws IOException {
         if (!keystores.isEmpty()) {
             Files.createDirectory(folder);
         }

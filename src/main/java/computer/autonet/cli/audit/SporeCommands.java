@@ -1,14 +1,10 @@
 package computer.autonet.cli.audit;
 
-import computer.autonet.client.RefusedException;
-import computer.autonet.cli.storage.FileTransfer;
-import computer.autonet.codec.Ids;
-import computer.autonet.audit.StoredBlobs;
-import computer.autonet.v1.ListBlobsRequest;
-import computer.autonet.base.Hash;
-import computer.autonet.base.BlobId;
 import computer.autonet.audit.Exporter;
 import computer.autonet.audit.Spore;
+import computer.autonet.audit.StoredBlobs;
+import computer.autonet.base.BlobId;
+import computer.autonet.base.Hash;
 import computer.autonet.base.HostPort;
 import computer.autonet.cli.common.CliContext;
 import computer.autonet.cli.common.CliException;
@@ -16,13 +12,16 @@ import computer.autonet.cli.common.Folders;
 import computer.autonet.cli.common.GatewayLogSource;
 import computer.autonet.cli.common.GatewayOptions;
 import computer.autonet.cli.common.OutputOptions;
-import computer.autonet.cli.common.Parse;
 import computer.autonet.cli.common.Program;
 import computer.autonet.cli.common.Report;
 import computer.autonet.cli.common.Session;
 import computer.autonet.cli.program.RemoteProgram;
+import computer.autonet.cli.storage.FileTransfer;
+import computer.autonet.client.RefusedException;
+import computer.autonet.codec.Ids;
 import computer.autonet.v1.GetOverlayRequest;
 import computer.autonet.v1.GetOverlayResponse;
+import computer.autonet.v1.ListBlobsRequest;
 import computer.autonet.v1.OverlayNode;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -106,18 +105,24 @@ public final class SporeCommands implements Runnable {
                     export,
                     () -> program == null
                             ? new Exporter(new GatewayLogSource(session), output::progress).write(export)
-                            : new RemoteProgram(session, Parse.program(program)).export(output, export));
+                            : new RemoteProgram(session, session.program(program)).export(output, export));
             BackupCommand.requireHolds(output, export);
             known.addAll(gateways(session));
-var stored = new StoredBlobs(export);
-int absent = exported.absent();
-if (whole && program == null) {
- Set<BlobId> wanted = stored.wanted(owner -> storedBy(session, owner));
-absent += FileTransfer.run(gateway, equipment.connector(), output, (any, transfer) -> download(transfer, wanted, stored, output));
-}
+            var stored = new StoredBlobs(export);
+            int absent = exported.absent();
+            if (whole && program == null) {
+                Set<BlobId> wanted = stored.wanted(owner -> storedBy(session, owner));
+                absent += FileTransfer.run(
+                        gateway,
+                        equipment.connector(),
+                        output,
+                        (any, transfer) -> download(transfer, wanted, stored, output));
+            }
             Spore.write(export, out, List.copyOf(known), Program.hash(), whole);
-            if (whole && absent > 0) { output.progress("the file lacks " + absent + " blobs that the network could not deliver"); }
-output.print(new Report()
+            if (whole && absent > 0) {
+                output.progress("the file lacks " + absent + " blobs that the network could not deliver");
+            }
+            output.print(new Report()
                     .with("file", out)
                     .with("bytes", Files.size(out))
                     .with("processes", exported.processes())
@@ -133,24 +138,29 @@ output.print(new Report()
     }
 
     /** @return how many the network lists and cannot deliver */
-private static int download(FileTransfer transfer, Set<BlobId> wanted, StoredBlobs into, OutputOptions output) throws IOException {
- int absent = 0;
- for (BlobId id : wanted) {
-  Files.createDirectories(into.file(id).resolveSibling(""));
-  try { transfer.get(id, into.file(id), null); } catch (RefusedException e) {
-   output.progress("blob " + id + " is left out: " + e.getMessage());
-   absent++;
-  }
- }
- return absent;
-}
+    private static int download(FileTransfer transfer, Set<BlobId> wanted, StoredBlobs into, OutputOptions output)
+            throws IOException {
+        int absent = 0;
+        for (BlobId id : wanted) {
+            Files.createDirectories(into.file(id).resolveSibling(""));
+            try {
+                transfer.get(id, into.file(id), null);
+            } catch (RefusedException e) {
+                output.progress("blob " + id + " is left out: " + e.getMessage());
+                absent++;
+            }
+        }
+        return absent;
+    }
 
-private static List<BlobId> storedBy(Session session, Hash owner) {
- var request = ListBlobsRequest.newBuilder().setOwner(Ids.bytes(owner)).build();
- return session.await(session.gateway().listBlobs(request)).getBlobsList().stream().map(blob -> new BlobId(Ids.hash(blob.getId()))).toList();
-}
+    private static List<BlobId> storedBy(Session session, Hash owner) {
+        var request = ListBlobsRequest.newBuilder().setOwner(Ids.bytes(owner)).build();
+        return session.await(session.gateway().listBlobs(request)).getBlobsList().stream()
+                .map(blob -> new BlobId(Ids.hash(blob.getId())))
+                .toList();
+    }
 
-private static HostPort address(String seed) {
+    private static HostPort address(String seed) {
         try {
             return HostPort.parse(seed);
         } catch (IllegalArgumentException e) {

@@ -92,7 +92,8 @@ public final class VerifyCommand implements Callable<Integer> {
         output.print(assets.isEmpty() ? report : report.with("assets", assets));
         if (problem.isPresent()) {
             String distrust = "compare with an export from another node, and do not rely on this one";
-output.progress("DOES_NOT_HOLD: " + problem.get() + "; " + verdict.problem().map(found -> found.remedy(distrust)).orElse(distrust));
+            output.progress("DOES_NOT_HOLD: " + problem.get() + "; "
+                    + verdict.problem().map(found -> found.remedy(distrust)).orElse(distrust));
             return CliException.OURS;
         }
         return 0;

@@ -252,9 +252,10 @@ public final class FileTransfer {
      */
     int layer(BlobId id, String name, Path file) throws IOException {
         byte[] header = part(id, TensorFile.LENGTH_BYTES, TensorFile.headerSize(part(id, 0, TensorFile.LENGTH_BYTES)));
-TensorFile model = TensorFile.read(header);
-List<TensorFile.Tensor> tensors = model.layer(name);
-try (OutputStream out = Files.newOutputStream(file)) { out.write(model.head(tensors));
+        TensorFile model = TensorFile.read(header);
+        List<TensorFile.Tensor> tensors = model.layer(name);
+        try (OutputStream out = Files.newOutputStream(file)) {
+            out.write(model.head(tensors));
             for (TensorFile.Tensor tensor : tensors) {
                 fetchExactly(id, tensor.from(), tensor.size(), out);
             }

@@ -33,13 +33,14 @@ final class TensorFile {
 
     private static final String METADATA = "__metadata__";
 
-private final List<Tensor> tensors;
-private final JsonNode metadata;
+    private final List<Tensor> tensors;
+    private final JsonNode metadata;
 
     /** @param from where it begins in the file */
     record Tensor(String name, ObjectNode facts, long from, long size) {}
 
-    private TensorFile(List<Tensor> tensors, JsonNode metadata) { this.metadata = metadata;
+    private TensorFile(List<Tensor> tensors, JsonNode metadata) {
+        this.metadata = metadata;
         this.tensors = tensors;
     }
 
@@ -120,8 +121,10 @@ private final JsonNode metadata;
     byte[] head(List<Tensor> tensors) throws IOException {
         var mapper = new ObjectMapper();
         ObjectNode all = mapper.createObjectNode();
-        if (metadata.isObject()) { all.set(METADATA, metadata); }
-long at = 0;
+        if (metadata.isObject()) {
+            all.set(METADATA, metadata);
+        }
+        long at = 0;
         for (Tensor tensor : tensors) {
             ObjectNode facts = tensor.facts().deepCopy();
             facts.putArray(OFFSETS).add(at).add(at + tensor.size());
