@@ -4,6 +4,10 @@ import computer.autonet.base.BlobId;
 import computer.autonet.base.LruMap;
 import computer.autonet.codec.Ids;
 import computer.autonet.port.Blobs;
+import computer.autonet.port.training.EncodedExamples;
+import computer.autonet.port.training.InputBatch;
+import computer.autonet.port.training.ModelDefinition;
+import computer.autonet.port.training.ModelManifest;
 import computer.autonet.port.training.ModelSpec;
 import computer.autonet.port.training.Trainer;
 import computer.autonet.protocol.learning.MalformedParameters;
@@ -16,17 +20,18 @@ import computer.autonet.v1.Prediction;
 import computer.autonet.v1.Recipe;
 import computer.autonet.v1.Sample;
 import io.grpc.Status;
-import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Semaphore;
+import java.util.stream.IntStream;
 
 /** Answers batches of inputs with published models (GATE-11). */
 public final class Inference {
     /** GATE-11: a batch that a gRPC message of 8 MiB carries, and that holds training up only for a moment. */
-    public static final int MAX_BATCH = 1_024;
+    public static final int MAX_BATCH = InputBatch.MAX_INPUTS;
 
     /**
      * GATE-11: values under way on a node, since batches wait for the one training thread: 64 MiB as they came and as many as
@@ -37,8 +42,8 @@ public final class Inference {
     /** Decoded models kept; each has a few megabytes. */
     static final int MAX_MODELS = 8;
 
-    /** Bytes of a parameter file before the first value. */
-    private static final int HEADER = 12;
+    /** GATE-11: bounds the cache of decoded models. Frozen weights do not count. */
+    private static final int MAX_PARAMETERS = 4 << 20;
 
     private final Models models;
     private final Blobs blobs;
@@ -60,7 +65,7 @@ public final class Inference {
                     "send 1 to " + MAX_BATCH + " inputs; split a larger batch");
         }
         int size = request.getInputsList().stream()
-                .mapToInt(Sample::getValuesCount)
+                .mapToInt(sample -> sample.getValuesCount() + sample.getCodesCount())
                 .sum();
         if (!values.tryAcquire(size)) {
             throw Problem.of(
@@ -78,13 +83,48 @@ public final class Inference {
     }
 
     private CompletionStage<InferResponse> answer(InferRequest request) {
-        return models.find(request.getProject(), request.getRound()).thenCompose(model -> {
-            ModelSpec spec = spec(model.getRecipe());
-            float[][] inputs = inputs(spec, request.getInputsList());
-            return parameters(new BlobId(Ids.hash(model.getId())), spec)
-                    .thenCompose(parameters -> trainer.predict(spec, parameters, inputs))
-                    .thenApply(predicted -> response(model, predicted));
-        });
+        return models.find(request.getProject(), request.getRound())
+                .thenCompose(model -> predict(model, request.getInputsList())
+                        .thenApply(predictions -> InferResponse.newBuilder()
+                                .setModel(model)
+                                .addAllPredictions(predictions)
+                                .build()));
+    }
+
+    private CompletionStage<List<Prediction>> predict(Model model, List<Sample> samples) {
+        var id = new BlobId(Ids.hash(model.getId()));
+        if (model.getRecipe().hasManifest()) {
+            return predict(
+                    ModelManifest.parse(
+                            model.getRecipe().getManifest().getContent().toByteArray()),
+                    id,
+                    samples);
+        }
+        ModelSpec spec = spec(model.getRecipe());
+        float[][] inputs = InferenceMessages.pixels(spec, samples);
+        return parameters(id, spec)
+                .thenCompose(parameters -> trainer.predict(spec, parameters, inputs))
+                .thenApply(predicted -> IntStream.range(0, inputs.length)
+                        .mapToObj(i -> InferenceMessages.prediction(
+                                predicted.classes()[i], predicted.probabilities()[i]))
+                        .toList());
+    }
+
+    private CompletionStage<List<Prediction>> predict(ModelManifest manifest, BlobId id, List<Sample> samples) {
+        if (manifest.parameterCount() > MAX_PARAMETERS) {
+            throw Problem.of(
+                    Status.Code.FAILED_PRECONDITION,
+                    "MODEL_UNUSABLE",
+                    "a gateway serves models of at most " + MAX_PARAMETERS + " trained parameters",
+                    "run this one on your machine with predict");
+        }
+        EncodedExamples inputs = InferenceMessages.examples(manifest, samples);
+        Trainer fetching = trainer.withBlobs(blob -> blobs.bytes(blob.id(), blob.size()));
+        return parameters(id, manifest)
+                .thenCompose(parameters -> fetching.predict(manifest, parameters, inputs))
+                .thenApply(outputs -> Arrays.stream(outputs)
+                        .map(InferenceMessages::prediction)
+                        .toList());
     }
 
     private static ModelSpec spec(Recipe recipe) {
@@ -95,31 +135,7 @@ public final class Inference {
                 recipe.getClasses());
     }
 
-    private static float[][] inputs(ModelSpec spec, List<Sample> samples) {
-        float[][] inputs = new float[samples.size()][spec.pixels()];
-        for (int i = 0; i < inputs.length; i++) {
-            Sample sample = samples.get(i);
-            if (sample.getValuesCount() != spec.pixels()) {
-                throw Problem.of(
-                        Code.INVALID_ARGUMENT,
-                        "input " + i + " has " + sample.getValuesCount() + " values",
-                        "send " + spec.pixels() + " values, row by row, for " + spec);
-            }
-            for (int k = 0; k < spec.pixels(); k++) {
-                float value = sample.getValues(k);
-                if (!(value >= 0 && value <= 1)) {
-                    throw Problem.of(
-                            Code.INVALID_ARGUMENT,
-                            "value " + k + " of input " + i + " is " + value,
-                            "scale every value to 0 to 1");
-                }
-                inputs[i][k] = value;
-            }
-        }
-        return inputs;
-    }
-
-    private CompletionStage<float[]> parameters(BlobId id, ModelSpec spec) {
+    private CompletionStage<float[]> parameters(BlobId id, ModelDefinition spec) {
         int count = trainer.parameterCount(spec);
         synchronized (decoded) {
             float[] known = decoded.get(id);
@@ -127,7 +143,7 @@ public final class Inference {
                 return CompletableFuture.completedFuture(known);
             }
         }
-        return blobs.bytes(id, HEADER + count * Float.BYTES).thenApply(bytes -> {
+        return blobs.bytes(id, Math.toIntExact(Parameters.size(count))).thenApply(bytes -> {
             float[] values = decode(id, bytes, spec, count);
             synchronized (decoded) {
                 decoded.put(id, values);
@@ -136,7 +152,7 @@ public final class Inference {
         });
     }
 
-    private static float[] decode(BlobId id, byte[] bytes, ModelSpec spec, int count) {
+    private static float[] decode(BlobId id, byte[] bytes, ModelDefinition spec, int count) {
         String problem;
         try {
             Parameters parameters = Parameters.decode(bytes);
@@ -152,20 +168,5 @@ public final class Inference {
                 "MODEL_UNUSABLE",
                 "blob " + id + " is no model of this project: " + problem,
                 "ask for another round");
-    }
-
-    private static InferResponse response(Model model, Trainer.Predicted predicted) {
-        List<Prediction> predictions = new ArrayList<>(predicted.classes().length);
-        for (int i = 0; i < predicted.classes().length; i++) {
-            var prediction = Prediction.newBuilder().setLabel(predicted.classes()[i]);
-            for (float probability : predicted.probabilities()[i]) {
-                prediction.addProbabilities(probability);
-            }
-            predictions.add(prediction.build());
-        }
-        return InferResponse.newBuilder()
-                .setModel(model)
-                .addAllPredictions(predictions)
-                .build();
     }
 }

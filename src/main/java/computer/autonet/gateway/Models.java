@@ -55,6 +55,9 @@ final class Models {
             for (RoundSummary summary : state.getSummariesList()) {
                 if (summary.getRound() == round && !summary.getModel().isEmpty()) {
                     model.setTask(summary.getTask());
+                    if (summary.hasReport()) {
+                        model.setReport(summary.getReport());
+                    }
                 }
             }
             models.add(model.build());

@@ -9,6 +9,7 @@ import computer.autonet.base.Identity;
 import computer.autonet.base.ProcessId;
 import computer.autonet.base.TerminalText;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -139,15 +140,13 @@ public final class Report {
                     .toList());
         }
         text.append(name).append('\n');
+        int[] widths = new int[columns.size()];
+        cells.forEach(line ->
+                Arrays.setAll(widths, c -> Math.max(widths[c], line.get(c).length())));
         for (List<String> line : cells) {
             var joined = new StringBuilder();
             for (int c = 0; c < columns.size(); c++) {
-                int column = c;
-                int width = cells.stream()
-                        .mapToInt(l -> l.get(column).length())
-                        .max()
-                        .orElse(0);
-                joined.append("  ").append(padded(line.get(c), width));
+                joined.append("  ").append(padded(line.get(c), widths[c]));
             }
             text.append(joined.toString().stripTrailing()).append('\n');
         }

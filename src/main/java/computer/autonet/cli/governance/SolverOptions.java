@@ -11,13 +11,11 @@ import computer.autonet.cli.common.Session;
 import computer.autonet.cli.common.Topic;
 import computer.autonet.cli.program.ProgramReport;
 import computer.autonet.cli.program.RemoteProgram;
-import computer.autonet.cli.training.InferCommand;
-import computer.autonet.cli.training.Samples;
+import computer.autonet.cli.training.RemoteModel;
 import computer.autonet.protocol.message.Tag;
 import computer.autonet.protocol.problem.Numbers;
 import computer.autonet.protocol.problem.Piece;
 import computer.autonet.protocol.problem.ProblemState.Posed;
-import computer.autonet.v1.Prediction;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -66,13 +64,7 @@ final class SolverOptions {
             throw CliException.users(
                     "OPTIONS_INVALID", "it is not clear who solves it", "give --program, or --model with --input");
         }
-        return new Numbers(
-                InferCommand.asked(session, model, round, Samples.read(input, System.in, equipment.images()))
-                        .getPredictionsList()
-                        .stream()
-                        .map(Prediction::getLabel)
-                        .map(Integer::longValue)
-                        .toList());
+        return new Numbers(RemoteModel.find(session, model, round).classify(input, equipment.images()));
     }
 
     private static Numbers byProgram(Session session, String program, Posed problem, long number) {

@@ -55,6 +55,12 @@ final class NewProgram {
                                 .build()))
                 .getModel();
         Recipe shape = model.getRecipe();
+        if (shape.hasManifest()) {
+            throw CliException.users(
+                    "MODEL_UNUSABLE",
+                    "a program can run only the built-in networks for grey images",
+                    "query this model with infer or predict");
+        }
         return new TrainedModel(
                 new BlobId(Ids.hash(model.getId())),
                 shape.getModel(),

@@ -1,17 +1,16 @@
 package computer.autonet.cli.training;
 
-import computer.autonet.base.Kind;
-import computer.autonet.base.ProcessId;
 import computer.autonet.cli.common.CliContext;
+import computer.autonet.cli.common.CliException;
 import computer.autonet.cli.common.GatewayOptions;
 import computer.autonet.cli.common.OutputOptions;
 import computer.autonet.cli.common.Report;
 import computer.autonet.cli.common.Session;
-import computer.autonet.codec.Ids;
-import computer.autonet.v1.InferRequest;
-import computer.autonet.v1.InferResponse;
+import computer.autonet.port.training.ModelDefinition;
+import computer.autonet.port.training.ModelManifest;
+import computer.autonet.port.training.ModelSpec;
 import computer.autonet.v1.Prediction;
-import computer.autonet.v1.Sample;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -28,7 +27,7 @@ import picocli.CommandLine.Option;
         footer = {
             "Example: autonet infer --project HEX --input digits:0-9",
             "         autonet infer --project HEX --input images.csv",
-            "An input is one row of values from 0 to 1: a line of CSV, or an inner array of JSON."
+            "Inputs are those of predict. The built-in networks take images, or rows of pixel values from 0 to 1."
         })
 public final class InferCommand implements Callable<Integer> {
     private final CliContext equipment;
@@ -38,6 +37,9 @@ public final class InferCommand implements Callable<Integer> {
 
     @Mixin
     GatewayOptions gateway = new GatewayOptions();
+
+    @Mixin
+    PredictionOptions options = new PredictionOptions();
 
     @Option(names = "--project", required = true, paramLabel = "ID", description = "Whose model.")
     String project = "";
@@ -53,7 +55,8 @@ public final class InferCommand implements Callable<Integer> {
             names = "--input",
             required = true,
             paramLabel = "FILE|-|SET:INDEX",
-            description = "A file, standard input, or images of digits, fashion or a folder of IDX files.")
+            description =
+                    "A table, an image or a folder of images; for a built-in network also images of digits, fashion or an IDX folder by index.")
     String input = "";
 
     public InferCommand(CliContext equipment) {
@@ -62,34 +65,31 @@ public final class InferCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        Samples samples = Samples.read(input, System.in, equipment.images());
+        Samples.requireExists(input, equipment.images());
         try (Session session = gateway.open(equipment.connector())) {
-            output.print(report(samples, asked(session, project, round, samples)));
+            RemoteModel remote = RemoteModel.find(session, project, round);
+            Report report = ModelCommands.report(remote.model());
+            ModelDefinition definition = RemoteModel.definition(remote.model());
+            if (definition instanceof ModelManifest manifest) {
+                options.run(remote.predictor(manifest), Path.of(input), report, output);
+            } else if (options.anyGiven()) {
+                throw CliException.users(
+                        "OPTIONS_INVALID",
+                        "--out, --text and --decimal do not apply to a built-in network",
+                        "leave them out; --json gives a result for programs");
+            } else {
+                Samples samples = Samples.read(input, equipment.images(), (ModelSpec) definition);
+                output.print(withPredictions(report, samples, remote.predict(samples)));
+            }
         }
         return 0;
     }
 
-    /** What a project's model says of each sample. */
-    public static InferResponse asked(Session session, String project, int round, Samples samples) {
-        ProcessId id = session.process(Kind.PROJECT, project);
-        var recipe = ProjectCommands.founded(session, id).terms().recipe();
-        samples.mustFit(recipe.rows() * recipe.cols());
-        var request = InferRequest.newBuilder().setProject(Ids.toProto(id)).setRound(round);
-        for (float[] row : samples.values()) {
-            var sample = Sample.newBuilder();
-            for (float value : row) {
-                sample.addValues(value);
-            }
-            request.addInputs(sample);
-        }
-        return session.await(session.gateway().infer(request.build()));
-    }
-
-    private Report report(Samples samples, InferResponse response) {
+    private Report withPredictions(Report report, Samples samples, List<Prediction> predictions) {
         List<Report> rows = new ArrayList<>();
         int right = 0;
-        for (int i = 0; i < response.getPredictionsCount(); i++) {
-            Prediction prediction = response.getPredictions(i);
+        for (int i = 0; i < predictions.size(); i++) {
+            Prediction prediction = predictions.get(i);
             Report row = new Report()
                     .with("input", i)
                     .with("class", prediction.getLabel())
@@ -102,7 +102,7 @@ public final class InferCommand implements Callable<Integer> {
             }
             rows.add(output.json ? row.with("probabilities", (Object) prediction.getProbabilitiesList()) : row);
         }
-        Report report = ModelCommands.report(response.getModel());
+
         if (!samples.labels().isEmpty()) {
             report.with("right", right + " of " + rows.size());
         }

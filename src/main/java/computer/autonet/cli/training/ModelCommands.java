@@ -13,12 +13,16 @@ import computer.autonet.cli.common.Report;
 import computer.autonet.cli.common.Session;
 import computer.autonet.cli.storage.FileTransfer;
 import computer.autonet.codec.Ids;
-import computer.autonet.v1.GetModelRequest;
+import computer.autonet.port.training.Metric;
+import computer.autonet.protocol.law.Law;
 import computer.autonet.v1.ListModelsRequest;
 import computer.autonet.v1.Model;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -68,7 +72,7 @@ public final class ModelCommands implements Runnable {
                                     .build()))
                     .getModelsList()
                     .stream()
-                    .map(ModelCommands::report)
+                    .map(model -> withMetric(model, output.json()))
                     .toList();
             output.print(new Report().with("project", id).with("models", rows));
         }
@@ -79,11 +83,16 @@ public final class ModelCommands implements Runnable {
         return new Report()
                 .with("round", model.getRound())
                 .with("model", new BlobId(Ids.hash(model.getId())))
-                .with(
-                        "shape",
-                        model.getRecipe().getModel() + " " + model.getRecipe().getRows() + "x"
-                                + model.getRecipe().getCols() + " -> "
-                                + model.getRecipe().getClasses());
+                .with("shape", RemoteModel.definition(model));
+    }
+
+    private static Report withMetric(Model model, boolean json) {
+        if (!model.hasReport()) {
+            return report(model);
+        }
+        Metric metric = RemoteModel.definition(model).schema().metric();
+        double value = (double) model.getReport().getValueMicros() / Law.WHOLE;
+        return report(model).with(metric.label(), json ? (Object) value : metric.format(value));
     }
 
     @Command(
@@ -91,10 +100,11 @@ public final class ModelCommands implements Runnable {
             mixinStandardHelpOptions = true,
             description = {
                 "Fetch a published model's parameters; its hash is checked.",
-                "The file is in canonical form: docs/spec/learning.md."
+                "A file named *.safetensors gets named tensors; any other gets the canonical form of docs/spec/learning.md."
             },
             footer = {
                 "Example: autonet model get HEX --round 3 --out model.bin",
+                "         autonet model get HEX --out model.safetensors",
                 "         autonet model get HEX --base model.bin --out latest.bin",
                 "         autonet model get HEX --layer output --out output.bin"
             })
@@ -132,6 +142,12 @@ public final class ModelCommands implements Runnable {
             Parse.readable(base);
         }
         Model model = model(gateway, project, round);
+        if (layer != null && model.getRecipe().hasManifest()) {
+            throw CliException.users(
+                    "OPTIONS_INVALID",
+                    "--layer applies only to the built-in networks",
+                    "get all named tensors with --out model.safetensors");
+        }
         try {
             Report got = OutputFile.write(
                     out,
@@ -139,6 +155,11 @@ public final class ModelCommands implements Runnable {
                         long size = layer == null
                                 ? transfer.get(new BlobId(Ids.hash(model.getId())), file, base)
                                 : transfer.layer(model, layer, file);
+                        if (out.toString().toLowerCase(Locale.ROOT).endsWith(".safetensors")) {
+                            byte[] tensors =
+                                    new RemoteModel(session, model).safetensors(file, Optional.ofNullable(layer));
+                            size = Files.size(Files.write(file, tensors));
+                        }
                         return report(model)
                                 .with("bytes", size)
                                 .with("fetched bytes", transfer.movedBytes())
@@ -146,20 +167,14 @@ public final class ModelCommands implements Runnable {
                     }));
             output.print(got, out);
         } catch (IOException e) {
-            throw CliException.users(
-                    "FILE_NOT_WRITTEN", out + " cannot be written (" + e + ")", "choose another --out");
+            throw CliException.io("FILE_NOT_WRITTEN", out, e);
         }
         return 0;
     }
 
     private Model model(GatewayOptions gateway, String project, int round) {
         try (Session session = gateway.open(equipment.connector())) {
-            return session.await(session.gateway()
-                            .getModel(GetModelRequest.newBuilder()
-                                    .setProject(Ids.toProto(session.process(Kind.PROJECT, project)))
-                                    .setRound(round)
-                                    .build()))
-                    .getModel();
+            return RemoteModel.published(session, session.process(Kind.PROJECT, project), round);
         }
     }
 }

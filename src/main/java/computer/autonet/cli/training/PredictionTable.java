@@ -3,6 +3,7 @@ package computer.autonet.cli.training;
 import computer.autonet.cli.common.Report;
 import computer.autonet.port.training.ExampleSchema;
 import computer.autonet.port.training.Metric;
+import computer.autonet.port.training.TrainableModel;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -30,14 +31,6 @@ final class PredictionTable {
         this.originColumn = schema.input() instanceof ExampleSchema.Pixels ? "file" : "line";
     }
 
-    static int mostProbable(float[] probabilities) {
-        int best = 0;
-        for (int i = 1; i < probabilities.length; i++) {
-            best = probabilities[i] > probabilities[best] ? i : best;
-        }
-        return best;
-    }
-
     /** Scores the next prediction and returns its cells by column. Every row has the same columns. */
     Map<String, Object> add(String origin, String truth, float[] output) {
         Map<String, Object> row = new LinkedHashMap<>();
@@ -49,7 +42,7 @@ final class PredictionTable {
             labelled += truth.isEmpty() ? 0 : 1;
             squaredError += truth.isEmpty() ? 0 : Math.pow(Double.parseDouble(truth) - output[0], 2);
         } else {
-            int best = mostProbable(output);
+            int best = TrainableModel.mostProbable(output);
             // A folder of new images need not be named after a class.
             String known = originColumn.equals("file") && !labels.contains(truth) ? "" : truth;
             row.put("class", labels.get(best));

@@ -34,6 +34,15 @@ public interface TrainableModel {
     /** For each example, the class probabilities or the one predicted value in its original unit. Targets are ignored. */
     float[][] predict(float[] parameters, EncodedExamples inputs);
 
+    /** The class with the highest probability; the first in a tie. */
+    static int mostProbable(float[] probabilities) {
+        int best = 0;
+        for (int i = 1; i < probabilities.length; i++) {
+            best = probabilities[i] > probabilities[best] ? i : best;
+        }
+        return best;
+    }
+
     /** The model as an ONNX file, if its family has such an export. */
     Optional<byte[]> toOnnx(float[] parameters);
 }

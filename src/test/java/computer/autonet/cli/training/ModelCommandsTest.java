@@ -3,6 +3,7 @@ package computer.autonet.cli.training;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import computer.autonet.adapter.weights.Safetensors;
 import computer.autonet.base.BlobId;
 import computer.autonet.base.ProcessId;
 import computer.autonet.cli.AtAShell;
@@ -13,11 +14,17 @@ import computer.autonet.protocol.learning.Parameters;
 import computer.autonet.testkit.IdxFiles;
 import computer.autonet.v1.Model;
 import computer.autonet.v1.Recipe;
+import java.awt.image.BufferedImage;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import javax.imageio.ImageIO;
 import org.junit.jupiter.api.Test;
 
 /** Published models from the command line: listed, fetched and asked. */
@@ -100,6 +107,55 @@ public class ModelCommandsTest extends AtAShell {
             assertThat(ran.exit()).isEqualTo(2);
             assertThat(ran.err()).startsWith("INPUT_INVALID: " + error.getValue());
         }
+    }
+
+    @Test
+    void inferReadsPixelsAsPeopleSaveThem() throws IOException {
+        String project = project();
+        publish(project);
+        String row = "0.25,0.0,0.75" + ",0.0".repeat(61) + "\n";
+        String numbers = IntStream.range(0, 64).mapToObj(Integer::toString).collect(Collectors.joining(",", "", "\n"));
+        Path file = temp.resolve("input");
+        String[] infer = {"infer", "--project", project, "--input", file.toString(), "--json"};
+        for (String form : List.of(
+                row.replace(',', ' '),
+                row.replace(',', '\t'),
+                row.replace(',', ';').replace('.', ','),
+                row.replaceAll("[\\d.]+", "\"$0\""),
+                "," + numbers + "0," + row,
+                "Digits\n\nlabel," + numbers.replaceAll("\\d+", "pixel$0") + "7," + row,
+                "{\"pixels\": [" + row + "]}")) {
+            Files.writeString(file, form);
+            assertThat(ok(infer).json().findValuesAsText("class")).as(form).containsExactly("2");
+        }
+        Files.writeString(
+                file,
+                "note," + IntStream.range(0, 64).mapToObj(i -> "p" + (63 - i)).collect(Collectors.joining(",")) + "\nok"
+                        + ",0".repeat(60) + ",1,0,0,0");
+        assertThat(ok(infer).json().findValuesAsText("class")).containsExactly("3");
+        var image = new BufferedImage(16, 16, BufferedImage.TYPE_INT_RGB);
+        image.setRGB(10, 0, 0xFFFFFF);
+        ImageIO.write(image, "png", file.toFile());
+        assertThat(ok(infer).json().findValuesAsText("class")).containsExactly("5");
+        Files.writeString(file, row.repeat(1_025));
+        assertThat(shell.run(infer).err()).startsWith("INPUT_INVALID: there are more than 1024 inputs");
+    }
+
+    @Test
+    void aFileNamedSafetensorsGetsNamedTensors() throws IOException {
+        String project = project();
+        float[] values = new float[256 * 65 + 10 * 257];
+        values[256 * 65] = 7;
+        publish(shell, project, Parameters.of(values));
+        Path file = temp.resolve("model.safetensors");
+        ok("model", "get", project, "--out", file.toString());
+        Safetensors tensors = Safetensors.read(ByteBuffer.wrap(Files.readAllBytes(file)));
+        assertThat(tensors.names())
+                .containsExactlyInAnyOrder("hidden.weight", "hidden.bias", "output.weight", "output.bias");
+        assertThat(tensors.tensor("output.weight", 10, 256).values()).startsWith(7, 0);
+        ok("model", "get", project, "--layer", "output", "--out", file.toString());
+        assertThat(Safetensors.read(ByteBuffer.wrap(Files.readAllBytes(file))).names())
+                .containsExactlyInAnyOrder("output.weight", "output.bias");
     }
 
     /** As the demo suggests it after training on such a folder. */

@@ -17,7 +17,11 @@ final class ColumnProfile {
     private static final int MAX_DISTINCT_NUMBERS = 64;
     private static final int MAX_CATEGORY_CHARS = 256;
     private static final int ENTRY_BYTES = 112;
-    private static final Pattern AMOUNT = Pattern.compile("[-(]?\\p{Sc}\\h?-?[\\d.,]+\\)?|-?[\\d.,]+\\h?[%\\p{Sc}]");
+    private static final int MANY_VALUES = 20;
+
+    /** A number with a currency, a unit, or an accountant's brackets or trailing minus. */
+    private static final Pattern AMOUNT = Pattern.compile(
+            "[-(]?(\\p{Sc}\\h?)?-?\\d{1,20}([.,]\\d{3}){0,6}([.,]\\d{1,20})?([-)]|\\h?[%°/\\p{Sc}\\p{L}]{1,6})?");
 
     /** A value, and the line in which it first occurs. */
     static final class Occurrence {
@@ -143,7 +147,8 @@ final class ColumnProfile {
 
     /** Whether the column is meant to hold numbers: nine cells in ten do, or many do beside one placeholder such as {@code -}. */
     boolean looksNumeric() {
-        return present > 0 && ((numbers + amounts) * 10 >= present * 9 || (!severalTexts && distinctNumbers > 20));
+        long meant = numbers + (cardinality() > MANY_VALUES ? amounts : 0);
+        return present > 0 && (meant * 10 >= present * 9 || (!severalTexts && distinctNumbers > MANY_VALUES));
     }
 
     /** The first cell that is a number under neither convention. */

@@ -38,7 +38,7 @@ final class SchemaInference {
     private static final int FEW_VALUES = 20;
 
     private static final Set<String> ROW_NUMBERS = Set.of("id", "index", "rowid", "row_id", "unnamed:_0");
-    private static final String AS_CATEGORIES = "; for categories, name the column in --categorical";
+    private static final String AS_CATEGORIES = "; if the column is not numeric, name it in --categorical or --ignore";
 
     private final TableFile table;
     private final ReadOptions options;
@@ -71,6 +71,9 @@ final class SchemaInference {
         wanted.removeAll(ignored);
         label.ifPresent(wanted::add);
         profile = new TableProfile(table, wanted, label, options, progress);
+        if (text.isEmpty() && !declaredCategorical.contains(0)) {
+            profile.refuseTotalRow();
+        }
         target = label.map(this::inferTarget);
         for (int index : others) {
             if (!wanted.contains(index)) {

@@ -16,10 +16,13 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 
 /** One pass over a table: the statistics of its columns, and the decimal mark of each numeric one. */
 final class TableProfile {
     private static final long MAX_CATEGORY_BYTES = 128 << 20;
+
+    private static final Pattern TOTAL = Pattern.compile("(?i)((grand )?totals?|sum):?");
 
     private final TableFile table;
     private final Optional<DecimalMark> chosenMark;
@@ -28,6 +31,8 @@ final class TableProfile {
     private long categoryBytes;
     private long rows;
     private long unlabelled;
+    private long firstTotalLine;
+    private long lastLine;
 
     /**
      * Reads the table.
@@ -53,6 +58,10 @@ final class TableProfile {
                 unlabelled++;
             } else {
                 rows++;
+                lastLine = row.line();
+                if (firstTotalLine == 0 && TOTAL.matcher(row.cell(0)).matches()) {
+                    firstTotalLine = row.line();
+                }
                 columns.forEach((index, column) -> column.add(row.line(), row.cell(index)));
             }
         });
@@ -71,6 +80,15 @@ final class TableProfile {
                     MAX_CATEGORY_BYTES,
                     "bytes of distinct values",
                     "leave out identifiers and free text with --ignore");
+        }
+    }
+
+    /** Throws if the last row, and no other, starts with a word such as {@code Total}. */
+    void refuseTotalRow() {
+        if (rows > 0 && firstTotalLine == lastLine) {
+            throw DataException.malformed(
+                    table.locate(lastLine, 0) + ": the last row looks like a total",
+                    "remove it, or name this column in --categorical to keep it");
         }
     }
 

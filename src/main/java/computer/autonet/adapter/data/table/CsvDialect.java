@@ -1,6 +1,7 @@
 package computer.autonet.adapter.data.table;
 
 import computer.autonet.adapter.data.DataException;
+import computer.autonet.adapter.data.DataLimits;
 import java.io.IOException;
 import java.io.Reader;
 import java.io.StringReader;
@@ -52,13 +53,18 @@ enum CsvDialect {
         long bestScore = 0;
         for (CsvDialect dialect : values()) {
             long score = dialect.score(dialect.sample(text), expected);
-            boolean quotesWork = dialect == UNQUOTED_TAB && TAB.readSample(text, new ArrayList<>());
-            if (score > bestScore && !quotesWork) {
+            if (score > bestScore && (dialect != UNQUOTED_TAB || TAB.isMisquoted(text))) {
                 best = dialect;
                 bestScore = score;
             }
         }
         return best;
+    }
+
+    /** The sample of a large file may end inside a quoted cell, which is no error. */
+    private boolean isMisquoted(String text) {
+        boolean truncated = text.length() == DataLimits.MAX_ROW_CHARS;
+        return !readSample(text, new ArrayList<>()) && !(truncated && readSample(text + '"', new ArrayList<>()));
     }
 
     private long score(List<TableRow> rows, Set<String> expected) {

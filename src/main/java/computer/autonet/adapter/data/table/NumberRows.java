@@ -8,22 +8,30 @@ import computer.autonet.adapter.data.DataException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /**
  * Reads rows of numbers by position: a JSON array of arrays, or a table whose header is optional. An unnamed index column and
- * a column called {@code label} are left out.
+ * a column called {@code label} are left out. Numbered columns such as {@code pixel7} are read in the order of their numbers.
  */
 public final class NumberRows {
     private static final String REMEDY = "give one row of numbers per input, as CSV or as a JSON array of arrays";
 
+    private static final Pattern NUMBERED = Pattern.compile("(\\D*+)(\\d{1,6})");
+
     private final String name;
     private final Consumer<float[]> sink;
     private List<String> header = List.of();
+    private List<Integer> numbered = List.of();
     private boolean started;
 
     private NumberRows(String name, Consumer<float[]> sink) {
@@ -38,7 +46,7 @@ public final class NumberRows {
             String sample = TableFile.sample(file, name);
             if (TableFile.hasJsonObjects(sample)) {
                 var table = new JsonTable(file, name);
-                rows.header = table.columns();
+                rows.useHeader(table.columns());
                 table.forEach(rows::emit);
             } else if (sample.stripLeading().startsWith("[")) {
                 rows.readArrays(text);
@@ -57,7 +65,7 @@ public final class NumberRows {
 
     private void accept(TableRow row) {
         if (!started && isHeader(row)) {
-            header = row.cells();
+            useHeader(row.cells());
         } else {
             started = true;
             emit(row);
@@ -83,14 +91,38 @@ public final class NumberRows {
         return (cell.contains(",") ? DecimalMark.COMMA : DecimalMark.POINT).parse(cell);
     }
 
-    private void emit(TableRow row) {
-        float[] values = new float[row.usedWidth()];
-        int count = 0;
-        for (int i = 0; i < values.length; i++) {
-            if (i < header.size()
-                    && (isLabel(header.get(i)) || (i == 0 && header.get(0).isEmpty()))) {
-                continue;
+    private void useHeader(List<String> names) {
+        header = names;
+        Map<String, SortedMap<Integer, Integer>> byPrefix = new HashMap<>();
+        for (int i = 0; i < names.size(); i++) {
+            Matcher column = NUMBERED.matcher(names.get(i));
+            if (column.matches()) {
+                byPrefix.computeIfAbsent(column.group(1), prefix -> new TreeMap<>())
+                        .put(Integer.valueOf(column.group(2)), i);
             }
+        }
+        numbered = byPrefix.values().stream()
+                .filter(columns -> columns.size() * 2 > names.size())
+                .flatMap(columns -> columns.values().stream())
+                .toList();
+    }
+
+    private List<Integer> valueColumns(TableRow row) {
+        if (!numbered.isEmpty() && row.cells().size() >= header.size() && row.usedWidth() <= header.size()) {
+            return numbered;
+        }
+        return IntStream.range(0, row.usedWidth())
+                .filter(i -> i >= header.size()
+                        || !(isLabel(header.get(i)) || (i == 0 && header.get(0).isEmpty())))
+                .boxed()
+                .toList();
+    }
+
+    private void emit(TableRow row) {
+        List<Integer> columns = valueColumns(row);
+        float[] values = new float[columns.size()];
+        int count = 0;
+        for (int i : columns) {
             values[count] = number(row.cell(i));
             if (Float.isNaN(values[count++])) {
                 throw DataException.malformed(
@@ -99,7 +131,7 @@ public final class NumberRows {
                         REMEDY);
             }
         }
-        sink.accept(Arrays.copyOf(values, count));
+        sink.accept(values);
     }
 
     private void readArrays(TableText text) throws IOException {

@@ -186,6 +186,12 @@ class TableImportTest {
         refusal(table + "1\n").contains("line 22, column 2", "1 cell,");
         refusal(table + "1,\"cat\n2,dog\n").contains("line 22", "not closed");
         refusal(table + "12 kg,cat\n").contains("line 22, column 1 ('x'): '12 kg' is not a finite number");
+        refusal("y,x\n" + rows(20, i -> "c" + i % 2 + "," + i) + "Total,190\n")
+                .contains("line 22", "looks like a total");
+        for (String amount : List.of("# mm", "(#)", "#-", "$#", "#%")) {
+            refusal("x,y\n" + rows(30, i -> amount.replace("#", i + ".5") + "," + i % 2))
+                    .contains("line 2, column 1", "without a unit");
+        }
         refusal(table + "1e99,cat\n").contains("line 22", "'1e99'");
         refusal(table + "\"1,5\",cat\n").contains("line 22", "decimal point");
         refusal(table + "1,Cat\n").contains("line 22, column 2", "another spelling of 'cat'");
@@ -202,6 +208,14 @@ class TableImportTest {
         refusal(Files.write(temp.resolve("cut.gz"), Arrays.copyOf(gzip(table), 40)))
                 .contains("truncated");
         refusal(temp.resolve("absent")).startsWith("DATASET_NOT_FOUND");
+    }
+
+    @Test
+    void quotesInTabSeparatedFilesAreLiteralOnlyIfTheyCannotBeQuoting() throws IOException {
+        ReadOptions options = ReadOptions.labelled("y");
+        assertThat(infer("x\ty\n1\t\"a\" b\n2\tc\n", options).labels()).containsExactly("\"a\" b", "c");
+        String longRows = rows(4, i -> i + "\t\"c" + i % 2 + "\"\t\"" + "z".repeat(400_000) + '"');
+        assertThat(infer("x\ty\tnote\n" + longRows, options).labels()).containsExactly("c0", "c1");
     }
 
     @Test

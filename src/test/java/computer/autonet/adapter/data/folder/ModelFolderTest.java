@@ -3,15 +3,61 @@ package computer.autonet.adapter.data.folder;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import computer.autonet.adapter.data.dataset.ReadOptions;
+import computer.autonet.port.training.SavedModel;
+import computer.autonet.testkit.LocalModels;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class ModelFolderTest {
     @TempDir
     Path temp;
+
+    private static SavedModel train(String label) {
+        return LocalModels.train(LocalModels.PENGUINS, ReadOptions.labelled(label), Optional.empty());
+    }
+
+    @Test
+    void data12ANewModelReplacesAnOldOneAndKeepsOtherFiles() throws IOException {
+        Path folder = temp.resolve("deep/model");
+        ModelFolder.write(folder, train("body_mass_g"), LocalModels.CARD);
+        Files.writeString(folder.resolve("notes.txt"), "mine");
+        SavedModel model = train("species");
+        ModelFolder.write(folder, model, LocalModels.CARD);
+        assertThat(ModelFolder.read(folder).id()).isEqualTo(model.id());
+        assertThat(ModelFolder.read(folder).manifest()).isEqualTo(model.manifest());
+        assertThat(temp.resolve("deep").toFile().list()).containsExactly("model");
+        assertThat(folder.toFile().list())
+                .containsExactlyInAnyOrder("README.md", "config.json", "model.onnx", "model.safetensors", "notes.txt");
+        assertThat(folder.resolve("README.md"))
+                .content()
+                .contains("round 1: 50.0%", "bob  solver  3 ATN", "seed: 1", "autonet verify export")
+                .doesNotContain("\n# <b>");
+    }
+
+    @Test
+    void data12ChangedLabelsOrWeightsAreNoticedButLineEndsAreNot() throws IOException {
+        SavedModel model = train("species");
+        ModelFolder.write(temp, model, LocalModels.CARD);
+        Path config = temp.resolve("config.json");
+        String json = Files.readString(config);
+        Files.writeString(config, json.replace("Gentoo", "Emperor"));
+        assertThatThrownBy(() -> ModelFolder.read(temp)).hasMessageContaining("config.json was changed");
+        Files.writeString(config, "\uFEFF" + json.replace("\n", "\r\n"));
+        assertThat(ModelFolder.read(temp).id()).isEqualTo(model.id());
+        Path weights = temp.resolve("model.safetensors");
+        byte[] bytes = Files.readAllBytes(weights);
+        bytes[bytes.length - 4] ^= 1;
+        Files.write(weights, bytes);
+        assertThatThrownBy(() -> ModelFolder.read(temp)).hasMessageContaining("model.safetensors was changed");
+        Files.write(weights, Arrays.copyOf(bytes, 100));
+        assertThatThrownBy(() -> ModelFolder.read(temp)).hasMessageContaining("model.safetensors is damaged");
+    }
 
     @Test
     void data12FilesThatAreNotAModelsAreNeverReplaced() throws IOException {
