@@ -90,6 +90,6 @@ final class AttentionOp {
     }
 
     private void multiplyAdd(MatrixView a, MatrixView b, MatrixView c) {
-        Gemm.multiplyAdd(a, PackedMatrix.of(b, tape.kernels()), c, ParallelLoop.SERIAL);
+        Gemm.multiplyAdd(a, Panels.onDemand(tape.kernels(), b), c, ParallelLoop.SERIAL);
     }
 }

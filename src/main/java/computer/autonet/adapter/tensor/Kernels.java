@@ -5,15 +5,18 @@ interface Kernels {
     /** The longest inner dimension of a tile, and the row stride of its left operand. */
     int DEPTH = 192;
 
+    int TILE_ROWS = 3;
+
     /** The width of a vector register in bits, or 0 for scalar code. */
     int vectorBits();
 
-    int tileRows();
-
     int tileColumns();
 
-    /** {@code c += a b} for one tile, where {@code b} is a panel of a {@link PackedMatrix}. */
-    void tile(int depth, float[] a, int aOffset, float[] b, float[] c, int cOffset, int cStride);
+    /** Rearranges up to {@link #DEPTH} rows and {@link #tileColumns} columns into the layout that {@link #tile} reads. */
+    void pack(MatrixView source, float[] panel);
+
+    /** {@code c += a b} for one tile, where {@code b} is a packed panel. */
+    void tile(int depth, float[] a, float[] b, float[] c, int cOffset, int cStride);
 
     /** Replaces each value in the range, which must be at most 88, by its exponential. */
     void exp(float[] values, int from, int to);

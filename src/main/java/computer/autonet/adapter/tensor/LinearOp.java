@@ -16,16 +16,19 @@ final class LinearOp {
                 System.arraycopy(bias.values(), 0, y.values(), i * outputs, outputs);
             }
         }
-        Gemm.multiplyAdd(x.matrix().view(), weight.matrix().packedTranspose(kernels), y.view(), tape.loop());
+        MatrixView w = weight.matrix().view();
+        boolean frozen = !weight.needsGradient();
+        Panels transposed = frozen ? weight.matrix().packedTranspose(kernels) : Panels.onDemand(kernels, w.transpose());
+        Gemm.multiplyAdd(x.matrix().view(), transposed, y.view(), tape.loop());
         return tape.record(y, bias == null ? List.of(x, weight) : List.of(x, weight, bias), dy -> {
             if (x.needsGradient()) {
-                Gemm.multiplyAdd(
-                        dy.view(), weight.matrix().packed(kernels), x.gradient().view(), tape.loop());
+                Panels panels = frozen ? weight.matrix().packed(kernels) : Panels.onDemand(kernels, w);
+                Gemm.multiplyAdd(dy.view(), panels, x.gradient().view(), tape.loop());
             }
             if (weight.needsGradient()) {
                 Gemm.multiplyAdd(
                         dy.view().transpose(),
-                        x.matrix().packed(kernels),
+                        Panels.onDemand(kernels, x.matrix().view()),
                         weight.gradient().view(),
                         tape.loop());
             }

@@ -11,8 +11,8 @@ public final class Matrix {
     private final int rows;
     private final int columns;
     private final float[] values;
-    private @Nullable PackedMatrix packed;
-    private @Nullable PackedMatrix packedTranspose;
+    private @Nullable Panels packed;
+    private @Nullable Panels packedTranspose;
 
     /** Wraps {@code values} without copying. */
     public Matrix(int rows, int columns, float[] values) {
@@ -53,16 +53,16 @@ public final class Matrix {
         return new MatrixView(values, 0, rows, columns, columns, 1);
     }
 
-    synchronized PackedMatrix packed(Kernels kernels) {
+    synchronized Panels packed(Kernels kernels) {
         if (packed == null || !packed.kernels().equals(kernels)) {
-            packed = PackedMatrix.of(view(), kernels);
+            packed = Panels.cached(kernels, view());
         }
         return packed;
     }
 
-    synchronized PackedMatrix packedTranspose(Kernels kernels) {
+    synchronized Panels packedTranspose(Kernels kernels) {
         if (packedTranspose == null || !packedTranspose.kernels().equals(kernels)) {
-            packedTranspose = PackedMatrix.of(view().transpose(), kernels);
+            packedTranspose = Panels.cached(kernels, view().transpose());
         }
         return packedTranspose;
     }

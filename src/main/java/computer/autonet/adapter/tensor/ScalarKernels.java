@@ -33,38 +33,46 @@ final class ScalarKernels implements Kernels {
     }
 
     @Override
-    public int tileRows() {
-        return 2;
-    }
-
-    @Override
     public int tileColumns() {
         return TILE_COLUMNS;
     }
 
     @Override
-    public void tile(int depth, float[] a, int aOffset, float[] b, float[] c, int cOffset, int cStride) {
+    public void pack(MatrixView source, float[] panel) {
+        source.copyTo(panel, TILE_COLUMNS);
+    }
+
+    @Override
+    public void tile(int depth, float[] a, float[] b, float[] c, int cOffset, int cStride) {
         for (int j = 0; j < TILE_COLUMNS; j += 2) {
-            int upper = cOffset + j;
-            int lower = upper + cStride;
-            float c00 = c[upper];
-            float c01 = c[upper + 1];
-            float c10 = c[lower];
-            float c11 = c[lower + 1];
+            int row0 = cOffset + j;
+            int row1 = row0 + cStride;
+            int row2 = row1 + cStride;
+            float c00 = c[row0];
+            float c01 = c[row0 + 1];
+            float c10 = c[row1];
+            float c11 = c[row1 + 1];
+            float c20 = c[row2];
+            float c21 = c[row2 + 1];
             for (int p = 0; p < depth; p++) {
-                float a0 = a[aOffset + p];
-                float a1 = a[aOffset + DEPTH + p];
+                float a0 = a[p];
+                float a1 = a[DEPTH + p];
+                float a2 = a[2 * DEPTH + p];
                 float b0 = b[p * TILE_COLUMNS + j];
                 float b1 = b[p * TILE_COLUMNS + j + 1];
                 c00 = Math.fma(a0, b0, c00);
                 c01 = Math.fma(a0, b1, c01);
                 c10 = Math.fma(a1, b0, c10);
                 c11 = Math.fma(a1, b1, c11);
+                c20 = Math.fma(a2, b0, c20);
+                c21 = Math.fma(a2, b1, c21);
             }
-            c[upper] = c00;
-            c[upper + 1] = c01;
-            c[lower] = c10;
-            c[lower + 1] = c11;
+            c[row0] = c00;
+            c[row0 + 1] = c01;
+            c[row1] = c10;
+            c[row1 + 1] = c11;
+            c[row2] = c20;
+            c[row2 + 1] = c21;
         }
     }
 

@@ -28,6 +28,9 @@ final class VectorKernels implements Kernels {
     private static final int LANES = SPECIES.length();
     private static final int TILE_COLUMNS = 3 * LANES;
 
+    /** A panel is three strips, each one vector wide: JDK 17 removes the bounds checks for a stride of 8, but not of 24. */
+    private static final int STRIP = DEPTH * LANES;
+
     /** Values per pass of a function with several passes, so that they stay in the L1 cache. */
     private static final int CHUNK = 1024;
 
@@ -37,18 +40,49 @@ final class VectorKernels implements Kernels {
     }
 
     @Override
-    public int tileRows() {
-        return 3;
-    }
-
-    @Override
     public int tileColumns() {
         return TILE_COLUMNS;
     }
 
-    /** Nine accumulators: with twelve, C2 spills registers on AVX2. */
     @Override
-    public void tile(int depth, float[] a, int aOffset, float[] b, float[] c, int cOffset, int cStride) {
+    public void pack(MatrixView source, float[] panel) {
+        int j = 0;
+        for (; source.columnStride() == 1 && j + LANES <= source.columns(); j += LANES) {
+            packStrip(source.values(), source.index(0, j), source.rowStride(), source.rows(), panel, position(j));
+        }
+        for (; source.rowStride() == 1 && LANES >= 4 && j + 4 <= source.columns(); j += 4) {
+            packFourColumns(
+                    source.values(), source.index(0, j), source.columnStride(), source.rows(), panel, position(j));
+        }
+        for (; j < source.columns(); j++) {
+            for (int p = 0; p < source.rows(); p++) {
+                panel[position(j) + p * LANES] = source.values()[source.index(p, j)];
+            }
+        }
+    }
+
+    private static int position(int column) {
+        return column / LANES * STRIP + column % LANES;
+    }
+
+    private static void packStrip(float[] source, int from, int stride, int depth, float[] panel, int to) {
+        for (int p = 0; p < depth; p++) {
+            FloatVector.fromArray(SPECIES, source, from + p * stride).intoArray(panel, to + p * LANES);
+        }
+    }
+
+    private static void packFourColumns(float[] source, int from, int stride, int depth, float[] panel, int to) {
+        for (int p = 0; p < depth; p++) {
+            panel[to + p * LANES] = source[from + p];
+            panel[to + p * LANES + 1] = source[from + stride + p];
+            panel[to + p * LANES + 2] = source[from + 2 * stride + p];
+            panel[to + p * LANES + 3] = source[from + 3 * stride + p];
+        }
+    }
+
+    /** Nine accumulators and six operands fit AVX2's registers in any order. Larger tiles spill on some JDKs, at half the speed. */
+    @Override
+    public void tile(int depth, float[] a, float[] b, float[] c, int cOffset, int cStride) {
         int row1 = cOffset + cStride;
         int row2 = row1 + cStride;
         var c00 = FloatVector.fromArray(SPECIES, c, cOffset);
@@ -61,18 +95,18 @@ final class VectorKernels implements Kernels {
         var c21 = FloatVector.fromArray(SPECIES, c, row2 + LANES);
         var c22 = FloatVector.fromArray(SPECIES, c, row2 + 2 * LANES);
         for (int p = 0; p < depth; p++) {
-            var b0 = FloatVector.fromArray(SPECIES, b, p * TILE_COLUMNS);
-            var b1 = FloatVector.fromArray(SPECIES, b, p * TILE_COLUMNS + LANES);
-            var b2 = FloatVector.fromArray(SPECIES, b, p * TILE_COLUMNS + 2 * LANES);
-            var a0 = FloatVector.broadcast(SPECIES, a[aOffset + p]);
+            var b0 = FloatVector.fromArray(SPECIES, b, p * LANES);
+            var b1 = FloatVector.fromArray(SPECIES, b, p * LANES + STRIP);
+            var b2 = FloatVector.fromArray(SPECIES, b, p * LANES + 2 * STRIP);
+            var a0 = FloatVector.broadcast(SPECIES, a[p]);
             c00 = a0.fma(b0, c00);
             c01 = a0.fma(b1, c01);
             c02 = a0.fma(b2, c02);
-            var a1 = FloatVector.broadcast(SPECIES, a[aOffset + DEPTH + p]);
+            var a1 = FloatVector.broadcast(SPECIES, a[DEPTH + p]);
             c10 = a1.fma(b0, c10);
             c11 = a1.fma(b1, c11);
             c12 = a1.fma(b2, c12);
-            var a2 = FloatVector.broadcast(SPECIES, a[aOffset + 2 * DEPTH + p]);
+            var a2 = FloatVector.broadcast(SPECIES, a[2 * DEPTH + p]);
             c20 = a2.fma(b0, c20);
             c21 = a2.fma(b1, c21);
             c22 = a2.fma(b2, c22);

@@ -41,6 +41,7 @@ import picocli.CommandLine.Parameters;
             "yuma         an epoch of 256 coordinators and 1,024 solvers",
             "fedavg       averaging",
             "replay       processor time of a training, and of a seat's check of some of its segments",
+            "train        matrix products and a LoRA step beside PyTorch, two threads, and the cost of verification",
             "erasure      parity of 10 shards of 1 MiB",
             "blobs        a file of up to 1 GiB to a node and back, beside a copy on disk",
             "programs     messages to users' programs: taken, answered, a cold start, and beside greedy ones",
@@ -67,7 +68,8 @@ public final class BenchCommand implements Callable<Integer> {
                 new Votes(),
                 new Proposals(),
                 new Rounds(),
-                new Overhead(phase()));
+                new Overhead(phase()),
+                new TrainingBenchmark());
     }
 
     private Duration phase() {

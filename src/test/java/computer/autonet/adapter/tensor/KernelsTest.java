@@ -37,7 +37,7 @@ class KernelsTest {
                     }
                 }
             }
-            Gemm.multiplyAdd(a, PackedMatrix.of(b, kernels), c, ParallelLoop.SERIAL);
+            Gemm.multiplyAdd(a, Panels.onDemand(kernels, b), c, ParallelLoop.SERIAL);
             assertThat(c.values()).as(Arrays.toString(size)).isEqualTo(expected);
         }
     }

@@ -1,0 +1,107 @@
+package computer.autonet.app.bench;
+
+import computer.autonet.adapter.tensor.CpuFeatures;
+import computer.autonet.port.training.ModelFamily;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/** The speed of class {@code cpu-2} beside PyTorch. Runs alternate, so that both sides meet the same machine load. */
+final class TrainingBenchmark implements Benchmark {
+    private static final int WARM_UP_RUNS = 12;
+    private static final int MIN_RUNS = 5;
+
+    /** One run of a workload. */
+    interface TimedRun {
+        double seconds() throws IOException;
+    }
+
+    @Override
+    public String name() {
+        return "train";
+    }
+
+    @Override
+    public SortedMap<String, Object> measure(Path scratch, int seconds) throws IOException, InterruptedException {
+        ModelFamily.Design design = TrainingWorkloads.encoder();
+        SortedMap<String, Object> figures = kernels(design, scratch, seconds);
+        return figures;
+    }
+
+    /** Without PyTorch, the figures that compare with it are left out. */
+    static SortedMap<String, Object> kernels(ModelFamily.Design design, Path scratch, int seconds) throws IOException {
+        var figures = new TreeMap<String, Object>();
+        Runnable step = TrainingWorkloads.encoderStep(design, 1);
+        try (PyTorchPeer peer = startPeer(scratch)) {
+            double[] products = alternate(
+                    seconds / 4.0,
+                    () -> peer == null ? 0 : peer.seconds("matmul"),
+                    timed(TrainingBenchmark::processorNanos, TrainingWorkloads.matmul(false)),
+                    timed(TrainingBenchmark::processorNanos, TrainingWorkloads.matmul(true)));
+            double[] steps = alternate(
+                    seconds / 2.0,
+                    () -> peer == null ? 0 : peer.seconds("encoderStep"),
+                    timed(TrainingBenchmark::processorNanos, step));
+            figures.put("matmulGflops", TrainingWorkloads.MATMUL_GFLOP / products[1]);
+            figures.put("matmulFrozenGflops", TrainingWorkloads.MATMUL_GFLOP / products[2]);
+            figures.put("encoderStepSeconds", steps[1]);
+            if (peer != null) {
+                figures.put("pytorchVersion", peer.version());
+                figures.put("pytorchMatmulGflops", TrainingWorkloads.MATMUL_GFLOP / products[0]);
+                figures.put("pytorchEncoderStepSeconds", steps[0]);
+                figures.put("matmulSpeedRatio", products[0] / products[1]);
+                figures.put("encoderStepRatio", steps[1] / steps[0]);
+            }
+        }
+        double[] elapsed = alternate(
+                seconds / 4.0,
+                timed(System::nanoTime, step),
+                timed(System::nanoTime, TrainingWorkloads.encoderStep(design, 2)));
+        figures.put("twoThreadSpeedup", elapsed[0] / elapsed[1]);
+        figures.put("vectorBits", CpuFeatures.vectorBits());
+        return figures;
+    }
+
+    private static @Nullable PyTorchPeer startPeer(Path scratch) {
+        try {
+            return PyTorchPeer.start(PyTorchPeer.interpreter(), scratch);
+        } catch (IOException e) {
+            System.err.println("no comparison with PyTorch: " + e.getMessage()
+                    + "; set AUTONET_PYTHON to a Python with the packages of src/test/python/requirements.txt");
+            return null;
+        }
+    }
+
+    /** The mean time of each workload after a warm-up. A median would hide garbage collection. */
+    static double[] alternate(double seconds, TimedRun... workloads) throws IOException {
+        for (int i = 0; i < WARM_UP_RUNS * workloads.length; i++) {
+            workloads[i % workloads.length].seconds();
+        }
+        double[] totals = new double[workloads.length];
+        int runs = 0;
+        for (; runs < MIN_RUNS || Arrays.stream(totals).sum() < seconds; runs++) {
+            for (int i = 0; i < workloads.length; i++) {
+                totals[i] += workloads[i].seconds();
+            }
+        }
+        int count = runs;
+        return Arrays.stream(totals).map(total -> total / count).toArray();
+    }
+
+    private static TimedRun timed(LongSupplier nanos, Runnable work) {
+        return () -> {
+            long start = nanos.getAsLong();
+            work.run();
+            return (nanos.getAsLong() - start) / 1e9;
+        };
+    }
+
+    /** Of the whole process, with its garbage collector and compiler. */
+    static long processorNanos() {
+        return ProcessHandle.current().info().totalCpuDuration().orElseThrow().toNanos();
+    }
+}
