@@ -9,17 +9,23 @@ import computer.autonet.base.ProcessId;
 import computer.autonet.codec.CodecException;
 import computer.autonet.codec.EarlierReleaseException;
 import computer.autonet.codec.GenesisCodec;
+import computer.autonet.port.file.BoundedInput;
+import computer.autonet.port.file.FileFormat;
+import computer.autonet.port.file.IoFailure;
 import computer.autonet.v1.ExportManifest;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.security.DigestInputStream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -35,6 +41,9 @@ public final class ExportFolder {
 
     /** Longer entries are no entries: a message has at most 256 KiB. */
     private static final int MAX_ENTRY = 16 * 1024 * 1024;
+
+    /** A manifest grows with the network, and its parsed form takes several times its size. */
+    private static final long MAX_TEXT = Runtime.getRuntime().maxMemory() / 12;
 
     private final Path root;
 
@@ -133,7 +142,7 @@ public final class ExportFolder {
         }
 
         private ExportException unreadable(IOException e) {
-            return new ExportException(log(process) + " cannot be read: " + e.getMessage(), e);
+            return new ExportException(IoFailure.of(e, log(process)).toString(), e);
         }
 
         /** The next entries; none at the end, and where the file is damaged. */
@@ -277,19 +286,28 @@ public final class ExportFolder {
 
     /** Whether the blob is there and is what its name says. */
     boolean hasBlob(BlobId id) {
-        return blob(id).isPresent();
+        if (!Files.isRegularFile(blobFile(id))) {
+            return false;
+        }
+        try (var in = new DigestInputStream(Files.newInputStream(blobFile(id)), Hash.sha256())) {
+            in.transferTo(OutputStream.nullOutputStream());
+            return Hash.of(in.getMessageDigest().digest()).equals(id.hash());
+        } catch (IOException e) {
+            throw new ExportException(IoFailure.of(e, blobFile(id)).toString(), e);
+        }
     }
 
     /** The bytes of a blob, if it is there and is what its name says. */
     Optional<Bytes> blob(BlobId id) {
         try {
-            return Files.isRegularFile(blobFile(id))
+            // Hashed as a stream first, so that a wrong file of any size costs no memory.
+            return hasBlob(id)
                     ? Optional.of(Files.readAllBytes(blobFile(id)))
                             .filter(content -> BlobId.of(content).equals(id))
                             .map(Bytes::of)
                     : Optional.empty();
         } catch (IOException e) {
-            throw new ExportException(blobFile(id) + " cannot be read: " + e.getMessage(), e);
+            throw new ExportException(IoFailure.of(e, blobFile(id)).toString(), e);
         }
     }
 
@@ -311,8 +329,19 @@ public final class ExportFolder {
 
     private String readText(String name) {
         try {
+            BoundedInput.requireSize(root.resolve(name), MAX_TEXT, name + " with this AUTONET_HEAP");
             return Files.readString(root.resolve(name), StandardCharsets.UTF_8);
         } catch (IOException e) {
+            if (Files.isRegularFile(root)) {
+                String what = FileFormat.of(root).map(FileFormat::description).orElse("a file");
+                throw new ExportException(
+                        root + " is no export: it is " + what
+                                + "; name an unpacked folder, or give a spore to spore grow",
+                        e);
+            }
+            if (!(e instanceof NoSuchFileException)) {
+                throw new ExportException(IoFailure.of(e, root.resolve(name)).toString(), e);
+            }
             throw new ExportException(
                     root + " is no export: " + name
                             + " cannot be read; name a folder that autonet export or backup wrote",

@@ -40,6 +40,8 @@ class MistakenInputTest extends AtAShell {
         refused("verify-proof ~/big --root " + "0".repeat(64), "16 MiB");
         refused("key list --keystore ~/big --password-file ~/password", "16 MiB");
         refused("key list --keystore ~/keys.p12 --password-file ~/big", "16 MiB");
+        Files.move(temp.resolve("big"), temp.resolve("genesis.json"));
+        assertThat(shell.run("verify", temp.toString()).err()).contains("3072 MiB, and the limit");
     }
 
     @Test
@@ -51,6 +53,8 @@ class MistakenInputTest extends AtAShell {
         refused("key list --keystore ~/pem.p12 --password-file ~/password", "a PEM key");
         refused("charter check ~/keys.p12", "a PKCS#12 keystore");
         refused("problem create ~/wide.json --as alice", "UTF-16");
+        assertThat(shell.run("verify", temp.resolve("keys.p12").toString()).err())
+                .contains("it is a PKCS#12 keystore");
         refused("program spawn ~ --as alice", "is a folder");
         refused("blob put ~/absent --as alice", "no such file", "correct the path");
         refused("blob get " + "0".repeat(64) + " --out ~/absent/file", "there is no folder");

@@ -40,6 +40,7 @@ import org.bouncycastle.cert.jcajce.JcaX509CertificateHolder;
 import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
 import org.bouncycastle.operator.OperatorCreationException;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
+import org.bouncycastle.util.IPAddress;
 import org.bouncycastle.util.io.pem.PemObject;
 import org.bouncycastle.util.io.pem.PemWriter;
 
@@ -71,6 +72,11 @@ public final class TlsAuthority {
     /** The name that all certificates of a network have, besides their own. */
     public static String common(Hash network) {
         return "network-" + network.toHex().substring(0, 16);
+    }
+
+    /** Whether a certificate can list this: an IP address, or a host name in ASCII without port or scheme. */
+    public static boolean isHost(String name) {
+        return ADDRESS.matcher(name).matches() ? IPAddress.isValid(name) : name.matches("[A-Za-z0-9*._-]+");
     }
 
     /** Makes one, and writes it into a folder. */
@@ -112,8 +118,8 @@ public final class TlsAuthority {
     public void issue(Path out, String name, List<String> names, Duration life) throws IOException {
         KeyPair pair = draw();
         List<GeneralName> all = new ArrayList<>();
-        names.forEach(each -> all.add(
-                new GeneralName(ADDRESS.matcher(each).matches() ? GeneralName.iPAddress : GeneralName.dNSName, each)));
+        names.forEach(each ->
+                all.add(new GeneralName(IPAddress.isValid(each) ? GeneralName.iPAddress : GeneralName.dNSName, each)));
         try {
             var builder = builder(new JcaX509CertificateHolder(certificate).getSubject(), subject(name), life, pair)
                     .addExtension(Extension.basicConstraints, true, new BasicConstraints(false))

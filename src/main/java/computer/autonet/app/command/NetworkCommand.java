@@ -232,6 +232,14 @@ public final class NetworkCommand {
                     List<String> hosts)
             throws IOException {
         requireNames(List.of(node));
+        for (String host : hosts) {
+            if (!TlsAuthority.isHost(host)) {
+                throw new UserError(
+                        "HOST_INVALID",
+                        "--host '" + host + "' is no host name or IP address",
+                        "write it in ASCII, without port, scheme or brackets");
+            }
+        }
         EarlierRelease.refuseGenesis(network.resolve("genesis.json"));
         TlsAuthority authority;
         try {

@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
@@ -143,5 +144,23 @@ public final class GatewayAddress {
         try (Session session = new GrpcConnector().connect(this, Duration.ofMinutes(1))) {
             return session.process(kind, text);
         }
+    }
+
+    /** What to do about a failed handshake. The JDK tells its causes apart only by their text. */
+    static String tlsRemedy(String failure) {
+        String text = failure.toLowerCase(Locale.ROOT);
+        if (text.contains("unrecognized ssl message")) {
+            return "that port has no TLS: leave out --ca and AUTONET_CA, or name the right port";
+        }
+        if (text.contains("hostname") || text.contains("subject alternative")) {
+            return "use a host name that its certificate lists, or have one issued with network certify --host";
+        }
+        if (text.contains("validity") || text.contains("expired")) {
+            return "check this machine's clock, or have the certificate renewed with network certify";
+        }
+        if (text.matches("(?s).*received fatal alert: .*(certificate|unknown_ca).*")) {
+            return "show a certificate that the gateway trusts with --client-certificate";
+        }
+        return "name the authority that signed its certificate with --ca";
     }
 }

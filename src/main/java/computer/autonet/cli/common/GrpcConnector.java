@@ -9,6 +9,8 @@ import java.net.Socket;
 import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.logging.Level;
+import java.util.logging.Logger;
 import javax.net.ssl.SSLContext;
 
 /** Opens sessions over gRPC. */
@@ -18,6 +20,9 @@ public final class GrpcConnector implements Connector {
 
     /** So that a command's own patience, which says more, ends first. */
     private static final Duration MARGIN = Duration.ofSeconds(1);
+
+    /** gRPC warns here of optional TLS providers that it does not need. Held, because a collected logger forgets its level. */
+    private static final Logger TLS_PROVIDERS = Logger.getLogger("io.grpc.okhttp.internal.Platform");
 
     @Override
     public Session connect(GatewayAddress place, Duration timeout) {
@@ -32,6 +37,7 @@ public final class GrpcConnector implements Connector {
      * @throws CliException if nobody does
      */
     public static RemoteGateway open(GatewayAddress place, Duration patience) {
+        TLS_PROVIDERS.setLevel(Level.SEVERE);
         Optional<SSLContext> tls = place.tls();
         while (true) {
             HostPort address = place.address();

@@ -111,7 +111,7 @@ public final class Session implements AutoCloseable {
             return CliException.users(
                     "CONNECTION_INSECURE",
                     "no secure connection to " + address + " (" + IoFailure.withoutJavaNames(insecure.get()) + ")",
-                    "name the authority that signed its certificate with --ca");
+                    GatewayAddress.tlsRemedy(insecure.get()));
         }
         if (cause instanceof StatusRuntimeException) {
             return Failures.said(cause)

@@ -48,4 +48,10 @@ class TlsFolderTest {
             new CountDownLatch(1).await(100, TimeUnit.MILLISECONDS);
         }
     }
+
+    @Test
+    void onlyHostNamesAndAddressesCanBeCertified() {
+        assertThat(List.of("node.example", "*.example", "10.0.0.1", "::1")).allMatch(TlsAuthority::isHost);
+        assertThat(List.of("1.2.3", "node:9090", "https://node", "")).noneMatch(TlsAuthority::isHost);
+    }
 }

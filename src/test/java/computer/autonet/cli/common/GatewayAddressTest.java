@@ -11,6 +11,8 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class GatewayAddressTest {
     @TempDir
@@ -35,5 +37,17 @@ class GatewayAddressTest {
         assertThatThrownBy(place::tls)
                 .hasMessageStartingWith("CERTIFICATE_UNREADABLE: --client-certificate " + folder)
                 .hasMessageContaining("name a folder with tls.crt and its tls.key");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "Unsupported or unrecognized SSL message,leave out --ca",
+        "Cannot verify hostname: node,host name",
+        "PKIX path validation failed: validity check failed,renewed",
+        "Received fatal alert: bad_certificate,--client-certificate",
+        "PKIX path building failed,name the authority"
+    })
+    void cli11EachHandshakeFailureHasItsOwnRemedy(String failure, String remedy) {
+        assertThat(GatewayAddress.tlsRemedy(failure)).contains(remedy);
     }
 }
