@@ -59,7 +59,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
-import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Mixin;
 
 /** JOIN-01, JOIN-02, JOIN-03, JOIN-04: when a solver stakes, on a network in memory. */
 @Timeout(120)
@@ -92,6 +92,11 @@ class JoiningTest {
     private Console console;
     private ProjectWork work;
 
+    private static final class Host {
+        @Mixin
+        OutputOptions output = new OutputOptions();
+    }
+
     @BeforeEach
     void start() {
         var funds =
@@ -107,9 +112,9 @@ class JoiningTest {
                         List.of()),
                 local.materializer());
         client = new NetworkClient(new NodeGateway(network, local.materializer()));
-        var output = new OutputOptions();
-        new CommandLine(CommandSpec.create()).addMixin("output", output).setOut(new PrintWriter(printed));
-        console = new Console(output);
+        var host = new Host();
+        new CommandLine(host).setOut(new PrintWriter(printed));
+        console = new Console(host.output);
         var engine = new WorkEngine(
                 client, trainer, new WorkFolder(folder), ForkJoinPool.commonPool(), () -> true, WorkListener.NONE);
         work = new ProjectWork(client, engine, KEYS, List.of(), ForkJoinPool.commonPool(), console);
