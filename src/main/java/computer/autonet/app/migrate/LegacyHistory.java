@@ -38,6 +38,11 @@ final class LegacyHistory {
     /** @throws IllegalArgumentException if a check fails */
     LegacyHistory(LegacySource source) throws IOException {
         genesis = source.genesis();
+        Optional<ExportManifest> declared = source.manifest();
+        if (declared.isPresent()
+                && !declared.get().getNetworkId().equals(genesis.networkId().toHex())) {
+            throw new IllegalArgumentException("genesis.json is not the genesis of the manifest's network");
+        }
         ledger = new LegacyLedger(genesis);
         var chains = new LegacyChains();
         source.forEachEntry(bytes -> {
@@ -51,7 +56,7 @@ final class LegacyHistory {
                 .addAllProcesses(chains.heads())
                 .addAllBlobs(checkedBlobs(source))
                 .build();
-        manifest = source.manifest().map(declared -> matched(declared, found)).orElse(found);
+        manifest = declared.map(listed -> matched(listed, found)).orElse(found);
         chains.undelivered().forEach(this::deliver);
         successor = ledger.successor(this::beneficiary);
     }
@@ -102,9 +107,6 @@ final class LegacyHistory {
 
     /** The declared manifest, which also has the state roots, with every blob that is present. */
     private static ExportManifest matched(ExportManifest declared, ExportManifest found) {
-        if (!declared.getNetworkId().equals(found.getNetworkId())) {
-            throw new IllegalArgumentException("genesis.json is not the genesis of the manifest's network");
-        }
         var logs = new HashSet<>(found.getProcessesList());
         for (ExportManifest.ExportedProcess log : declared.getProcessesList()) {
             if (!logs.remove(log.toBuilder().clearStateRoot().build())) {

@@ -203,22 +203,24 @@ class MigrateCommandTest {
             changed[changed.length / 2] ^= 1;
             for (byte[] damaged : List.of(changed, Arrays.copyOf(original, original.length - 1))) {
                 Files.write(file, damaged);
-                assertDoesNotHold(export);
+                assertDoesNotHold(export, "is damaged");
             }
             Files.delete(file);
-            assertDoesNotHold(export);
+            assertDoesNotHold(export, "is damaged");
             Files.write(file, original);
         }
         Path genesis = export.resolve("genesis.json");
         Files.writeString(genesis, Files.readString(genesis).replace("\"20000\"", "\"90000\""));
-        assertDoesNotHold(export);
+        assertDoesNotHold(export, "genesis.json is not");
     }
 
-    private void assertDoesNotHold(Path export) {
+    private void assertDoesNotHold(Path export, String cause) {
         var command = new MigrateCommand();
         command.old = export;
         command.out = folder.resolve("new");
-        assertThatThrownBy(command::call).hasMessageStartingWith("DOES_NOT_HOLD: ");
+        assertThatThrownBy(command::call)
+                .hasMessageStartingWith("DOES_NOT_HOLD: ")
+                .hasMessageContaining(cause);
         assertThat(folder.toFile().list()).containsExactly("node");
     }
 
