@@ -1,5 +1,7 @@
 package computer.autonet.app.demo;
 
+import computer.autonet.codec.KnownVersions;
+import computer.autonet.protocol.law.Unit;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigValueFactory;
 import computer.autonet.adapter.work.SnapshotFile;
@@ -134,7 +136,7 @@ final class Demo {
             able.toCompletableFuture().join();
         }
         screen.status("starting the node");
-        Genesis genesis = cast.genesis(lesson);
+        Genesis genesis = cast.genesis(lesson, rulesVersion());
         Hash network = genesis.networkId();
         try (Node node = Node.start(config, genesis, trainer, process -> cast.clock(process, network))) {
             // The launcher gives a demo the quick compiler only. By now the node has loaded the library, for
@@ -198,11 +200,18 @@ final class Demo {
             } catch (IOException e) {
                 throw new UserError("DATA_DIR_UNUSABLE", dataDir + " cannot be made", "name another --data-dir", e);
             }
-            Files.writeString(marker, fingerprint + "\n", StandardCharsets.UTF_8);
+            Files.writeString(dataDir.resolve(Parameter.RULES_VERSION.label()), KnownVersions.latest().rulesVersion() + "\n");
+Files.writeString(marker, fingerprint + "\n", StandardCharsets.UTF_8);
         }
     }
 
-    private DemoResult run(Node node, TrainingScenario lesson, DemoParticipants cast, CompletionStage<Void> able)
+    /** A resumed demo keeps its genesis. Releases that had only version 1 of the rules did not record it. */
+private long rulesVersion() throws IOException {
+ Path file = dataDir.resolve(Parameter.RULES_VERSION.label());
+ return Files.exists(file) ? Unit.NUMBER.parse(Files.readString(file)) : 1;
+}
+
+private DemoResult run(Node node, TrainingScenario lesson, DemoParticipants cast, CompletionStage<Void> able)
             throws IOException, InterruptedException {
         screen.line("network %s, gateway %s", node.genesis().networkId().brief(), gateway(node));
         screen.line("watch it at %s", console(node));

@@ -167,8 +167,8 @@ final class DemoParticipants {
      * A network in which everyone has what the part needs, and a week of lock time is a minute. Another data set makes another
      * network, so that what was learnt from one is never taken for the other.
      */
-    Genesis genesis(TrainingScenario lesson) {
-        Law usual = KnownVersions.latest();
+    Genesis genesis(TrainingScenario lesson, long rulesVersion) {
+        Law usual = KnownVersions.latest().with(Parameter.RULES_VERSION, rulesVersion);
         return new Genesis(
                 "demo-" + lesson.data() + "-" + seed,
                 allHonest() ? usual.with(Parameter.BEACON_TIME, PATIENCE.toMillis()) : usual,

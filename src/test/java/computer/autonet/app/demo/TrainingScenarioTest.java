@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 class TrainingScenarioTest {
     private static Hash network(String dataset) {
         return new DemoParticipants(1, 3, 3, List.of())
-                .genesis(TrainingScenario.of(dataset, "mlp", "iid", 3, 1, 1))
+                .genesis(TrainingScenario.of(dataset, "mlp", "iid", 3, 1, 1), 1)
                 .networkId();
     }
 
