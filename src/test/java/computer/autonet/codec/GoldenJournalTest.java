@@ -1,5 +1,6 @@
 package computer.autonet.codec;
 
+import computer.autonet.protocol.project.DeclaredModel;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import computer.autonet.base.Amount;
@@ -62,7 +63,7 @@ class GoldenJournalTest {
     private static final String GOLDEN = "/golden/journal-v1.txt";
 
     /** Optional records that were added after version 1. The samples of version 1 leave them out. */
-    private static final List<Type> EXTENSIONS = List.of(OwnerData.class, DataAssignment.class, RoundReport.class);
+    private static final List<Type> EXTENSIONS = List.of(OwnerData.class, DataAssignment.class, RoundReport.class, DeclaredModel.class);
 
     private Optional<Type> extension = Optional.empty();
     private Asset asset = Asset.ATN;
