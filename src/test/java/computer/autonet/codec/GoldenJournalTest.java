@@ -1,6 +1,5 @@
 package computer.autonet.codec;
 
-import computer.autonet.protocol.project.DeclaredModel;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import computer.autonet.base.Amount;
@@ -34,6 +33,7 @@ import computer.autonet.protocol.process.ProcessState;
 import computer.autonet.protocol.process.Receipts;
 import computer.autonet.protocol.process.Refusal;
 import computer.autonet.protocol.process.TimeMark;
+import computer.autonet.protocol.project.DeclaredModel;
 import computer.autonet.protocol.project.OwnerData;
 import computer.autonet.protocol.task.DataAssignment;
 import computer.autonet.protocol.task.RoundReport;
@@ -63,7 +63,8 @@ class GoldenJournalTest {
     private static final String GOLDEN = "/golden/journal-v1.txt";
 
     /** Optional records that were added after version 1. The samples of version 1 leave them out. */
-    private static final List<Type> EXTENSIONS = List.of(OwnerData.class, DataAssignment.class, RoundReport.class, DeclaredModel.class);
+    private static final List<Type> EXTENSIONS =
+            List.of(OwnerData.class, DataAssignment.class, RoundReport.class, DeclaredModel.class);
 
     private Optional<Type> extension = Optional.empty();
     private Asset asset = Asset.ATN;

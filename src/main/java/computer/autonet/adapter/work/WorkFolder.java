@@ -94,6 +94,11 @@ public final class WorkFolder implements WorkStore {
         }
     }
 
+    @Override
+    public long freeBytes() {
+        return folder.toFile().getUsableSpace();
+    }
+
     private record Aged(Path path, FileTime time) {}
 
     private void removeOldest() throws IOException {

@@ -1,7 +1,5 @@
 package computer.autonet.app.demo;
 
-import computer.autonet.codec.KnownVersions;
-import computer.autonet.protocol.law.Unit;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigValueFactory;
 import computer.autonet.adapter.work.SnapshotFile;
@@ -24,6 +22,7 @@ import computer.autonet.base.Tables;
 import computer.autonet.cli.common.GatewayLogSource;
 import computer.autonet.cli.common.Program;
 import computer.autonet.cli.common.Report;
+import computer.autonet.codec.KnownVersions;
 import computer.autonet.engine.governance.Certifier;
 import computer.autonet.engine.work.WorkEngine;
 import computer.autonet.port.training.Trainer;
@@ -33,6 +32,7 @@ import computer.autonet.protocol.crypto.NativeBulk;
 import computer.autonet.protocol.genesis.Genesis;
 import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.law.Parameter;
+import computer.autonet.protocol.law.Unit;
 import computer.autonet.protocol.project.MemberKey;
 import computer.autonet.protocol.project.PhaseTimes;
 import computer.autonet.protocol.project.ProjectState;
@@ -200,18 +200,20 @@ final class Demo {
             } catch (IOException e) {
                 throw new UserError("DATA_DIR_UNUSABLE", dataDir + " cannot be made", "name another --data-dir", e);
             }
-            Files.writeString(dataDir.resolve(Parameter.RULES_VERSION.label()), KnownVersions.latest().rulesVersion() + "\n");
-Files.writeString(marker, fingerprint + "\n", StandardCharsets.UTF_8);
+            Files.writeString(
+                    dataDir.resolve(Parameter.RULES_VERSION.label()),
+                    KnownVersions.latest().rulesVersion() + "\n");
+            Files.writeString(marker, fingerprint + "\n", StandardCharsets.UTF_8);
         }
     }
 
     /** A resumed demo keeps its genesis. Releases that had only version 1 of the rules did not record it. */
-private long rulesVersion() throws IOException {
- Path file = dataDir.resolve(Parameter.RULES_VERSION.label());
- return Files.exists(file) ? Unit.NUMBER.parse(Files.readString(file)) : 1;
-}
+    private long rulesVersion() throws IOException {
+        Path file = dataDir.resolve(Parameter.RULES_VERSION.label());
+        return Files.exists(file) ? Unit.NUMBER.parse(Files.readString(file)) : 1;
+    }
 
-private DemoResult run(Node node, TrainingScenario lesson, DemoParticipants cast, CompletionStage<Void> able)
+    private DemoResult run(Node node, TrainingScenario lesson, DemoParticipants cast, CompletionStage<Void> able)
             throws IOException, InterruptedException {
         screen.line("network %s, gateway %s", node.genesis().networkId().brief(), gateway(node));
         screen.line("watch it at %s", console(node));

@@ -191,7 +191,7 @@ public final class AutoJoiner implements AutoCloseable {
                 start(id, project, part, member, Tables.at(candidates, member).stake()));
         part.leaving |= nowMillis - part.activeMillis >= IDLE.toMillis();
         if (part.leaving && members.isEmpty()) {
-            part.started.values().forEach(Participant::close);
+            part.started.values().forEach(participant -> participant.abandon(project.terms()));
             part.started.clear();
             part.leaving = false;
             part.leftAtSlot = project.stage() instanceof Stage.Paused ? 0 : seen.nextSlot();

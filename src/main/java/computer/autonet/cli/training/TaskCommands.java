@@ -92,7 +92,7 @@ public final class TaskCommands implements Runnable {
                         deadline.isPresent()
                                 ? Optional.of(Instant.ofEpochMilli(deadline.getAsLong()))
                                 : Optional.empty())
-                .with("data", ProjectReport.data(!terms.isPublic(), terms.weight(), terms.samples()))
+                .with("data", data(terms))
                 .with("truth", ProjectReport.truth(terms.truths().size()))
                 .with(
                         "proposers",
@@ -116,6 +116,13 @@ public final class TaskCommands implements Runnable {
                         .filter(summary -> summary.task().equals(Optional.of(task)))
                         .findFirst()
                 : Optional.empty();
+    }
+
+    private static String data(TaskTerms terms) {
+        return terms.hasOwnerData()
+                ? "supplied by the owner; the committee replays "
+                        + (terms.isSampled() ? Report.count(terms.samples(), "segment") : "all") + " of each training"
+                : ProjectReport.data(!terms.isPublic(), terms.weight(), terms.samples());
     }
 
     private static String average(Optional<RoundSummary> ended) {
@@ -159,6 +166,9 @@ public final class TaskCommands implements Runnable {
 
     /** SCORE-10, TASK-21. */
     private static String accepted(TaskResult result, Identity solver) {
+        if (result.report().filter(report -> report.diverged().contains(solver)).isPresent()) {
+            return "accepted, not averaged: its training diverged";
+        }
         String accepted = result.unaveraged().contains(solver) ? "accepted, not averaged" : "accepted";
         Long copied = result.copied().get(solver);
         return copied == null
@@ -168,6 +178,9 @@ public final class TaskCommands implements Runnable {
 
     private static Report solver(TaskState state, Identity solver) {
         Report row = new Report().with("identity", solver);
+        if (terms(state).hasOwnerData()) {
+            row.with("shard", terms(state).shardOf(solver));
+        }
         if (state instanceof TaskState.Committing committing) {
             return row.with("committed", committing.commitments().containsKey(solver));
         }

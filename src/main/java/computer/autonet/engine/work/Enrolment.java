@@ -300,16 +300,12 @@ final class Enrolment {
             Refusal refusal = OwnerData.notAdmitted(new MemberKey(context.role(), context.me()));
             throw new RefusedException(refusal.code().name(), refusal.detail(), refusal.remedy());
         }
-        // OWNED-13, OWNED-15: a seat may measure the base, each update and two averages; a forward pass costs half a
-        // step.
         return new OwnerDataset(context)
                 .prefetch(project)
-                .thenCompose(examples -> able(
-                        project,
-                        (terms.solvers() + 3L) * examples / terms.recipe().batch() / 2));
+                .thenCompose(size -> able(project, size.forwardMillis(terms, context.role())));
     }
 
-    private CompletionStage<Void> able(ProjectState.Founded project, long validationSteps) {
+    private CompletionStage<Void> able(ProjectState.Founded project, long forwardMillis) {
         Recipe recipe = project.terms().recipe();
         return context.model(project.base(), recipe).thenCompose(base -> {
             int expected = context.trainer().parameterCount(Recipes.model(recipe));
@@ -321,20 +317,25 @@ final class Enrolment {
                     base.isTrainable(),
                     "the project's model " + project.base() + " has parameters so large that a training may overflow");
             refuseUnlessShowable(project.terms(), expected);
-            return fastEnough(project.terms(), validationSteps);
+            return fastEnough(project.terms(), forwardMillis);
         });
     }
 
     /** WORK-25: the law refuses only terms that no machine meets. */
-    private CompletionStage<Void> fastEnough(ProjectTerms terms, long validationSteps) {
+    private CompletionStage<Void> fastEnough(ProjectTerms terms, long forwardMillis) {
         return switch (context.role()) {
             case SOLVER ->
                 fastEnough(
-                        terms.recipe(), terms.recipe().steps(), terms.phases().commitMillis(), "commit");
+                        terms.recipe(),
+                        terms.recipe().steps(),
+                        forwardMillis,
+                        terms.phases().commitMillis(),
+                        "commit");
             case COORDINATOR ->
                 fastEnough(
                         terms.recipe(),
-                        terms.repeatedSteps() + validationSteps,
+                        terms.repeatedSteps(),
+                        forwardMillis,
                         terms.phases().sealMillis(),
                         "seal a vote");
             case PROPOSER, AGGREGATOR -> Duty.NOTHING;
@@ -342,12 +343,13 @@ final class Enrolment {
     }
 
     /** The other half of the time is for fetching, measuring, and whatever else the machine does. */
-    private CompletionStage<Void> fastEnough(Recipe recipe, long steps, long phaseMillis, String act) {
+    private CompletionStage<Void> fastEnough(
+            Recipe recipe, long steps, long forwardMillis, long phaseMillis, String act) {
         if (steps == 0) {
             return Duty.NOTHING;
         }
         return context.trainer().stepTime(Recipes.toTrainer(recipe)).thenAccept(step -> {
-            long millis = step.multipliedBy(steps).toMillis();
+            long millis = step.multipliedBy(steps).toMillis() + forwardMillis;
             refuseUnless(
                     2 * millis <= phaseMillis,
                     "this machine needs " + millis + " ms for the " + steps

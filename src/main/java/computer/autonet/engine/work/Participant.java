@@ -12,6 +12,7 @@ import computer.autonet.engine.work.training.ProjectView;
 import computer.autonet.engine.work.training.WorkEvent;
 import computer.autonet.protocol.aggregator.AggregatorState;
 import computer.autonet.protocol.project.ProjectState;
+import computer.autonet.protocol.project.ProjectTerms;
 import computer.autonet.protocol.project.Stage;
 import computer.autonet.protocol.role.Role;
 import computer.autonet.protocol.task.TaskState;
@@ -101,6 +102,12 @@ public final class Participant implements AutoCloseable {
         aggregator.close();
         pulse.close();
         finish.complete(null);
+    }
+
+    /** Closes, and removes the local copy of the owner's data. For a project that every participant of this engine has left. */
+    public void abandon(ProjectTerms terms) {
+        close();
+        new OwnerDataset(context).discard(terms);
     }
 
     /**

@@ -19,4 +19,9 @@ public interface WorkStore {
 
     /** Frees the space of a key that is no longer needed. A store may ignore this. */
     default void remove(String key) {}
+
+    /** How many more bytes fit. */
+    default long freeBytes() {
+        return Long.MAX_VALUE;
+    }
 }

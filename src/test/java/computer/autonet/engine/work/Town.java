@@ -372,6 +372,7 @@ public final class Town implements AutoCloseable {
     /** A work folder in memory. */
     public static final class Folder implements WorkStore {
         public final Map<String, byte[]> files = new ConcurrentHashMap<>();
+        public volatile long freeBytes = Long.MAX_VALUE;
 
         @Override
         public Optional<byte[]> load(String key) {
@@ -386,6 +387,11 @@ public final class Town implements AutoCloseable {
         @Override
         public void remove(String key) {
             files.remove(key);
+        }
+
+        @Override
+        public long freeBytes() {
+            return freeBytes;
         }
     }
 }

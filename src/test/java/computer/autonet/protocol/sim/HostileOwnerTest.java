@@ -11,6 +11,7 @@ import computer.autonet.engine.work.training.WorkEvent;
 import computer.autonet.port.training.Examples;
 import computer.autonet.port.training.GreyImages;
 import computer.autonet.protocol.project.MemberKey;
+import computer.autonet.protocol.project.PhaseTimes;
 import computer.autonet.protocol.project.ProjectCommand;
 import computer.autonet.protocol.project.Stage;
 import computer.autonet.protocol.role.Role;
@@ -32,7 +33,7 @@ class HostileOwnerTest {
         assertThat(workshop.state().roster().keySet())
                 .extracting(MemberKey::role)
                 .isSubsetOf(Role.AGGREGATOR);
-        assertThat(workshop.troubles()).anyMatch(trouble -> trouble.startsWith("NO_DATA") && trouble.contains(reason));
+        assertThat(workshop.troubles()).anyMatch(trouble -> trouble.contains(reason));
     }
 
     @Test
@@ -100,5 +101,24 @@ class HostileOwnerTest {
                 .hasSize(ATTEMPTS)
                 .containsOnly(workshop.state().terms().initialModel());
         assertThat(SOLVERS).map(workshop::profit).containsOnly(14.0);
+    }
+
+    @Test
+    void owned13NobodyStakesWithoutRoomForTheData() {
+        workshop.machines.forEach(machine -> machine.folder.freeBytes = 1 << 20);
+        workshop.start();
+        assertNobodyWorks("less than 1 GiB free");
+        assertThat(workshop.machines).allMatch(machine -> machine.folder.files.isEmpty());
+
+        workshop.machines.forEach(machine -> machine.folder.freeBytes = Long.MAX_VALUE);
+        assertThat(workshop.finish().state().models()).hasSize(1);
+    }
+
+    @Test
+    void owned13NobodyStakesIfAShardIsTooLargeForTheDeadlines() {
+        workshop.phases = PhaseTimes.each(500);
+        workshop.shards.add(Town.stripes(4, 60_000));
+        workshop.start();
+        assertNobodyWorks("more than half of the 500 ms");
     }
 }

@@ -77,6 +77,7 @@ final class OwnerDataWorkshop {
     final Map<Integer, Duties> duties = new HashMap<>();
     final List<Examples> shards =
             new ArrayList<>(List.of(Town.stripes(1, 60), Town.stripes(2, 60), Town.stripes(3, 60)));
+    PhaseTimes phases = PhaseTimes.each(PHASE_MILLIS);
     int rounds = 1;
     int samples;
     boolean reproducible;
@@ -149,7 +150,7 @@ final class OwnerDataWorkshop {
                 SOLVERS.size(),
                 COORDINATORS.size(),
                 ATTEMPTS,
-                PhaseTimes.each(PHASE_MILLIS),
+                phases,
                 samples,
                 data.withSchedule(reproducible, false));
         var create = new AccountCommand.Create(

@@ -2,14 +2,19 @@ package computer.autonet.engine.work.training;
 
 import computer.autonet.base.BlobId;
 import computer.autonet.client.NetworkClient;
+import computer.autonet.client.RefusedException;
 import computer.autonet.port.training.BlobSource;
 import computer.autonet.port.training.WorkStore;
+import computer.autonet.protocol.process.Code;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /** Copies of an owner's blobs in a participant's work store, where the owner cannot withdraw them (OWNED-13). */
 public record LocalBlobs(WorkStore store) {
+    /** Disk space that copies leave for the journal, updates and votes. */
+    private static final long RESERVE_BYTES = 1L << 30;
+
     /** The copy, if there is one. A damaged copy is removed. */
     Optional<byte[]> load(BlobId id) {
         Optional<byte[]> copy = store.load(key(id));
@@ -20,8 +25,20 @@ public record LocalBlobs(WorkStore store) {
         return copy;
     }
 
+    /** Does nothing if the disk is nearly full: a participant that has staked must go on working. */
     void save(BlobId id, byte[] content) {
-        store.save(key(id), content);
+        if (store.freeBytes() >= RESERVE_BYTES) {
+            store.save(key(id), content);
+        }
+    }
+
+    void requireRoom() {
+        if (store.freeBytes() < RESERVE_BYTES) {
+            throw new RefusedException(
+                    Code.FULL.name(),
+                    "the project's data would leave less than 1 GiB free on the work folder's disk",
+                    "free some space, or use another disk");
+        }
     }
 
     void remove(BlobId id) {

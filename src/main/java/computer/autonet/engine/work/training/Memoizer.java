@@ -59,7 +59,7 @@ final class Memoizer<K, V> {
         }
     }
 
-    private void forget(K key) {
+    void forget(K key) {
         synchronized (results) {
             results.remove(key);
         }

@@ -19,6 +19,7 @@ import computer.autonet.protocol.project.Recipe;
 import computer.autonet.protocol.role.Role;
 import computer.autonet.protocol.task.TaskState;
 import computer.autonet.protocol.task.TaskTerms;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -41,27 +42,34 @@ public final class OwnerDataset {
     /**
      * Fetches, checks and keeps everything that the participant's role will need.
      *
-     * @return the number of validation examples; 0 for an aggregator, which reads no data
+     * @return {@link DatasetSize#NONE} for an aggregator, which reads no data
      */
-    public CompletionStage<Integer> prefetch(ProjectState.Founded project) {
+    public CompletionStage<DatasetSize> prefetch(ProjectState.Founded project) {
         Recipe recipe = project.terms().recipe();
         OwnerData data = project.terms().ownerData().orElseThrow();
         return parameters(project.base(), recipe)
                 .thenCompose(base -> context.role() == Role.AGGREGATOR
-                        ? CompletableFuture.completedFuture(0)
+                        ? CompletableFuture.completedFuture(DatasetSize.NONE)
                         : codec(data.keys())
                                 .thenCompose(codec -> context.outcomes()
                                         .checkedDatasets
                                         .get(context.project(), () -> fetchAll(data, recipe))));
     }
 
-    private CompletionStage<Integer> fetchAll(OwnerData data, Recipe recipe) {
+    private CompletionStage<DatasetSize> fetchAll(OwnerData data, Recipe recipe) {
         // Opening the model comes first: it refuses frozen weights that are too large for this machine.
         return open(recipe)
                 .thenCompose(opened -> keepFrozenWeights(recipe))
-                .thenCompose(kept ->
-                        Sequentially.each(data.shards(), id -> Duty.done(examples(id, data.keys(), recipe))))
-                .thenCompose(checked -> examples(data.validation(), data.keys(), recipe))
+                .thenCompose(kept -> Sequentially.each(data.shards(), id -> keep(id, data, recipe)))
+                .thenCompose(counts -> keep(data.validation(), data, recipe)
+                        .thenApply(validation -> new DatasetSize(Collections.max(counts), validation)));
+    }
+
+    /** Checks one shard and returns its number of examples. A decoded shard in memory is no substitute for the copy on disk. */
+    private CompletionStage<Integer> keep(BlobId id, OwnerData data, Recipe recipe) {
+        copies.requireRoom();
+        return codec(data.keys())
+                .thenCompose(codec -> decode(id, codec, Recipes.model(recipe)))
                 .thenApply(Examples::count);
     }
 
@@ -72,9 +80,10 @@ public final class OwnerDataset {
         return Duty.done(Sequentially.each(frozen, weights -> Duty.done(blob(weights.id(), weights.size()))));
     }
 
-    /** Removes the copies of a finished project's data and frozen weights. */
+    /** Removes the copies of the project's data and frozen weights. */
     public void discard(ProjectTerms terms) {
         terms.ownerData().ifPresent(data -> {
+            context.outcomes().checkedDatasets.forget(context.project());
             data.blobs().forEach(copies::remove);
             terms.recipe().manifest().ifPresent(model -> model.blobs().forEach(copies::remove));
         });
@@ -130,11 +139,12 @@ public final class OwnerDataset {
         return codec(keys)
                 .thenCompose(codec -> context.outcomes()
                         .shards
-                        .get(
-                                new SharedResults.Shard(id, codec, model),
-                                () -> blob(id, ShardCodec.maxBytes(model))
-                                        .thenApply(bytes ->
-                                                codec.decode(bytes, model).orElseThrow(() -> malformed(id)))));
+                        .get(new SharedResults.Shard(id, codec, model), () -> decode(id, codec, model)));
+    }
+
+    private CompletionStage<Examples> decode(BlobId id, ShardCodec codec, ModelDefinition model) {
+        return blob(id, ShardCodec.maxBytes(model))
+                .thenApply(bytes -> codec.decode(bytes, model).orElseThrow(() -> malformed(id)));
     }
 
     private CompletionStage<ShardCodec> codec(Optional<BlobId> keys) {

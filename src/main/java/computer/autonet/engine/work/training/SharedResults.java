@@ -52,8 +52,8 @@ public final class SharedResults {
 
     final Memoizer<Shard, Examples> shards = new Memoizer<>(EncodedExamples.MAX_BYTES, Examples::memory);
 
-    /** The number of validation examples of each project whose data passed all checks. */
-    final Memoizer<ProcessId, Integer> checkedDatasets = new Memoizer<>(MOST_APPRAISALS, count -> 1);
+    /** The size of each data set that passed all checks. */
+    final Memoizer<ProcessId, DatasetSize> checkedDatasets = new Memoizer<>(MOST_APPRAISALS, size -> 1);
 
     /** One round's average is the next round's base, so it is measured once. */
     final Memoizer<Validated, Trainer.Measured> validations =
