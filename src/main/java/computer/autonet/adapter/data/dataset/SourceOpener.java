@@ -47,7 +47,16 @@ final class SourceOpener {
             images.source.forEach(image -> counter.increment());
             return images.summary();
         }
-        return new SchemaInference(openTable(data), options, progress).summary();
+        var inference = new SchemaInference(openTable(data), options, progress);
+        try {
+            if (options.text().isEmpty()) {
+                inference.features();
+            }
+        } catch (DataException e) {
+            // The summary explains this error, so it is still shown.
+            progress.accept("note: train will refuse this table: " + e.problem());
+        }
+        return inference.summary();
     }
 
     DataAnalysis infer(Path path, Supplier<Path> pretrained) {

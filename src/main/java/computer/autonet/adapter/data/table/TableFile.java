@@ -110,7 +110,14 @@ public abstract sealed class TableFile permits CsvTable, JsonTable {
                 .orElseThrow(() -> new DataException(
                         Reason.COLUMN_UNKNOWN,
                         name + " has no column " + Cells.quote(column),
-                        "its header has " + Cells.list(columns())));
+                        "its header has " + Cells.list(columns())
+                                + (headerHasNumbers()
+                                        ? " (if that is data, add a line of column names above it)"
+                                        : "")));
+    }
+
+    private boolean headerHasNumbers() {
+        return columns().stream().map(DecimalMark.POINT::parse).anyMatch(Float::isFinite);
     }
 
     /** The position of a cell, for messages. */

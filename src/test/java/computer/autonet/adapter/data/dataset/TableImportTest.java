@@ -192,6 +192,7 @@ class TableImportTest {
             refusal("x,y\n" + rows(30, i -> amount.replace("#", i + ".5") + "," + i % 2))
                     .contains("line 2, column 1", "without a unit");
         }
+        refusal(table.substring(4)).contains("add a line of column names");
         refusal(table + "1e99,cat\n").contains("line 22", "'1e99'");
         refusal(table + "\"1,5\",cat\n").contains("line 22", "decimal point");
         refusal(table + "1,Cat\n").contains("line 22, column 2", "another spelling of 'cat'");
@@ -216,6 +217,20 @@ class TableImportTest {
         assertThat(infer("x\ty\n1\t\"a\" b\n2\tc\n", options).labels()).containsExactly("\"a\" b", "c");
         String longRows = rows(4, i -> i + "\t\"c" + i % 2 + "\"\t\"" + "z".repeat(400_000) + '"');
         assertThat(infer("x\ty\tnote\n" + longRows, options).labels()).containsExactly("c0", "c1");
+    }
+
+    @Test
+    void inspectionExplainsWhyATableCannotBeTrainedOn() throws IOException {
+        List<String> notes = new ArrayList<>();
+        try (var importer = new DataImporter(ReadOptions.labelled("y"), notes::add)) {
+            DataSummary summary = importer.inspect(file("Title\nx;y\n1;a\n1;b\n2;\n"));
+            assertThat(summary.lines())
+                    .containsExactly(
+                            "2 rows (semicolon-separated, header in line 2); 1 more without a label left out",
+                            "  y  label        2 classes: 'a', 'b'",
+                            "  x  ignored      the same value in every row");
+        }
+        assertThat(notes).anyMatch(note -> note.contains("train will refuse"));
     }
 
     @Test
