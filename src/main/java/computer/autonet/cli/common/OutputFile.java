@@ -47,7 +47,7 @@ public final class OutputFile {
         boolean stream = isStdout(named) || (Files.exists(named) && !Files.isRegularFile(named));
         Path target = stream ? named : behindLinks(named);
         boolean renames = !stream && (Files.isWritable(target.resolveSibling("")) || !Files.isWritable(target));
-        try (var scratch = renames ? ScratchFolder.in(target.resolveSibling(""), STAGING) : ScratchFolder.temporary()) {
+        try (var scratch = renames ? PrivateFolder.in(target.resolveSibling(""), STAGING) : PrivateFolder.temporary()) {
             Path draft = scratch.path().resolve(target.getFileName());
             T result = work.to(draft);
             if (renames) {

@@ -15,9 +15,9 @@ import computer.autonet.cli.common.KeystoreOptions;
 import computer.autonet.cli.common.OutputFile;
 import computer.autonet.cli.common.OutputOptions;
 import computer.autonet.cli.common.Parse;
+import computer.autonet.cli.common.PrivateFolder;
 import computer.autonet.cli.common.Program;
 import computer.autonet.cli.common.Report;
-import computer.autonet.cli.common.ScratchFolder;
 import computer.autonet.cli.common.Session;
 import computer.autonet.cli.common.SignerOptions;
 import computer.autonet.codec.Ids;
@@ -184,7 +184,7 @@ public final class BlobCommands implements Runnable {
                 return 0;
             }
             List<Bytes> keys = keys(gateway, signer, readers);
-            try (var scratch = ScratchFolder.temporary()) {
+            try (var scratch = PrivateFolder.temporary()) {
                 Path sealed = scratch.path().resolve("encrypted");
                 EncryptedFiles.seal(file, sealed, keys, equipment.compression());
                 output.print(put(output, gateway, signer, sealed, spread, time)

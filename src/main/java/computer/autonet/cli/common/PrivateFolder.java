@@ -8,23 +8,23 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /** A folder that only this user can enter, deleted when it is closed or the program is interrupted. */
-public final class ScratchFolder implements AutoCloseable {
+public final class PrivateFolder implements AutoCloseable {
     private final Path path;
     private final Thread onExit = new Thread(this::deleteOnExit, "autonet-cleanup");
 
-    private ScratchFolder(Path path) {
+    private PrivateFolder(Path path) {
         this.path = path;
         Runtime.getRuntime().addShutdownHook(onExit);
     }
 
     /** Creates one in the system's temporary folder. */
-    public static ScratchFolder temporary() throws IOException {
-        return new ScratchFolder(Files.createTempDirectory("autonet-"));
+    public static PrivateFolder temporary() throws IOException {
+        return new PrivateFolder(Files.createTempDirectory("autonet-"));
     }
 
     /** Creates one in {@code parent}, so that its files can be renamed into place. */
-    public static ScratchFolder in(Path parent, String prefix) throws IOException {
-        return new ScratchFolder(Files.createTempDirectory(parent, prefix));
+    public static PrivateFolder in(Path parent, String prefix) throws IOException {
+        return new PrivateFolder(Files.createTempDirectory(parent, prefix));
     }
 
     public Path path() {
