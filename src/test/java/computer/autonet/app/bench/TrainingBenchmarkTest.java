@@ -1,0 +1,47 @@
+package computer.autonet.app.bench;
+
+import java.nio.file.Files;
+import java.io.IOException;
+import java.util.Map;
+import java.nio.file.Path;
+import computer.autonet.testkit.PythonPeer;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import static org.assertj.core.api.Assertions.assertThat;
+import computer.autonet.adapter.training.Pins;
+
+class TrainingBenchmarkTest {
+    @TempDir
+    Path folder;
+
+    @Test
+    void workloadsAlternateAndTheWarmUpDoesNotCount() throws IOException {
+        var order = new StringBuilder();
+        double[] means = TrainingBenchmark.alternate(30, () -> order.append('a').length() < 10 ? 100 : 1, () -> order.append('b').length() < 10 ? 100 : 2);
+        assertThat(means).containsExactly(1, 2);
+        assertThat(order).matches("(ab)+");
+    }
+
+    @Test
+    void thePeerRunsWithoutTheSettingsThatSlowPyTorch() throws IOException {
+        Path python = Files.writeString(folder.resolve("python"), "#!/bin/sh\necho $(env | cut -d= -f1)\nread -r name\necho 0.25\n");
+        assertThat(python.toFile().setExecutable(true)).isTrue();
+        try (PyTorchPeer peer = PyTorchPeer.start(python.toString(), folder)) {
+            assertThat(peer.version().split(" ", -1)).contains("PATH").doesNotContainAnyElementsOf(Pins.required().keySet());
+            assertThat(peer.seconds("matmul")).isEqualTo(0.25);
+        }
+    }
+
+    @Test
+    @Tag("models")
+    @Timeout(1_800)
+    void allFourRatiosAreMeasuredAndReplayIsPaidForByEveryCoordinator() throws IOException {
+        PythonPeer.interpreter();
+        Map<String, Object> figures = new TrainingBenchmark().measure(folder, 1);
+        System.out.println(figures);
+        assertThat(figures).containsKeys("matmulSpeedRatio", "encoderStepRatio", "twoThreadSpeedup");
+        assertThat((double) figures.get("networkCostRatio")).isGreaterThan(1 + 3 * 2 / 24.0);
+    }
+}
