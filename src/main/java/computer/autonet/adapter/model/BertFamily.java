@@ -37,11 +37,11 @@ public final class BertFamily extends CpuFamily {
                         Reason.RECIPE_INVALID,
                         "text needs a pretrained encoder",
                         "name one with --model, such as sentence-transformers/all-MiniLM-L6-v2")));
-        return design(request, pretrained.shape(), 0.3, pretrained::read);
+        return design(request, pretrained.shape(), penalty(request, 0.1, 0.01), pretrained::read);
     }
 
     private Design design(
-            Request request, EncoderShape shape, double priorPrecision, BiFunction<String, int[], float[]> weights) {
+            Request request, EncoderShape shape, double penalty, BiFunction<String, int[], float[]> weights) {
         if (request.loraRank() < 0 || request.loraRank() > MAX_LORA_RANK) {
             throw new TrainingException(
                     Reason.RECIPE_INVALID,
@@ -58,7 +58,7 @@ public final class BertFamily extends CpuFamily {
                                 .mapToLong(i -> sample.tokens(i).length)
                                 .sum()
                         / sample.count());
-        return assemble(request, settings, priorPrecision, FrozenWeights.encode(shape.tensors(), weights));
+        return assemble(request, settings, penalty, FrozenWeights.encode(shape.tensors(), weights));
     }
 
     /** A model with seeded random frozen weights: it costs as much as a pretrained one and needs no download. */
@@ -76,7 +76,7 @@ public final class BertFamily extends CpuFamily {
     public Hyperparameters defaults(ModelManifest manifest, long exampleCount, int solvers) {
         return "0".equals(manifest.settings().get(LORA_RANK))
                 ? schedule(5, 3 * exampleCount / solvers, 32, 50, 2_000, 20_000)
-                : schedule(3, 2 * exampleCount / (3L * solvers), 16, 12, 500, 5_000);
+                : schedule(3, exampleCount / solvers, 16, 12, 500, 5_000);
     }
 
     @Override
@@ -126,6 +126,6 @@ public final class BertFamily extends CpuFamily {
         return new KnownAnswer(
                 withRandomWeights(new EncoderShape(2, 10, 2, 27, 30, 7, 1e-12f), examples, 2),
                 examples,
-                "c5471be7778d95757e5e1e8abba10ff450e96a58fcbf0e1429d6de0f44678ecc");
+                "870a485d4d0715fd321cff918ac81d9dc5906976b353afb1f42fe8db59115ac9");
     }
 }

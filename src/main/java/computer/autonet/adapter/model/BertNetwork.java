@@ -37,9 +37,7 @@ final class BertNetwork implements NeuralNetwork {
         layout.addLayer("head", 0, outputs, encoder.shape().width());
     }
 
-    BertEncoder encoder() {
-        return encoder;
-    }
+    
 
     @Override
     public ParameterLayout layout() {

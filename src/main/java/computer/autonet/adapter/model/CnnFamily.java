@@ -20,7 +20,7 @@ public final class CnnFamily extends CpuFamily {
     @Override
     public Design design(Request request) {
         requireFromScratch(request);
-        return assemble(request, Map.of("filters", 24, "hidden", 96), 5, Map.of());
+        return assemble(request, Map.of("filters", 24, "hidden", 96), penalty(request, 5, 0.01), Map.of());
     }
 
     @Override
@@ -43,6 +43,6 @@ public final class CnnFamily extends CpuFamily {
         EncodedExamples examples = RandomExamples.of(schema, 2, 1);
         Design design =
                 assemble(RandomExamples.request(examples, 0), Map.of("filters", 3, "hidden", 10), 0.01, Map.of());
-        return new KnownAnswer(design, examples, "125e5bb2306911b445b3c1f2ffd6a9e3b48e92e2f23a91e0975a2e1fe19b069f");
+        return new KnownAnswer(design, examples, "93f59edd6e3f6cfdab6aa7c3b820f065ba4fb1f710379bf5664d301ea80a1361");
     }
 }

@@ -63,18 +63,19 @@ abstract class CpuFamily implements ModelFamily {
         }
     }
 
-    /**
-     * Completes a design.
-     *
-     * @param priorPrecision the L2 penalty on the total loss, so that it weighs less the more examples there are
-     */
+    /** The L2 penalty for a Gaussian prior on the weights: it weighs less the more examples there are. */
+static double penalty(Request request, double priorPrecision, double max) {
+return Math.min(max, priorPrecision / request.exampleCount());
+}
+
+/** Completes a design. */
     final Design assemble(
-            Request request, Map<String, ?> architecture, double priorPrecision, Map<String, byte[]> frozen) {
+            Request request, Map<String, ?> architecture, double penalty, Map<String, byte[]> frozen) {
         Map<String, String> settings = new TreeMap<>();
         architecture.forEach((name, value) -> settings.put(name, String.valueOf(value)));
         ExampleSchema schema = request.sample().schema();
         NeuralNetwork network = network(schema, new ModelSettings(settings), new FrozenWeights());
-        settings.put(PENALTY, Float.toHexString((float) Math.min(0.05, priorPrecision / request.exampleCount())));
+        settings.put(PENALTY, Float.toHexString((float) penalty));
         Map<String, BlobRef> blobs = new TreeMap<>();
         frozen.forEach((name, content) -> blobs.put(name, BlobRef.of(content)));
         return new Design(

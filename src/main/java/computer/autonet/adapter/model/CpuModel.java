@@ -43,7 +43,7 @@ record CpuModel(NeuralNetwork network, Objective objective, float penalty, int t
         float[] losses = new float[plan.nextPoint(from.step()) - from.step()];
         TrainingPoint point = from.copy();
         for (int i = 0; i < losses.length; i++) {
-            float[] gradient = penaltyGradient(point.parameters());
+            float[] gradient = new float[point.parameters().length];
             double loss = 0;
             for (int[] part : network.microBatches(examples, sampler.batch(point.step(), plan.batch()))) {
                 loss += addGradient(
@@ -51,20 +51,20 @@ record CpuModel(NeuralNetwork network, Objective objective, float penalty, int t
             }
             // Processors differ in the bits of a NaN that they compute.
             losses[i] = Double.isNaN(loss) ? Float.NaN : (float) (loss / plan.batch());
-            point = ClippedAdam.step(plan, point, gradient);
+            addPenalty(point.parameters(), penalty * objective.penaltyFactor(losses[i]), gradient);
+point = ClippedAdam.step(plan, point, gradient);
         }
         return new TrainedSegment(point, losses);
     }
 
-    private float[] penaltyGradient(float[] parameters) {
-        float[] gradient = new float[parameters.length];
+    private void addPenalty(float[] parameters, float coefficient, float[] gradient) {
         for (Slot slot : network.layout().slots()) {
             int end = slot.offset() + (slot.penalized() ? slot.size() : 0);
             for (int i = slot.offset(); i < end; i++) {
-                gradient[i] = penalty * parameters[i];
+                gradient[i] += coefficient * parameters[i];
             }
         }
-        return gradient;
+        
     }
 
     /** Adds {@code share} times the gradient of these examples' total loss to {@code sum}, and returns that loss. */

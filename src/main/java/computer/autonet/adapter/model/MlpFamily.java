@@ -21,12 +21,14 @@ public final class MlpFamily extends CpuFamily {
     @Override
     public Design design(Request request) {
         requireFromScratch(request);
-        return assemble(request, Map.of("layers", 2, "width", 48), 10, Map.of());
+        // A regression's penalty is later multiplied by its loss.
+double penalty = request.sample().schema().target() instanceof ExampleSchema.Regression ? penalty(request, 120, 0.5) : penalty(request, 6, 0.05);
+return assemble(request, Map.of("layers", 2, "width", 48), penalty, Map.of());
     }
 
     @Override
     public Hyperparameters defaults(ModelManifest manifest, long exampleCount, int solvers) {
-        return schedule(6, 2 * exampleCount / solvers, 64, 150, 10_000, 10_000);
+        return schedule(6, 2 * exampleCount / solvers, 64, 150, 10_000, 7_000);
     }
 
     @Override
@@ -44,6 +46,6 @@ public final class MlpFamily extends CpuFamily {
                 new ExampleSchema(new ExampleSchema.Features(5, List.of(3, 4)), new ExampleSchema.Regression(10, 2));
         EncodedExamples examples = RandomExamples.of(schema, 7, 1);
         Design design = assemble(RandomExamples.request(examples, 0), Map.of("layers", 2, "width", 26), 0.1, Map.of());
-        return new KnownAnswer(design, examples, "7bbc98bfac7dd2303067f4e920661299f5901800d881d09f5137400d0913bff9");
+        return new KnownAnswer(design, examples, "819935532786c327a0d3aaf0275c4ff37af0efd3d4054d0011f2ba06650e99c7");
     }
 }

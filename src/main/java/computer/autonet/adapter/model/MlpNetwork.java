@@ -73,7 +73,7 @@ final class MlpNetwork implements NeuralNetwork {
     }
 
     /** The numeric features, then each categorical column one-hot. */
-    private Matrix encode(EncodedExamples examples, int[] indices) {
+    Matrix encode(EncodedExamples examples, int[] indices) {
         Matrix rows = Matrix.zeros(indices.length, inputs);
         int position = 0;
         for (int index : indices) {

@@ -21,6 +21,9 @@ sealed interface Objective {
     /** The loss of each example. */
     <T> T losses(Ops<T> ops, T outputs, EncodedExamples examples, int[] indices);
 
+    /** Scales the L2 penalty of a step whose batch has this mean loss. */
+    float penaltyFactor(float loss);
+
     /** The cap on a measured loss, which keeps means finite whatever the parameters are. */
     double maxLoss();
 
@@ -50,7 +53,10 @@ sealed interface Objective {
         }
 
         @Override
-        public double maxLoss() {
+        public float penaltyFactor(float loss) { return 1; }
+
+@Override
+public double maxLoss() {
             return 64;
         }
 
@@ -98,7 +104,11 @@ sealed interface Objective {
             return ops.squaredError(outputs, targets);
         }
 
-        /** An error of 1,000 standard deviations, so that real outliers count in full towards the RMSE. */
+        /** The loss estimates the variance of the noise, to which the best ridge penalty is proportional. */
+@Override
+public float penaltyFactor(float loss) { return Math.min(loss, 1); }
+
+/** An error of 1,000 standard deviations, so that real outliers count in full towards the RMSE. */
         @Override
         public double maxLoss() {
             return 1e6;

@@ -13,12 +13,12 @@ import java.util.stream.Stream;
 final class PortabilityProbe {
     /** These define class cpu-2. Code that changes one needs a new family name. */
     static final String HASHES = """
-            TABLE a184c4e89c74daee441aa1c3a4de1f3c
-            REGRESSION 12d1a035891a497f965ddf55efe99ee6
-            IMAGE 8e7d540be8b271c2e2f7d6f8ef6bc655
-            TINY_IMAGE 4cfab6efeef5891aeec6173dd68c0138
-            FROZEN_TEXT 2987a261a3643dad3c0854e28a811080
-            LORA_TEXT 1d635aea3dc28ed7582b800fb5024a7f
+            TABLE 9d1e22b1b67549537e79160507f4a411
+            REGRESSION 85ac652b95065117d0085758ccf8225d
+            IMAGE f5a6e502b81bb7190c1eedd7adce2eb1
+            TINY_IMAGE 36053df17bfb66bb157dfe84e6c3f754
+            FROZEN_TEXT 3bebdbae3dda4b7aaafd92456a5c2b19
+            LORA_TEXT 98dee5dd7ff5bbfdced0e9d742df86bc
             """;
 
     private PortabilityProbe() {}
