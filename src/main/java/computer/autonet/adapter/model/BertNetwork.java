@@ -37,8 +37,6 @@ final class BertNetwork implements NeuralNetwork {
         layout.addLayer("head", 0, outputs, encoder.shape().width());
     }
 
-    
-
     @Override
     public ParameterLayout layout() {
         return layout;

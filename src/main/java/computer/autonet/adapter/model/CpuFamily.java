@@ -64,13 +64,12 @@ abstract class CpuFamily implements ModelFamily {
     }
 
     /** The L2 penalty for a Gaussian prior on the weights: it weighs less the more examples there are. */
-static double penalty(Request request, double priorPrecision, double max) {
-return Math.min(max, priorPrecision / request.exampleCount());
-}
+    static double penalty(Request request, double priorPrecision, double max) {
+        return Math.min(max, priorPrecision / request.exampleCount());
+    }
 
-/** Completes a design. */
-    final Design assemble(
-            Request request, Map<String, ?> architecture, double penalty, Map<String, byte[]> frozen) {
+    /** Completes a design. */
+    final Design assemble(Request request, Map<String, ?> architecture, double penalty, Map<String, byte[]> frozen) {
         Map<String, String> settings = new TreeMap<>();
         architecture.forEach((name, value) -> settings.put(name, String.valueOf(value)));
         ExampleSchema schema = request.sample().schema();

@@ -52,7 +52,7 @@ record CpuModel(NeuralNetwork network, Objective objective, float penalty, int t
             // Processors differ in the bits of a NaN that they compute.
             losses[i] = Double.isNaN(loss) ? Float.NaN : (float) (loss / plan.batch());
             addPenalty(point.parameters(), penalty * objective.penaltyFactor(losses[i]), gradient);
-point = ClippedAdam.step(plan, point, gradient);
+            point = ClippedAdam.step(plan, point, gradient);
         }
         return new TrainedSegment(point, losses);
     }
@@ -64,7 +64,6 @@ point = ClippedAdam.step(plan, point, gradient);
                 gradient[i] += coefficient * parameters[i];
             }
         }
-        
     }
 
     /** Adds {@code share} times the gradient of these examples' total loss to {@code sum}, and returns that loss. */

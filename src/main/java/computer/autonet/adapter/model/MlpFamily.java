@@ -22,8 +22,10 @@ public final class MlpFamily extends CpuFamily {
     public Design design(Request request) {
         requireFromScratch(request);
         // A regression's penalty is later multiplied by its loss.
-double penalty = request.sample().schema().target() instanceof ExampleSchema.Regression ? penalty(request, 120, 0.5) : penalty(request, 6, 0.05);
-return assemble(request, Map.of("layers", 2, "width", 48), penalty, Map.of());
+        double penalty = request.sample().schema().target() instanceof ExampleSchema.Regression
+                ? penalty(request, 120, 0.5)
+                : penalty(request, 6, 0.05);
+        return assemble(request, Map.of("layers", 2, "width", 48), penalty, Map.of());
     }
 
     @Override

@@ -53,10 +53,12 @@ sealed interface Objective {
         }
 
         @Override
-        public float penaltyFactor(float loss) { return 1; }
+        public float penaltyFactor(float loss) {
+            return 1;
+        }
 
-@Override
-public double maxLoss() {
+        @Override
+        public double maxLoss() {
             return 64;
         }
 
@@ -105,10 +107,12 @@ public double maxLoss() {
         }
 
         /** The loss estimates the variance of the noise, to which the best ridge penalty is proportional. */
-@Override
-public float penaltyFactor(float loss) { return Math.min(loss, 1); }
+        @Override
+        public float penaltyFactor(float loss) {
+            return Math.min(loss, 1);
+        }
 
-/** An error of 1,000 standard deviations, so that real outliers count in full towards the RMSE. */
+        /** An error of 1,000 standard deviations, so that real outliers count in full towards the RMSE. */
         @Override
         public double maxLoss() {
             return 1e6;

@@ -1,27 +1,27 @@
 package computer.autonet.app.bench;
 
-import java.time.Duration;
-import computer.autonet.port.training.ModelDefinition;
-import computer.autonet.port.training.ModelSpec;
-import computer.autonet.port.training.TrainedSegment;
-import computer.autonet.port.training.BlobSource;
-import computer.autonet.port.training.EncodedExamples;
-import computer.autonet.port.training.Examples;
-import java.util.stream.IntStream;
-import java.util.List;
-import java.lang.management.ManagementFactory;
-import java.util.Map;
-import computer.autonet.port.training.ModelFamily;
-import java.nio.file.Path;
-import computer.autonet.port.training.SavedModel;
-import computer.autonet.port.training.Trainer;
-import computer.autonet.port.training.TrainingPlan;
-import computer.autonet.port.training.TrainingPoint;
 import computer.autonet.adapter.data.dataset.ImportedData;
 import computer.autonet.adapter.training.DispatchingTrainer;
 import computer.autonet.app.train.BenchmarkProject;
+import computer.autonet.port.training.BlobSource;
+import computer.autonet.port.training.EncodedExamples;
+import computer.autonet.port.training.Examples;
+import computer.autonet.port.training.ModelDefinition;
+import computer.autonet.port.training.ModelFamily;
+import computer.autonet.port.training.ModelSpec;
+import computer.autonet.port.training.SavedModel;
+import computer.autonet.port.training.TrainedSegment;
+import computer.autonet.port.training.Trainer;
+import computer.autonet.port.training.TrainingPlan;
+import computer.autonet.port.training.TrainingPoint;
 import computer.autonet.protocol.learning.Parameters;
+import java.lang.management.ManagementFactory;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.IntStream;
 
 /**
  * The processor time of a whole LoRA project, node included, relative to its solvers' training alone. It counts from
@@ -39,20 +39,35 @@ final class NetworkCost {
     private long timedSteps;
 
     Map<String, Object> measure(ModelFamily.Design design, Path folder, int segmentSteps) {
-        var plan = new TrainingPlan(design.manifest(), 1, SEGMENTS * segmentSteps, TrainingWorkloads.BATCH, 1_000, segmentSteps);
+        var plan = new TrainingPlan(
+                design.manifest(), 1, SEGMENTS * segmentSteps, TrainingWorkloads.BATCH, 1_000, segmentSteps);
         int shardSize = plan.steps() * plan.batch();
-        List<EncodedExamples> shards = IntStream.rangeClosed(1, SOLVERS).mapToObj(seed -> TrainingWorkloads.texts(shardSize, seed)).toList();
-        var data = new ImportedData(shards, (long) SOLVERS * shardSize, TrainingWorkloads.texts(SOLVERS * shardSize / 9, 0), List.of(), 0);
-        Trainer shared = DispatchingTrainer.withThreads(1).withBlobs(BlobSource.of(design.frozen().values()));
-        var initial = new SavedModel(design.manifest(), design.frozen(), Map.of(), Parameters.of(shared.initial(design.manifest(), 1)));
-        new BenchmarkProject(initial, data, plan, ROUNDS).run(folder, role -> new ParticipantTrainer(shared), this::published);
+        List<EncodedExamples> shards = IntStream.rangeClosed(1, SOLVERS)
+                .mapToObj(seed -> TrainingWorkloads.texts(shardSize, seed))
+                .toList();
+        var data = new ImportedData(
+                shards, (long) SOLVERS * shardSize, TrainingWorkloads.texts(SOLVERS * shardSize / 9, 0), List.of(), 0);
+        Trainer shared = DispatchingTrainer.withThreads(1)
+                .withBlobs(BlobSource.of(design.frozen().values()));
+        var initial = new SavedModel(
+                design.manifest(), design.frozen(), Map.of(), Parameters.of(shared.initial(design.manifest(), 1)));
+        new BenchmarkProject(initial, data, plan, ROUNDS)
+                .run(folder, role -> new ParticipantTrainer(shared), this::published);
         return figures(plan);
     }
 
     private synchronized Map<String, Object> figures(TrainingPlan plan) {
         double training = timedNanos / 1e9 / timedSteps * plan.steps() * SOLVERS * ROUNDS;
         double total = (endNanos - startNanos) / 1e9;
-        return Map.of("networkRoundSteps", plan.steps(), "networkTrainingSeconds", training, "networkTotalSeconds", total, "networkCostRatio", total / training);
+        return Map.of(
+                "networkRoundSteps",
+                plan.steps(),
+                "networkTrainingSeconds",
+                training,
+                "networkTotalSeconds",
+                total,
+                "networkCostRatio",
+                total / training);
     }
 
     private synchronized void started() {
@@ -104,32 +119,49 @@ final class NetworkCost {
             });
         }
 
-@Override
-public int parameterCount(ModelDefinition model) { return shared.parameterCount(model); }
+        @Override
+        public int parameterCount(ModelDefinition model) {
+            return shared.parameterCount(model);
+        }
 
-@Override
-public float[] initial(ModelDefinition model, long seed) { return shared.initial(model, seed); }
+        @Override
+        public float[] initial(ModelDefinition model, long seed) {
+            return shared.initial(model, seed);
+        }
 
-@Override
-public CompletionStage<TrainingPoint> advance(TrainingPlan plan, TrainingPoint from, Examples examples) { return shared.advance(plan, from, examples); }
+        @Override
+        public CompletionStage<TrainingPoint> advance(TrainingPlan plan, TrainingPoint from, Examples examples) {
+            return shared.advance(plan, from, examples);
+        }
 
-@Override
-public CompletionStage<TrainedSegment> segment(TrainingPlan plan, TrainingPoint from, Examples examples) { return shared.segment(plan, from, examples); }
+        @Override
+        public CompletionStage<TrainedSegment> segment(TrainingPlan plan, TrainingPoint from, Examples examples) {
+            return shared.segment(plan, from, examples);
+        }
 
-@Override
-public CompletionStage<Measured> measure(ModelDefinition model, float[] parameters, Examples examples) { return shared.measure(model, parameters, examples); }
+        @Override
+        public CompletionStage<Measured> measure(ModelDefinition model, float[] parameters, Examples examples) {
+            return shared.measure(model, parameters, examples);
+        }
 
-@Override
-public CompletionStage<Predicted> predict(ModelSpec model, float[] parameters, float[][] inputs) { return shared.predict(model, parameters, inputs); }
+        @Override
+        public CompletionStage<Predicted> predict(ModelSpec model, float[] parameters, float[][] inputs) {
+            return shared.predict(model, parameters, inputs);
+        }
 
-@Override
-public CompletionStage<Void> warmUp() { return shared.warmUp(); }
+        @Override
+        public CompletionStage<Void> warmUp() {
+            return shared.warmUp();
+        }
 
-@Override
-public CompletionStage<Void> warmUp(ModelDefinition model) { return shared.warmUp(model); }
+        @Override
+        public CompletionStage<Void> warmUp(ModelDefinition model) {
+            return shared.warmUp(model);
+        }
 
-@Override
-public CompletionStage<Duration> stepTime(TrainingPlan plan) { return shared.stepTime(plan); }
-
+        @Override
+        public CompletionStage<Duration> stepTime(TrainingPlan plan) {
+            return shared.stepTime(plan);
+        }
     }
 }

@@ -29,8 +29,8 @@ final class TrainingBenchmark implements Benchmark {
     public SortedMap<String, Object> measure(Path scratch, int seconds) throws IOException {
         ModelFamily.Design design = TrainingWorkloads.encoder();
         SortedMap<String, Object> figures = kernels(design, scratch, seconds);
-figures.putAll(new NetworkCost().measure(design, scratch.resolve("network"), Math.max(1, seconds / 10)));
-return figures;
+        figures.putAll(new NetworkCost().measure(design, scratch.resolve("network"), Math.max(1, seconds / 10)));
+        return figures;
     }
 
     /** Without PyTorch, the figures that compare with it are left out. */

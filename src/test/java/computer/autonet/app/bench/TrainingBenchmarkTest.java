@@ -1,16 +1,17 @@
 package computer.autonet.app.bench;
 
-import java.nio.file.Files;
-import java.io.IOException;
-import java.util.Map;
-import java.nio.file.Path;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import computer.autonet.adapter.training.Pins;
 import computer.autonet.testkit.PythonPeer;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import static org.assertj.core.api.Assertions.assertThat;
-import computer.autonet.adapter.training.Pins;
+import org.junit.jupiter.api.io.TempDir;
 
 class TrainingBenchmarkTest {
     @TempDir
@@ -19,17 +20,23 @@ class TrainingBenchmarkTest {
     @Test
     void workloadsAlternateAndTheWarmUpDoesNotCount() throws IOException {
         var order = new StringBuilder();
-        double[] means = TrainingBenchmark.alternate(30, () -> order.append('a').length() < 10 ? 100 : 1, () -> order.append('b').length() < 10 ? 100 : 2);
+        double[] means = TrainingBenchmark.alternate(
+                30,
+                () -> order.append('a').length() < 10 ? 100 : 1,
+                () -> order.append('b').length() < 10 ? 100 : 2);
         assertThat(means).containsExactly(1, 2);
         assertThat(order).matches("(ab)+");
     }
 
     @Test
     void thePeerRunsWithoutTheSettingsThatSlowPyTorch() throws IOException {
-        Path python = Files.writeString(folder.resolve("python"), "#!/bin/sh\necho $(env | cut -d= -f1)\nread -r name\necho 0.25\n");
+        Path python = Files.writeString(
+                folder.resolve("python"), "#!/bin/sh\necho $(env | cut -d= -f1)\nread -r name\necho 0.25\n");
         assertThat(python.toFile().setExecutable(true)).isTrue();
         try (PyTorchPeer peer = PyTorchPeer.start(python.toString(), folder)) {
-            assertThat(peer.version().split(" ", -1)).contains("PATH").doesNotContainAnyElementsOf(Pins.required().keySet());
+            assertThat(peer.version().split(" ", -1))
+                    .contains("PATH")
+                    .doesNotContainAnyElementsOf(Pins.required().keySet());
             assertThat(peer.seconds("matmul")).isEqualTo(0.25);
         }
     }
@@ -42,6 +49,8 @@ class TrainingBenchmarkTest {
         Map<String, Object> figures = new TrainingBenchmark().measure(folder, 1);
         System.out.println(figures);
         assertThat(figures).containsKeys("matmulSpeedRatio", "encoderStepRatio", "twoThreadSpeedup");
-        assertThat((double) figures.get("networkCostRatio")).isGreaterThan(1 + 3 * 2 / 24.0);
+        assertThat(figures)
+                .hasEntrySatisfying(
+                        "networkCostRatio", ratio -> assertThat((double) ratio).isGreaterThan(1 + 3 * 2 / 24.0));
     }
 }
