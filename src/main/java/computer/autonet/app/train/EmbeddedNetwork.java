@@ -16,7 +16,6 @@ import computer.autonet.base.Identity;
 import computer.autonet.base.ProcessId;
 import computer.autonet.base.Tables;
 import computer.autonet.cli.common.Session;
-import computer.autonet.codec.KnownVersions;
 import computer.autonet.engine.governance.Certifier;
 import computer.autonet.engine.work.Stake;
 import computer.autonet.engine.work.WorkEngine;
@@ -76,13 +75,11 @@ final class EmbeddedNetwork implements AutoCloseable {
     EmbeddedNetwork(Path folder, TrainingJob job, Function<Role, Trainer> trainers, WorkListener listener) {
         this.job = job;
         add(Role.SOLVER, job.solvers());
-        // Coordinators also produce the beacon, which needs more than one of them.
-        add(
-                Role.COORDINATOR,
-                Math.max(job.coordinators(), KnownVersions.latest().get(Parameter.BEACON_MEMBERS)));
+        add(Role.COORDINATOR, job.coordinators());
         add(Role.AGGREGATOR, 1);
-        claim(folder, job.fingerprint());
-        node = Node.start(config(folder), genesis(), DispatchingTrainer.withThreads(1));
+        Hash fingerprint = job.fingerprint();
+        claim(folder, fingerprint);
+        node = Node.start(config(folder), genesis(fingerprint), DispatchingTrainer.withThreads(1));
         NativeBulk.useForSealing();
         session = new Session(node.api(), new HostPort("localhost", 0), PATIENCE, () -> {});
         var store = new WorkFolder(folder.resolve("work"));
@@ -99,7 +96,7 @@ final class EmbeddedNetwork implements AutoCloseable {
                 .start();
     }
 
-    private void add(Role role, long count) {
+    private void add(Role role, int count) {
         for (int i = 1; i <= count; i++) {
             workers.add(new LocalWorker(role, key(role.label() + "-" + i)));
         }
@@ -151,7 +148,7 @@ final class EmbeddedNetwork implements AutoCloseable {
     }
 
     /** Names its rules version, so that a run can be resumed after an upgrade. */
-    private Genesis genesis() {
+    private Genesis genesis(Hash fingerprint) {
         SortedMap<Identity, Amount> allocations = new TreeMap<>();
         allocations.put(OWNER.identity(), FUNDS);
         workers.forEach(worker -> allocations.put(worker.key().identity(), FUNDS));
@@ -159,7 +156,13 @@ final class EmbeddedNetwork implements AutoCloseable {
                 .with(Parameter.RULES_VERSION, OwnerData.RULES_VERSION)
                 .with(Parameter.BEACON_TIME, PATIENCE.toMillis());
         return new Genesis(
-                "train", law, 1, allocations, Tables.empty(), key("treasury").identity(), List.of(OWNER.identity()));
+                "train-" + fingerprint.brief(),
+                law,
+                1,
+                allocations,
+                Tables.empty(),
+                key("treasury").identity(),
+                List.of(OWNER.identity()));
     }
 
     /** Creates the job's project, unless the journal has it already, and starts all participants. */

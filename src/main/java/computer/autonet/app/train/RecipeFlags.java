@@ -22,6 +22,8 @@ import picocli.CommandLine.Option;
 @Topic("Model and training")
 final class RecipeFlags {
     private static final int MAX_PARTICIPANTS = 64;
+    /** The constitution forbids smaller committees. */
+    private static final int MIN_COORDINATORS = 3;
     /** Forward multiply-adds of a training that takes about a second. Sampling a shorter one saves nothing worth its risk. */
     private static final double MIN_SAMPLED_COST = 2e9;
 
@@ -106,7 +108,7 @@ final class RecipeFlags {
         requireRange("--steps", steps, 1, Recipe.MAX_STEPS);
         requireRange("--batch", batch, 1, Recipe.MAX_BATCH);
         requireRange("--solvers", solvers, 1, MAX_PARTICIPANTS);
-        requireRange("--coordinators", coordinators, 1, MAX_PARTICIPANTS);
+        requireRange("--coordinators", coordinators, MIN_COORDINATORS, MAX_PARTICIPANTS);
         requireRange("--samples", samples, 0, ProjectTerms.MAX_SAMPLES);
         if (learningRate != null && !(learningRate >= 1.0 / Recipe.MICROS && learningRate <= 1)) {
             throw new UserError(

@@ -94,7 +94,7 @@ class NetworkCommandTest {
         assertThat(NodeCommand.genesis(file.toString()).law())
                 .isEqualTo(KnownVersions.latest().with(Parameter.BEACON_TIME, 60_000));
         Files.writeString(
-                file, Files.readString(file).replace("\"beacon-time\"", "\"rules-version\": \"999\", \"beacon-time\""));
+                file, Files.readString(file).replaceFirst("\"rules-version\": \"\\d+\"", "\"rules-version\": \"999\""));
         assertThatThrownBy(() -> NodeCommand.genesis(file.toString()))
                 .isInstanceOf(UserError.class)
                 .hasMessageStartingWith("VERSION_UNKNOWN: " + file + ": it names version 999 of the rules")

@@ -118,6 +118,7 @@ class RemoteTrainingTest {
                 { role = proposer, identity = proposer, data.set = "%s" }, { role = aggregator, identity = aggregator }
                 { role = solver, identity = solver-1, data.set = "%s" }, { role = solver, identity = solver-2, data.set = "%s" }
                 { role = coordinator, identity = coordinator-1 }, { role = coordinator, identity = coordinator-2 }
+                { role = coordinator, identity = coordinator-3 }
                 """.formatted(
                         runs.penguins("held-out.csv", row -> row % 3 == 0),
                         runs.penguins("all.csv", row -> row % 3 == 1),
@@ -141,8 +142,6 @@ class RemoteTrainingTest {
                             "--label",
                             "species",
                             "--solvers",
-                            2,
-                            "--coordinators",
                             2,
                             "--truths",
                             1,

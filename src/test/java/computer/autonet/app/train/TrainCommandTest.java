@@ -57,6 +57,7 @@ class TrainCommandTest {
         "--gateway 127.0.0.1:1 --publish-data, FLAG_MISSING",
         "--detach, FLAG_INVALID",
         "--rounds 0, FLAG_INVALID",
+        "--coordinators 2, FLAG_INVALID",
         "--learning-rate NaN, FLAG_INVALID",
         "--lora 8, FLAG_INVALID",
         "--model cnn, MODEL_UNSUPPORTED",
