@@ -10,6 +10,7 @@ import computer.autonet.cli.common.Session;
 import computer.autonet.cli.training.ProjectReport;
 import computer.autonet.client.Observed;
 import computer.autonet.client.Subscription;
+import computer.autonet.client.UnreachableException;
 import computer.autonet.codec.SealedEntry;
 import computer.autonet.port.training.Metric;
 import computer.autonet.port.training.ModelDefinition;
@@ -69,7 +70,15 @@ final class ProjectFollower {
                     entry.draft().events().forEach(event -> take(event, metric));
                 }
                 if (entries.isEmpty() && !complete) {
-                    showState(nextSlot);
+                    try {
+                        showState(nextSlot);
+                    } catch (UnreachableException | CliException e) {
+                        if (e instanceof CliException known && !known.isUnanswered()) {
+                            throw e;
+                        }
+                        screen.status(
+                                "waiting for the gateway to answer again; the project does not depend on this command");
+                    }
                 }
             }
         }

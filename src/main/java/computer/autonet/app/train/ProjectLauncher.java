@@ -27,6 +27,7 @@ import computer.autonet.protocol.project.Stage;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ForkJoinPool;
 
 /**
@@ -35,6 +36,7 @@ import java.util.concurrent.ForkJoinPool;
  */
 record ProjectLauncher(Session session, SigningKey owner, Screen screen) {
     private static final int ATTEMPTS = 3;
+    private static final long POLL_MILLIS = 500;
     private static final int FINGERPRINT_DIGITS = 16;
 
     /**
@@ -61,9 +63,23 @@ record ProjectLauncher(Session session, SigningKey owner, Screen screen) {
         requireAcceptable(name, job, offer);
         var founding = new ProjectCommand.Found(owner.identity(), terms(name, job, offer, upload(job, offer)));
         screen.status("creating and funding the project");
-        return session.submit(owner, new AccountCommand.Create(founding, offer.budget(), Asset.ATN))
+        ProcessId project = session.submit(owner, new AccountCommand.Create(founding, offer.budget(), Asset.ATN))
                 .created()
                 .get(0);
+        awaitCreation(project);
+        return project;
+    }
+
+    /** The account has paid, so its message will create the project, however busy the network is. */
+    private ProjectState.Founded awaitCreation(ProcessId project) {
+        screen.status("the budget is paid; waiting for the network to create %s", project);
+        Optional<ProjectState.Founded> state = session.created(project, ProjectState.Founded.class);
+        while (state.isEmpty()) {
+            CompletableFuture.runAsync(() -> {}, session.client().timer().after(POLL_MILLIS))
+                    .join();
+            state = session.created(project, ProjectState.Founded.class);
+        }
+        return state.get();
     }
 
     /** The latest project of that name, unless its owner closed it early. */
@@ -78,10 +94,11 @@ record ProjectLauncher(Session session, SigningKey owner, Screen screen) {
                 .filter(AccountEvent.Created.class::isInstance)
                 .map(event -> ((AccountEvent.Created) event).process())
                 .reduce((earlier, later) -> later)
-                .filter(project -> session.created(project, ProjectState.Founded.class)
-                        .filter(state -> state.stage() instanceof Stage.Complete
-                                && state.models().size() < state.terms().rounds())
-                        .isEmpty());
+                .filter(project -> {
+                    ProjectState.Founded state = awaitCreation(project);
+                    return !(state.stage() instanceof Stage.Complete)
+                            || state.models().size() == state.terms().rounds();
+                });
     }
 
     /** Checks terms and balance before any data leaves the machine. The rules do not look at the placeholder ids. */
