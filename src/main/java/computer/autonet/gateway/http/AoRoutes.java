@@ -173,7 +173,7 @@ final class AoRoutes extends AllDirectives {
     }
 
     private static ObjectNode requested(HttpRequest request, Bytes body) {
-        String text = StrictJson.text(body.toArray(), request.entity().getContentType());
+        String text = JsonBody.text(body.toArray(), request.entity().getContentType());
         return object(Bytes.of(text.getBytes(StandardCharsets.UTF_8)));
     }
 

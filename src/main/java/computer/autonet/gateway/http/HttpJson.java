@@ -47,7 +47,7 @@ final class HttpJson {
         Message.Builder request = empty.newBuilderForType();
         // The parser builds a tree that is many times as long as the text: one at a time.
         synchronized (PARSER) {
-            String strict = StrictJson.text(bytes, type);
+            String strict = JsonBody.text(bytes, type);
             try {
                 PARSER.merge(strict, request);
             } catch (InvalidProtocolBufferException | RuntimeException e) {
