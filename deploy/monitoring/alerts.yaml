@@ -1,4 +1,4 @@
-# Rules for Prometheus; docs/operate.md says what to do about each. alerts-test.yaml tests them with promtool.
+# Rules for Prometheus; docs/operate/monitoring.md says what to do about each. alerts-test.yaml tests them with promtool.
 groups:
   - name: autonet
     rules:

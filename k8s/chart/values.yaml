@@ -1,4 +1,4 @@
-# Values of the chart, each with its default; values.schema.json refuses others. docs/operate.md walks through an installation.
+# Values of the chart, each with its default; values.schema.json refuses others. docs/operate/kubernetes.md walks through an installation.
 
 image:
   # deploy/image/build writes the image; push it to a registry that the cluster reads.
@@ -27,7 +27,7 @@ network:
   #         csi.cert-manager.io/fs-group: "10001"
   tlsVolume: {}
   # A Secret with the same three for the gateway and the HTTP API, which may be the same one; empty for connections without TLS.
-  # docs/operate.md says what a certificate needs that "autonet network certify" did not make.
+  # docs/operate/keys.md says what a certificate needs that "autonet network certify" did not make.
   gatewayTlsSecret: ""
   # A Secret with ca.crt: only clients with a certificate of this authority are served. It needs the one before.
   clientSecret: ""

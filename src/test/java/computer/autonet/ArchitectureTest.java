@@ -731,7 +731,7 @@ class ArchitectureTest {
                 .collect(Collectors.toCollection(TreeSet::new));
         assertThat(found)
                 .as("constants in rules: make each a protocol.law.Parameter and read it from context.law()"
-                        + " (docs/architecture.md, How to add a parameter of the law), or say in NOT_LAW why"
+                        + " (docs/extending.md, How to add a protocol parameter), or say in NOT_LAW why"
                         + " governance can do without it")
                 .isSubsetOf(listed);
         assertThat(listed).as("NOT_LAW names constants that are gone").isSubsetOf(found);

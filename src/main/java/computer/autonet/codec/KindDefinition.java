@@ -12,7 +12,7 @@ import java.util.List;
 
 /**
  * The complete definition of a kind of process; hosts, gateway, clients and audit need nothing else. The program finds it by a
- * line in {@code META-INF/services/computer.autonet.base.DeclaredKind} (docs/architecture.md, "How to add a kind of process").
+ * line in {@code META-INF/services/computer.autonet.base.DeclaredKind} (docs/extending.md, "How to add a kind of process").
  *
  * @param <S> state; immutable
  * @param <C> what it answers

@@ -10,7 +10,7 @@ public final class UnfitKindException extends IllegalStateException {
     UnfitKindException(Kind kind, IllegalStateException found) {
         super(
                 "KIND_UNFIT: " + kind + ": " + found.getMessage()
-                        + "; see 'How to add a kind of process' in docs/architecture.md",
+                        + "; see 'How to add a kind of process' in docs/extending.md",
                 found);
     }
 

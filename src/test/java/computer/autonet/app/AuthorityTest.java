@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** NODE-14: the authority of the certificates is replaced while members run, as docs/operate.md says. */
+/** NODE-14: the authority of the certificates is replaced while members run, as docs/operate/keys.md says. */
 class AuthorityTest {
     private static final String COMMON = "network-of-this-test";
     private static final int SILENT_MILLIS = 500;

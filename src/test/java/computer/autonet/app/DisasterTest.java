@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** "When everything is lost" of docs/operate.md, with three nodes and a database. */
+/** "Restore after a total loss" of docs/operate/backup.md, with three nodes and a database. */
 @Tag("faults")
 @Tag("alone")
 class DisasterTest {

@@ -49,7 +49,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
-/** k8s/chart on a real Kubernetes: what a network outlives there (docs/operate.md). Each test goes on with the network of the one before. */
+/** k8s/chart on a real Kubernetes: what a network outlives there (docs/operate). Each test goes on with the network of the one before. */
 @Tag("kubernetes")
 @Tag("alone")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)

@@ -28,7 +28,7 @@ class MonitoringTest {
     void theGuideExplainsEveryAlertAndNoOther() throws IOException {
         assertThat(found("- alert: (\\w+)", FOLDER.resolve("alerts.yaml")))
                 .isNotEmpty()
-                .isEqualTo(found("(?m)^\\| (Autonet\\w+) \\|", Path.of("docs", "operate.md")));
+                .isEqualTo(found("(?m)^\\| (Autonet\\w+) \\|", Path.of("docs", "operate", "monitoring.md")));
     }
 
     @Test

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A network goes on with another Cassandra, to which its keyspace was copied as docs/operate.md says. */
+/** A network goes on with another Cassandra, to which its keyspace was copied as docs/operate/backup.md says. */
 @Tag("faults")
 @Tag("alone")
 class MovedDatabaseTest {

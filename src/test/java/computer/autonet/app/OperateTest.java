@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The commands of docs/operate.md, one after the other, as its reader types them. */
+/** The commands of docs/operate, one after the other, as its reader types them. */
 class OperateTest {
     private static final long SECONDS = 120;
     private static final String OURS = "./autonet ";

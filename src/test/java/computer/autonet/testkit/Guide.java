@@ -11,8 +11,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 
-/** The commands of docs/operate.md for a cluster, which each must have been run in the end. */
+/** Runs the Kubernetes commands of the pages in docs/operate, and tracks those not yet run. */
 public final class Guide {
+    /** In the order in which their commands build on each other. */
+    private static final List<String> PAGES =
+            List.of("kubernetes.md", "servers.md", "capacity.md", "keys.md", "monitoring.md", "rules.md", "backup.md");
+
     private final Kubernetes kubernetes;
     private final String namespace;
     private final Map<String, String> names;
@@ -33,9 +37,15 @@ public final class Guide {
 
     /** What stands in blocks of code, without what commands print. */
     public static List<String> commands() throws IOException {
+        Path folder = Path.of("docs", "operate");
+        assertThat(folder.toFile().list()).as("Guide.PAGES").containsExactlyInAnyOrderElementsOf(PAGES);
+        StringBuilder text = new StringBuilder();
+        for (String page : PAGES) {
+            text.append(Files.readString(folder.resolve(page)));
+        }
         List<String> commands = new ArrayList<>();
         Pattern.compile("(?ms)^ *```\n(.*?)^ *```$")
-                .matcher(Files.readString(Path.of("docs", "operate.md")))
+                .matcher(text)
                 .results()
                 .forEach(block -> {
                     List<String> lines =
@@ -59,7 +69,7 @@ public final class Guide {
      */
     public Kubernetes.Ran tries(String part, String... more) throws IOException, InterruptedException {
         List<String> found = all.stream().filter(line -> line.contains(part)).toList();
-        assertThat(found).as("docs/operate.md on %s", part).hasSize(1);
+        assertThat(found).as("docs/operate on %s", part).hasSize(1);
         String line = found.get(0);
         left.remove(line);
         String named = line.replaceFirst(" [|>] .*", "");

@@ -16,7 +16,7 @@ import javax.tools.ToolProvider;
 
 /**
  * This program as the next release could be: with version 3 of the rules, and a parameter that comes with it, made as
- * docs/architecture.md says under "How to change a decision" and "How to add a parameter of the law".
+ * docs/extending.md says under "How to change a decision" and "How to add a protocol parameter".
  */
 public final class NextBuild {
     /** The new parameter; 3 by default, and from 1 to 9. */

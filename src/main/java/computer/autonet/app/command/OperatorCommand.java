@@ -24,7 +24,7 @@ import picocli.CommandLine.Option;
         mixinStandardHelpOptions = true,
         description = {
             "Add, remove and replace the nodes of a cluster on Kubernetes, one at a time, until Ctrl-C.",
-            "The chart runs it with operator.enabled=true; docs/operate.md says what it is good for."
+            "The chart runs it with operator.enabled=true; docs/operate/kubernetes.md says what it is good for."
         },
         footer = "Example: autonet operator --cluster autonet")
 public final class OperatorCommand implements Callable<Integer> {

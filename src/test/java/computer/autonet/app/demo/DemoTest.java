@@ -66,10 +66,10 @@ class DemoTest {
                 .hasSize(3);
         String shown = ran.all(folder).replace(folder.toString(), "FOLDER");
         assertThat(ShownDemo.form(shown))
-                .as("its form, and that of README.md")
-                .isEqualTo(ShownDemo.form(ShownDemo.inReadme()));
-        assertThat(ShownDemo.rounds(ShownDemo.inReadme()))
-                .as("README.md has the rounds of this seed, to the last digit")
+                .as("its form, and that of docs/demo.md")
+                .isEqualTo(ShownDemo.form(ShownDemo.inGuide()));
+        assertThat(ShownDemo.rounds(ShownDemo.inGuide()))
+                .as("docs/demo.md has the rounds of this seed, to the last digit")
                 .hasSize(new DemoOptions().rounds)
                 .startsWith(ShownDemo.rounds(shown).toArray(String[]::new));
 
@@ -89,7 +89,7 @@ class DemoTest {
     @Test
     void theWholeDemoPrintsWhatReadmeShowsToTheLastDigit() throws Exception {
         String shown = Ran.demo(options(new DemoOptions().rounds)).all(folder).replace(folder.toString(), "FOLDER");
-        assertThat(ShownDemo.ofTheSeed(shown)).isEqualTo(ShownDemo.ofTheSeed(ShownDemo.inReadme()));
+        assertThat(ShownDemo.ofTheSeed(shown)).isEqualTo(ShownDemo.ofTheSeed(ShownDemo.inGuide()));
     }
 
     /** Short runs: adversaries of different roles do not disturb one another, so they share one. */

@@ -66,7 +66,7 @@ public class DiskStallTest {
             assertThat(result.get("rounds")).hasSize(rounds);
             assertThat(ShownDemo.rounds(said))
                     .as("a stall changes no bit (WORK-06)")
-                    .isEqualTo(ShownDemo.rounds(ShownDemo.inReadme()).subList(0, rounds));
+                    .isEqualTo(ShownDemo.rounds(ShownDemo.inGuide()).subList(0, rounds));
             assertThat(result.get("participants"))
                     .isNotEmpty()
                     .allSatisfy(

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * What honest participants learn and are paid for: each kind of data in turn, seed after seed. From the fifth seed of a kind on the
- * medians of all its seeds must be what docs/measurements.md aims at, so 15 trials show all.
+ * medians of all its seeds must reach the targets below, so 15 trials show all.
  */
 @Tag("soak")
 class LearningSoak {

@@ -10,17 +10,17 @@ import java.util.regex.Pattern;
 
 /** What a demo prints, with the parts left out in which two runs of different length differ. */
 final class ShownDemo {
-    private static final Pattern README = Pattern.compile("```\n(Autonet demo: .*?\n)```\n", Pattern.DOTALL);
+    private static final Pattern OUTPUT = Pattern.compile("```\n(Autonet demo: .*?\n)```\n", Pattern.DOTALL);
     private static final Pattern ROUND = Pattern.compile(" +\\d+ +\\d+\\.\\d\\d% .*");
     private static final Pattern PARTICIPANT = Pattern.compile("[a-z]+-\\d+ .*\\d\\.\\d{4}");
 
     private ShownDemo() {}
 
-    /** The one in README.md. */
-    static String inReadme() throws IOException {
-        Matcher block = README.matcher(Files.readString(Path.of("README.md")));
+    /** The one in docs/demo.md. */
+    static String inGuide() throws IOException {
+        Matcher block = OUTPUT.matcher(Files.readString(Path.of("docs/demo.md")));
         if (!block.find()) {
-            throw new AssertionError("README.md shows no demo");
+            throw new AssertionError("docs/demo.md shows no demo");
         }
         return block.group(1).replaceAll("\\.autonet/demo-\\d+-\\d+", "FOLDER").replace("./autonet", "autonet");
     }

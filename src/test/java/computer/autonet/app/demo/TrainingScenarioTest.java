@@ -31,6 +31,6 @@ class TrainingScenarioTest {
             networks.add(network(folder.toString()));
         }
         assertThat(networks).hasSize(5).doesNotHaveDuplicates();
-        assertThat(ShownDemo.inReadme()).contains("\nnetwork " + networks.get(0).brief() + ",");
+        assertThat(ShownDemo.inGuide()).contains("\nnetwork " + networks.get(0).brief() + ",");
     }
 }

@@ -1,0 +1,115 @@
+package computer.autonet;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Relative links in the documentation resolve, and every page is listed in an index. */
+class DocumentationTest {
+    private static final Path README = Path.of("README.md");
+    private static final Pattern CODE_BLOCK = Pattern.compile("(?ms)^ *```.*?^ *```$");
+    private static final Pattern LINK = Pattern.compile("\\]\\((?![a-z]+:)([^)\\s]+)[^)]*\\)");
+    private static final Pattern HEADING = Pattern.compile("(?m)^#+ +(.+)$");
+
+    @Test
+    void everyLinkLeadsToAnExistingFileAndHeading() throws IOException {
+        List<Path> pages = new ArrayList<>(pages());
+        pages.addAll(List.of(README, Path.of("CONTRIBUTING.md"), Path.of("contracts/README.md")));
+        List<String> broken = new ArrayList<>();
+        for (Path page : pages) {
+            brokenLinks(page).forEach(link -> broken.add(page + ": " + link));
+        }
+        assertThat(broken).isEmpty();
+    }
+
+    @Test
+    void everyPageIsInTheReadmesTableOrItsFoldersIndex() throws IOException {
+        List<String> missing = new ArrayList<>();
+        for (Path page : pages()) {
+            Path sibling = page.resolveSibling(README);
+            Path index = Files.exists(sibling) && !sibling.equals(page) ? sibling : README;
+            boolean listed = prose(index)
+                    .lines()
+                    .filter(line -> line.startsWith("|"))
+                    .flatMap(row -> links(row).stream())
+                    .anyMatch(link -> index.resolveSibling(link).equals(page));
+            if (!listed) {
+                missing.add("add " + page + " to the table in " + index);
+            }
+        }
+        assertThat(missing).isEmpty();
+    }
+
+    @Test
+    void missingFilesAndHeadingsAreFoundOutsideCode(@TempDir Path folder) throws IOException {
+        Path page = Files.writeString(folder.resolve("a.md"), """
+                # A node's `log`
+                # Twice
+                # Twice
+                [ok](#a-nodes-log) [ok](a.md#twice-1) [ok](https://example.org) `[code](x.md)`
+                [bad](b.md) ![bad](c.png "title") [bad](a.md#comment)
+                ```
+                # comment
+                [code](y.md)
+                ```
+                """);
+        assertThat(brokenLinks(page)).containsExactly("b.md", "c.png", "a.md#comment");
+    }
+
+    private static List<String> brokenLinks(Path page) throws IOException {
+        List<String> broken = new ArrayList<>();
+        for (String link : links(prose(page))) {
+            String[] parts = link.split("#", 2);
+            Path target = parts[0].isEmpty() ? page : page.resolveSibling(parts[0]);
+            if (!Files.exists(target) || (parts.length == 2 && !anchors(target).contains(parts[1]))) {
+                broken.add(link);
+            }
+        }
+        return broken;
+    }
+
+    /** The anchors that GitHub derives from a page's headings. */
+    private static Set<String> anchors(Path page) throws IOException {
+        Set<String> anchors = new HashSet<>();
+        HEADING.matcher(prose(page)).results().forEach(heading -> {
+            String slug = heading.group(1)
+                    .strip()
+                    .toLowerCase(Locale.ROOT)
+                    .replaceAll("[^\\p{L}\\p{N} _-]", "")
+                    .replace(' ', '-');
+            String anchor = slug;
+            for (int repeat = 1; !anchors.add(anchor); repeat++) {
+                anchor = slug + "-" + repeat;
+            }
+        });
+        return anchors;
+    }
+
+    private static List<String> links(String text) {
+        return LINK.matcher(text.replaceAll("`[^`\n]*`", ""))
+                .results()
+                .map(link -> link.group(1))
+                .toList();
+    }
+
+    private static String prose(Path page) throws IOException {
+        return CODE_BLOCK.matcher(Files.readString(page)).replaceAll("");
+    }
+
+    private static List<Path> pages() throws IOException {
+        try (Stream<Path> files = Files.walk(Path.of("docs"))) {
+            return files.filter(file -> file.toString().endsWith(".md")).sorted().toList();
+        }
+    }
+}
