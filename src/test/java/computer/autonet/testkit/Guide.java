@@ -44,20 +44,14 @@ public final class Guide {
             text.append(Files.readString(folder.resolve(page)));
         }
         List<String> commands = new ArrayList<>();
-        Pattern.compile("(?ms)^ *```\n(.*?)^ *```$")
-                .matcher(text)
-                .results()
-                .forEach(block -> {
-                    List<String> lines =
-                            block.group(1).lines().map(String::strip).toList();
-                    if (lines.get(0).startsWith("$ ")) {
-                        lines.stream()
-                                .filter(line -> line.startsWith("$ "))
-                                .forEach(line -> commands.add(line.substring(2)));
-                    } else {
-                        commands.addAll(lines);
-                    }
-                });
+        Pattern.compile("(?ms)^ *```\n(.*?)^ *```$").matcher(text).results().forEach(block -> {
+            List<String> lines = block.group(1).lines().map(String::strip).toList();
+            if (lines.get(0).startsWith("$ ")) {
+                lines.stream().filter(line -> line.startsWith("$ ")).forEach(line -> commands.add(line.substring(2)));
+            } else {
+                commands.addAll(lines);
+            }
+        });
         return commands;
     }
 
