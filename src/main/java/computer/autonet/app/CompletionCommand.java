@@ -11,7 +11,7 @@ import picocli.CommandLine.Mixin;
 @Command(
         name = "completion",
         mixinStandardHelpOptions = true,
-        description = "Print the script with which bash and zsh complete commands and flags.",
+        description = "Print the completion script for bash and zsh.",
         footer = {
             "Example: source <(autonet completion)",
             "         autonet completion > ~/.local/share/bash-completion/completions/autonet"

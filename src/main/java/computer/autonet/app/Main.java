@@ -84,8 +84,7 @@ public final class Main implements Runnable {
             if (unfit.isPresent()) {
                 System.err.println(unfit.get().getMessage());
             } else {
-                System.err.println(
-                        "INTERNAL: " + e + "; this is a fault of the program or of its machine, see the trace");
+                System.err.println("INTERNAL: " + e + "; this is a bug or a system failure, see the trace");
                 e.printStackTrace();
             }
         } finally {

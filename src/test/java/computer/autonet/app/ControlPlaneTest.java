@@ -375,7 +375,7 @@ class ControlPlaneTest {
                     .as("nodes that did not serve at once")
                     .isEqualTo(1);
             assertThat(kubectl("--namespace=" + SPACE, "get", "events"))
-                    .contains("replaces autonet-3, which runs what was there before")
+                    .contains("replaces autonet-3, which runs the previous revision")
                     .contains("from 4 nodes to 3 of 3")
                     .contains("VERSION_UNKNOWN");
             operator.awaitWords("Ready: all 3 nodes are ready", 60);

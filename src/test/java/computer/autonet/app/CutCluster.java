@@ -36,7 +36,7 @@ final class CutCluster implements AutoCloseable {
 
     private static final int MEANWHILE = 20;
 
-    private static final String GIVEN_UP = "could not reach this one and continue without it";
+    private static final String GIVEN_UP = "could not reach this node and removed it";
 
     private final Path folder;
     private final Namespaces lan;

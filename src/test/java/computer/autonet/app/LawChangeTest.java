@@ -92,7 +92,7 @@ class LawChangeTest {
 
                 // Every solver has staked too little for the new law: the project waits for some who stake more.
                 Local.await(attempts.gathering, SECONDS);
-                cluster.nodes.get(1).awaitWords("the law asks for 150 ATN", SECONDS);
+                cluster.nodes.get(1).awaitWords("the minimum stake is 150 ATN", SECONDS);
                 Set<Identity> richer = new TreeSet<>();
                 for (String name : List.of("solver-1", "solver-2")) {
                     SigningKey solver = cluster.keys(0).signer(name);

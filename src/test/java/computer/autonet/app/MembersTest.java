@@ -99,7 +99,7 @@ class MembersTest {
             assertThat(Main.run("cluster", "drain", "--config", cluster.settings(2) + ""))
                     .isZero();
             assertThat(cluster.nodes.get(2).status(1)).isZero();
-            assertThat(cluster.nodes.get(2).text()).containsSubsequence("hands over the shards of blobs", "stopped");
+            assertThat(cluster.nodes.get(2).text()).containsSubsequence("hands off blob fragments", "stopped");
             awaitGone(cluster, "c");
         }
     }

@@ -44,7 +44,7 @@ class PausesSoak {
     private static final Duration ANSWER_AGAIN = Duration.ofSeconds(20);
 
     /** What a node says that the others have given up. */
-    private static final String GIVEN_UP = "the other nodes could not reach this one";
+    private static final String GIVEN_UP = "the cluster could not reach this node";
 
     @TempDir
     private Path folder;

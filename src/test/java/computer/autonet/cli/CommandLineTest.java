@@ -122,7 +122,7 @@ class CommandLineTest extends AtAShell {
         assertThat(ran.out()).isEmpty();
         assertThat(ran.err())
                 .startsWith("OUTCOME_UNKNOWN: ")
-                .contains("before you repeat it")
+                .contains("before retrying")
                 .hasLineCount(1);
         assertThat(ok("account", "show", "bob").out()).as("it was applied").containsPattern("balance +10005 ATN");
     }

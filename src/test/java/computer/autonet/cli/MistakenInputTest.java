@@ -68,7 +68,7 @@ class MistakenInputTest extends AtAShell {
         refused(propose + "--action Buy", "no effect without --instruct");
         refused(propose + "--stake 50", "no effect without --enter");
         refused(propose + "--pay bob=5 --pay bob=5", "'bob' twice");
-        refused(propose + "--choice a --choice b --ratify", "makes a poll");
+        refused(propose + "--choice a --choice b --ratify", "creates a poll");
         refused("delegate grant 12345678 bob --as alice --share 0.5", "50% or 0.5%");
         refused("law propose --as alice --title t solver-stake=60 solver-stake=70", "twice");
         refused("program run ~/password --as alice --program " + PROGRAM, "not both");

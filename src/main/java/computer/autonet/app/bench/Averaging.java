@@ -31,7 +31,7 @@ final class Averaging implements Benchmark {
         double perSecond = Pace.perSecond(
                 () -> {
                     if (rule.aggregate(base, updates).count() != PARAMETERS) {
-                        throw new IllegalStateException("an average has another size than its updates");
+                        throw new IllegalStateException("the average and its updates differ in size");
                     }
                 },
                 seconds);

@@ -30,26 +30,26 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "bench",
         mixinStandardHelpOptions = true,
-        description = "Measure this build on this machine, each figure after a warm-up.",
+        description = "Benchmark this build on this machine. Each measurement follows a warm-up.",
         footer = {
             "Example: autonet bench yuma fedavg --seconds 5",
             "",
-            "submit       signed messages per second by the node's own channel to the journal; then verify",
-            "submit-grpc  the same over gRPC on loopback, with the clients in a process of their own",
-            "process      signed messages per second that one process takes",
+            "submit       signed messages per second, in process, to the journal; then log verification",
+            "submit-grpc  the same over gRPC on loopback, with the clients in a separate JVM",
+            "process      signed messages per second handled by one process",
             "rows         an entry of a process with 1,000 rows and of one with 1,000,000",
             "yuma         an epoch of 256 coordinators and 1,024 solvers",
             "fedavg       averaging",
-            "replay       processor time of a training, and of a seat's check of some of its segments",
-            "train        matrix products and a LoRA step beside PyTorch, two threads, and the cost of verification",
+            "replay       CPU time of a training run, and of a coordinator's replay of sampled segments",
+            "train        matrix products and a LoRA step beside PyTorch, two threads; verification cost",
             "erasure      parity of 10 shards of 1 MiB",
-            "blobs        a file of up to 1 GiB to a node and back, beside a copy on disk",
-            "programs     messages to users' programs: taken, answered, a cold start, and beside greedy ones",
+            "blobs        upload and download of a file of up to 1 GiB, compared with a disk copy",
+            "programs     messages to user programs: accepted, answered, cold start, under contention",
             "votes        100,000 members vote on one proposal",
             "proposals    1,000 members propose a payment each, at once",
             "rounds       rounds per minute with training removed, and in a JVM that has just started",
-            "overhead     what a round takes beside training, in percent of it, and where the demo's time goes;",
-            "             docs/flower.py prints the same of Flower"
+            "overhead     round overhead as a percentage of training time, and a breakdown of the demo's time;",
+            "             docs/flower.py measures the same for Flower"
         })
 public final class BenchCommand implements Callable<Integer> {
     /** Made when they are asked for: the program's help needs none of them. */
@@ -88,14 +88,14 @@ public final class BenchCommand implements Callable<Integer> {
             converter = TimeConverters.Seconds.class,
             paramLabel = "N",
             defaultValue = "10",
-            description = "How long each is measured, 1 to 120, after a warm-up (default: ${DEFAULT-VALUE}).")
+            description = "Seconds per benchmark after the warm-up, 1 to 120 (default: ${DEFAULT-VALUE}).")
     private long seconds = 10;
 
     @Option(
             names = "--phase",
             paramLabel = "TIME",
-            description = "For overhead: solvers train for so long in each round, 1s to 30s, by more steps on the same "
-                    + "data. Default: as in the demo, a fraction of a second.")
+            description = "For overhead: training time per round, 1s to 30s, reached with more steps on the "
+                    + "same data. Default: as in the demo, a fraction of a second.")
     @Nullable
     private String phase;
 

@@ -108,7 +108,7 @@ final class OneProcess implements Benchmark {
             done.await();
             Throwable failure = failed.get();
             if (failure != null) {
-                throw new IllegalStateException("a message was not taken", failure);
+                throw new IllegalStateException("a message was rejected", failure);
             }
             Arrays.sort(micros, 0, counted);
             var figures = new TreeMap<String, Object>();

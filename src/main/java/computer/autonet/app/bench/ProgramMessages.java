@@ -328,7 +328,7 @@ final class ProgramMessages implements Benchmark {
         }
         places.acquire(UNDER_WAY);
         if (failed.get() != null) {
-            throw new IllegalStateException("a message was not taken", failed.get());
+            throw new IllegalStateException("a message was rejected", failed.get());
         }
         return (double) done.get() / seconds;
     }

@@ -92,7 +92,7 @@ final class Replaying implements Benchmark {
                     && Sealing.open(salt, ciphertext) instanceof Sealing.Opened.Plaintext plaintext) {
                 return plaintext.bytes();
             }
-            throw new IllegalStateException("what was sealed does not open");
+            throw new IllegalStateException("the reveal does not match its commitment");
         }
     }
 
@@ -178,7 +178,7 @@ final class Replaying implements Benchmark {
             TrainingReplay.Finding found = await(TrainingReplay.ofSample(
                     claim, plan, base, read, sample.places(), sample.run().open(), trainer, ForkJoinPool.commonPool()));
             if (!read.root().equals(data.root()) || found != TrainingReplay.Finding.STANDS) {
-                throw new IllegalStateException("honest work does not stand: " + found);
+                throw new IllegalStateException("honest training failed verification: " + found);
             }
         }
     }

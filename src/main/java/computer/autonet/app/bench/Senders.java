@@ -118,7 +118,7 @@ final class Senders {
         long cpuToNanos = cpuNanos.getAsLong();
         Throwable failure = failed.get();
         if (failure != null) {
-            throw new IllegalStateException("a message was not taken", failure);
+            throw new IllegalStateException("a message was rejected", failure);
         }
         int count = counted.get();
         if (count == 0) {

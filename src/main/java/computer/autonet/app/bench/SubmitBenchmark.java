@@ -70,7 +70,7 @@ final class SubmitBenchmark implements Benchmark {
         AuditReport verdict = new Verifier(new ExportFolder(folder)).verify();
         double seconds = (System.nanoTime() - from) / 1e9;
         if (!verdict.holds()) {
-            throw new IllegalStateException("the exported log does not hold: " + verdict.problem());
+            throw new IllegalStateException("the exported log is invalid: " + verdict.problem());
         }
         figures.put("verifiedEntries", verdict.entries());
         figures.put("cpuMicrosPerVerifiedEntry", (cpuNanos() - cpuFrom) / 1e3 / verdict.entries());

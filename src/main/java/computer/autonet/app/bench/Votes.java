@@ -192,7 +192,7 @@ final class Votes implements Benchmark {
         }
         free.acquire(underWay);
         if (failed.get() != null) {
-            throw new IllegalStateException("a message was not taken", failed.get());
+            throw new IllegalStateException("a message was rejected", failed.get());
         }
         return (System.nanoTime() - from) / 1e9;
     }

@@ -30,28 +30,28 @@ public final class CassandraCommand implements Callable<Integer> {
             names = "--port",
             paramLabel = "PORT",
             defaultValue = "9042",
-            description = "Where clients connect; 0 takes any free port (default: ${DEFAULT-VALUE}).")
+            description = "Client port; 0 picks a free port (default: ${DEFAULT-VALUE}).")
     int port = 9042;
 
     @Option(
             names = "--data-dir",
             paramLabel = "DIR",
             defaultValue = "data/cassandra",
-            description = "Where it keeps its data (default: ${DEFAULT-VALUE}).")
+            description = "Data folder (default: ${DEFAULT-VALUE}).")
     Path dataDir = Path.of("data", "cassandra");
 
     @Option(
             names = "--library",
             paramLabel = "DIR",
             defaultValue = "target/cassandra-lib",
-            description = "Where its library is (default: ${DEFAULT-VALUE}).")
+            description = "Location of the Cassandra libraries (default: ${DEFAULT-VALUE}).")
     Path library = Path.of("target", "cassandra-lib");
 
     @Option(
             names = "--pom",
             paramLabel = "FILE",
             defaultValue = "deploy/cassandra/pom.xml",
-            description = "What fetches the library (default: ${DEFAULT-VALUE}).")
+            description = "Maven POM used to download the libraries (default: ${DEFAULT-VALUE}).")
     Path pom = Path.of("deploy", "cassandra", "pom.xml");
 
     @Mixin

@@ -22,8 +22,8 @@ import picocli.CommandLine.Option;
         subcommands = ChainDeployCommand.class,
         footer = {
             "Example: autonet chain --port 8545",
-            "The addresses are printed and kept in addresses.json beside the state. Ends with Ctrl-C.",
-            "Needs Node for the installation of anvil: `npm ci` in contracts/."
+            "Contract addresses are printed and saved in addresses.json next to the state. Stop with Ctrl-C.",
+            "Requires Node.js to install anvil: run `npm ci` in contracts/."
         })
 public final class ChainCommand implements Callable<Integer> {
     @Option(
@@ -44,8 +44,8 @@ public final class ChainCommand implements Callable<Integer> {
             names = "--time-scale",
             paramLabel = "N",
             defaultValue = "3600",
-            description = "By how much the contracts' durations are divided at the first start: with 3600 a day takes "
-                    + "24 seconds (default: ${DEFAULT-VALUE}).")
+            description = "Divisor for contract durations, applied at the first start: with 3600 a day takes 24"
+                    + " seconds (default: ${DEFAULT-VALUE}).")
     long timeScale = 3600;
 
     @Option(
@@ -101,7 +101,7 @@ public final class ChainCommand implements Callable<Integer> {
             System.err.println("chain stopped; its state is kept in " + folder);
             return true;
         } catch (RuntimeException e) {
-            System.err.println("chain stopped, and what came after its last snapshot is lost: " + e.getMessage());
+            System.err.println("chain stopped; changes since its last snapshot are lost: " + e.getMessage());
             return false;
         }
     }

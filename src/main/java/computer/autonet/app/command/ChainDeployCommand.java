@@ -38,7 +38,7 @@ import picocli.CommandLine.Option;
         footer = {
             "Example: autonet chain deploy --rpc https://rpc.example.org --wallet wallet.json \\",
             "           --password-file wallet.password",
-            "A second run finds what the first one deployed."
+            "A second run reuses the contracts that are already deployed."
         })
 public final class ChainDeployCommand implements Callable<Integer> {
     private static final String PASSWORD = "AUTONET_WALLET_PASSWORD";
@@ -52,7 +52,7 @@ public final class ChainDeployCommand implements Callable<Integer> {
             required = true,
             paramLabel = "URL",
             defaultValue = "${env:AUTONET_CHAIN_RPC}",
-            description = "Where a node of the chain answers JSON-RPC over HTTP (AUTONET_CHAIN_RPC).")
+            description = "HTTP JSON-RPC URL of a chain node (AUTONET_CHAIN_RPC).")
     URI rpc = URI.create("http://127.0.0.1:8545");
 
     @Option(
@@ -92,14 +92,14 @@ public final class ChainDeployCommand implements Callable<Integer> {
             names = "--tip-gwei",
             paramLabel = "GWEI",
             defaultValue = "1",
-            description = "What each unit of gas pays the block's maker (default: ${DEFAULT-VALUE}).")
+            description = "Priority fee per unit of gas (default: ${DEFAULT-VALUE}).")
     BigDecimal tipGwei = BigDecimal.ONE;
 
     @Option(
             names = "--ceiling-gwei",
             paramLabel = "GWEI",
             defaultValue = "200",
-            description = "What each unit of gas may cost at most, tip included (default: ${DEFAULT-VALUE}).")
+            description = "Maximum fee per unit of gas, including the tip (default: ${DEFAULT-VALUE}).")
     BigDecimal ceilingGwei = BigDecimal.valueOf(200);
 
     @Option(
@@ -114,7 +114,7 @@ public final class ChainDeployCommand implements Callable<Integer> {
             paramLabel = "MILLIS",
             converter = TimeConverters.Millis.class,
             defaultValue = "4000",
-            description = "How often the chain is asked (default: ${DEFAULT-VALUE}).")
+            description = "Interval for polling the chain (default: ${DEFAULT-VALUE}).")
     long pollMillis = 4000;
 
     @Mixin
@@ -169,7 +169,7 @@ public final class ChainDeployCommand implements Callable<Integer> {
                     "give a tip of 0 or more and a ceiling above it");
         }
         if (rpc.getHost() == null || !List.of("http", "https").contains(String.valueOf(rpc.getScheme()))) {
-            throw new UserError("RPC_INVALID", "no node can be asked at " + rpc, "give http://HOST:PORT or https://…");
+            throw new UserError("RPC_INVALID", "invalid RPC URL " + rpc, "give http://HOST:PORT or https://…");
         }
     }
 

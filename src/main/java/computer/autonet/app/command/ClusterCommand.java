@@ -42,7 +42,7 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "cluster",
         mixinStandardHelpOptions = true,
-        description = "Show, even out and drain the nodes of a cluster, on the machine of one of them.")
+        description = "Inspect, rebalance and drain cluster nodes. Run it on a node's machine.")
 public final class ClusterCommand implements Runnable {
     private static final Duration PATIENCE = Duration.ofMinutes(1);
 
@@ -85,7 +85,7 @@ public final class ClusterCommand implements Runnable {
                 throw new UserError(
                         "OPERATOR_PORT_UNKNOWN",
                         "autonet.operator.port is " + port,
-                        "give the node a port for its operator, and name its settings with --config");
+                        "enable the node's operator port, and pass its configuration with --config");
             }
             Path file = Path.of(settings.getString("autonet.data-dir")).resolve("operator-token");
             try {
@@ -95,8 +95,8 @@ public final class ClusterCommand implements Runnable {
                 throw new UserError(
                         "OPERATOR_TOKEN_MISSING",
                         file + " cannot be read",
-                        "name the settings of a node that runs on this machine with --config, or its folder in "
-                                + "AUTONET_DATA_DIR, as the user that it runs as",
+                        "run as the node's user, and pass a local node's configuration with --config or its "
+                                + "folder in AUTONET_DATA_DIR",
                         e);
             }
         }
@@ -111,7 +111,7 @@ public final class ClusterCommand implements Runnable {
                     .orElseGet(() -> CliException.ours(
                             "UNAVAILABLE",
                             "the node's operator API does not answer",
-                            "start the node, or name the settings of one that runs with --config"));
+                            "start the node, or pass a running node's configuration with --config"));
         }
     }
 
@@ -138,10 +138,10 @@ public final class ClusterCommand implements Runnable {
             name = "show",
             mixinStandardHelpOptions = true,
             description = {
-                "Show the members of the cluster, the oldest first, and how much each hosts. One whose role is",
-                "gateway hosts nothing and passes calls on.",
-                "Also how long ago each renewed its leases, how long ago the node read the changes of the law,",
-                "and how far certificates lag behind the logs."
+                "List cluster members, oldest first, with their load. A member with the role",
+                "gateway hosts no processes and only forwards calls.",
+                "Also shows the time since each lease renewal, the time since the node read parameter changes,",
+                "and how far checkpoints lag behind the logs."
             },
             footer = "Example: autonet cluster show --config deploy/local/a.conf")
     int show(@Mixin OutputOptions output, @Mixin NodeOptions node) {
@@ -186,8 +186,7 @@ public final class ClusterCommand implements Runnable {
     @Command(
             name = "shards",
             mixinStandardHelpOptions = true,
-            description =
-                    "Show how many shards and processes of each kind each member hosts; of one kind, shard by shard.",
+            description = "Show the number of shards and processes per member and process kind.",
             footer = {
                 "Example: autonet cluster shards --config deploy/local/a.conf",
                 "         autonet cluster shards --kind project"
@@ -195,7 +194,10 @@ public final class ClusterCommand implements Runnable {
     int shards(
             @Mixin OutputOptions output,
             @Mixin NodeOptions node,
-            @Option(names = "--kind", paramLabel = "KIND", description = "Such as project; then each shard has a line.")
+            @Option(
+                            names = "--kind",
+                            paramLabel = "KIND",
+                            description = "List each shard of this process kind, such as project.")
                     @Nullable
                     String kind) {
         if (kind != null && Kind.all().stream().noneMatch(known -> known.label().equals(kind))) {
@@ -243,8 +245,8 @@ public final class ClusterCommand implements Runnable {
             name = "rebalance",
             mixinStandardHelpOptions = true,
             description = {
-                "Wait until members host as many shards of each kind as each other, within one, and show",
-                "what has moved. Shards move by themselves when members come or go."
+                "Wait until the members' shard counts differ by at most one for each process kind, and show",
+                "what moved. Shards move automatically when members join or leave."
             },
             footer = "Example: autonet cluster rebalance --config deploy/local/a.conf")
     int rebalance(
@@ -255,7 +257,7 @@ public final class ClusterCommand implements Runnable {
                             paramLabel = "SECONDS",
                             converter = TimeConverters.Seconds.class,
                             defaultValue = "120",
-                            description = "How long to wait at most (default: ${DEFAULT-VALUE}).")
+                            description = "Maximum time to wait (default: ${DEFAULT-VALUE}).")
                     long timeoutSeconds)
             throws InterruptedException {
         if (timeoutSeconds < 1 || timeoutSeconds > MOST_SECONDS) {
@@ -274,8 +276,8 @@ public final class ClusterCommand implements Runnable {
                     throw CliException.ours(
                             "SHARDS_UNEVEN",
                             "after " + timeoutSeconds + " s: " + missing,
-                            "see with cluster show whether all members are up and answer, then repeat this, or wait "
-                                    + "longer with --timeout");
+                            "check with cluster show that all members are up and responding, then retry, or raise"
+                                    + " --timeout");
                 }
                 if (!missing.equals(told)) {
                     output.progress(missing);
@@ -288,7 +290,7 @@ public final class ClusterCommand implements Runnable {
                 } catch (CliException unanswered) {
                     // As while the member that places shards leaves: another one takes its place.
                     if (System.nanoTime() - end < 0) {
-                        missing = "the members do not tell what they host";
+                        missing = "the members did not report their shards";
                     }
                 }
             }
@@ -337,7 +339,7 @@ public final class ClusterCommand implements Runnable {
     @Command(
             name = "leases",
             mixinStandardHelpOptions = true,
-            description = "Show which member holds which lease, under which epoch, and when it last renewed it.",
+            description = "List leases with their holder, epoch and last renewal.",
             footer = "Example: autonet cluster leases --config deploy/local/a.conf")
     int leases(@Mixin OutputOptions output, @Mixin NodeOptions node) {
         try (RemoteOperator operator = node.open()) {
@@ -359,14 +361,13 @@ public final class ClusterCommand implements Runnable {
     @Command(
             name = "drain",
             mixinStandardHelpOptions = true,
-            description =
-                    "Stop a node of this machine as SIGTERM does, and wait until it has ended: it finishes what its "
-                            + "participants owe, hands its shards to the others and leaves the cluster.",
+            description = "Stop a local node gracefully, like SIGTERM, and wait for it to exit. It finishes its"
+                    + " participants' pending work, hands off its shards and leaves the cluster.",
             footer = "Example: autonet cluster drain --config deploy/local/c.conf")
     int drain(@Mixin OutputOptions output, @Mixin NodeOptions node) throws InterruptedException {
         try (RemoteOperator operator = node.open()) {
             long process = await(operator.drain()).getProcess();
-            output.progress("the node finishes what it owes, then hands its shards over and leaves");
+            output.progress("the node is finishing pending work, then hands off its shards and leaves");
             long end = System.nanoTime() + DRAIN_PATIENCE.toNanos();
             while (ProcessHandle.of(process).isPresent()) {
                 if (System.nanoTime() > end) {
@@ -374,7 +375,7 @@ public final class ClusterCommand implements Runnable {
                             "STILL_THERE",
                             "the node (process " + process + ") has not ended within " + DRAIN_PATIENCE.toSeconds()
                                     + " s",
-                            "read what it prints; another SIGTERM ends it at once");
+                            "check its output; a second SIGTERM stops it immediately");
                 }
                 Thread.sleep(LOOK_MILLIS);
             }

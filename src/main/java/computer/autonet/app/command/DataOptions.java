@@ -26,22 +26,23 @@ final class DataOptions {
             names = "--seed",
             paramLabel = "N",
             defaultValue = "1",
-            description = "How the set is divided: the same for all who share it (default: ${DEFAULT-VALUE}).")
+            description = "Seed for partitioning the data set; all participants that share it need the same "
+                    + "seed (default: ${DEFAULT-VALUE}).")
     long seed = 1;
 
     @Option(
             names = "--share",
             paramLabel = "I/N",
             defaultValue = "0/1",
-            description = "A solver's share, counted from 0, of so many (default: ${DEFAULT-VALUE}: all). Solvers that "
-                    + "name the same N have disjoint shares.")
+            description = "The solver's partition: index I, from 0, of N partitions (default: ${DEFAULT-VALUE}:"
+                    + " all data). Partitions with the same N are disjoint.")
     String share = "0/1";
 
     @Option(
             names = "--split",
             paramLabel = "iid|dirichlet:ALPHA",
             defaultValue = "iid",
-            description = "How the shares differ (default: ${DEFAULT-VALUE}).")
+            description = "How data is distributed across partitions (default: ${DEFAULT-VALUE}).")
     String split = "iid";
 
     @Option(

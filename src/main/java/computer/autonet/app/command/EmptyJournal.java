@@ -18,7 +18,7 @@ final class EmptyJournal {
     @Option(
             names = "--config",
             paramLabel = "FILE",
-            description = "The settings of a node, which name the journal; AUTONET_... variables override them.")
+            description = "Node configuration file that specifies the journal; AUTONET_... variables override it.")
     @Nullable
     Path file;
 

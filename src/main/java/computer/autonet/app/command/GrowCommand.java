@@ -34,9 +34,9 @@ import picocli.CommandLine.Parameters;
         name = "grow",
         mixinStandardHelpOptions = true,
         description = {
-            "Fetch what a spore names, replay all of it, and start a node that goes on from there.",
-            "What other nodes of that network do from then on does not reach it: use it where they are gone.",
-            "If it is interrupted, give the same command again."
+            "Restore a network from a spore: fetch its logs and blobs, replay them, and start a node.",
+            "The new node gets no updates from the original nodes, so use this only if they are gone.",
+            "If interrupted, run the same command again."
         },
         footer = {
             "Example: autonet spore grow network.spore --out grown",
@@ -49,7 +49,7 @@ public final class GrowCommand implements Callable<Integer> {
     @Mixin
     OutputOptions output = new OutputOptions();
 
-    @Parameters(paramLabel = "FILE", description = "What autonet spore make wrote.")
+    @Parameters(paramLabel = "FILE", description = "A file written by autonet spore make.")
     Path file = Path.of("");
 
     @Option(
@@ -62,21 +62,21 @@ public final class GrowCommand implements Callable<Integer> {
     @Option(
             names = "--config",
             paramLabel = "FILE",
-            description = "Further settings of the node, such as its ports. The node's own file includes them.")
+            description = "Additional node settings, such as ports. The generated configuration includes this file.")
     @Nullable
     Path settings;
 
     @Option(
             names = "--seed",
             paramLabel = "HOST:PORT",
-            description = "Ask this gateway before those that the spore names; repeatable.")
+            description = "Gateway to try before those listed in the spore; repeatable.")
     List<String> seeds = List.of();
 
     @Option(
             names = "--ca",
             paramLabel = "FILE",
             defaultValue = "${env:AUTONET_CA:-}",
-            description = "For gateways with TLS: the authority that signed their certificates (AUTONET_CA).")
+            description = "CA certificate for gateways that use TLS (AUTONET_CA).")
     String authority = "";
 
     @Option(names = "--only-write", description = "Write settings and data, and do not start the node.")
@@ -88,7 +88,7 @@ public final class GrowCommand implements Callable<Integer> {
         Spore spore = Spore.open(file, folder);
         String own = Program.hash();
         if (spore.program().filter(made -> !own.isEmpty() && !made.equals(own)).isPresent()) {
-            output.progress("another build of the program made this spore; what this one decides otherwise is refused");
+            output.progress("this spore was made by another build; entries that replay differently will be rejected");
         }
         if (!spore.isWhole()) {
             fetch(spore);
@@ -136,7 +136,7 @@ public final class GrowCommand implements Callable<Integer> {
         }
         throw CliException.ours(
                 "SPORE_INCOMPLETE",
-                "no node gave all that the spore names (" + String.join("; ", failed) + ")",
+                "no node supplied all data listed in the spore (" + String.join("; ", failed) + ")",
                 "name another node with --seed, or make a spore with --whole");
     }
 }

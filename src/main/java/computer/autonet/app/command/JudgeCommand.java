@@ -42,10 +42,10 @@ import picocli.CommandLine.Option;
         name = "serve",
         mixinStandardHelpOptions = true,
         description = {
-            "Judge at a court with a language model, until Ctrl-C. Enlists with a stake if need be.",
+            "Serve as a language-model judge at a court until Ctrl-C. Stakes and enlists if necessary.",
             "No stake is locked unless the endpoint gives a usable answer to a trial question.",
-            "The endpoint answers as OpenAI's chat completions do, with log-probabilities.",
-            "If you never had an encryption key one is registered: private evidence is encrypted to it."
+            "The endpoint must implement OpenAI's chat completions API with log-probabilities.",
+            "Registers an encryption key for private evidence if you have never had one."
         },
         footer = {
             "Example: autonet judge serve --court HEX --as judge --endpoint http://127.0.0.1:8080/v1 \\",
@@ -66,28 +66,28 @@ public final class JudgeCommand implements Callable<Integer> {
     @Mixin
     SignerOptions signer = new SignerOptions();
 
-    @Option(names = "--court", required = true, paramLabel = "ID", description = "Where it judges.")
+    @Option(names = "--court", required = true, paramLabel = "ID", description = "The court to serve at.")
     String court = "";
 
     @Option(
             names = "--endpoint",
             required = true,
             paramLabel = "URL",
-            description = "What stands before /chat/completions, such as http://127.0.0.1:8080/v1;"
-                    + " repeatable: the next is asked if one is down.")
+            description = "Base URL before /chat/completions, such as http://127.0.0.1:8080/v1; repeat it to "
+                    + "add fallbacks.")
     List<URI> endpoints = List.of();
 
-    @Option(names = "--model", required = true, paramLabel = "NAME", description = "As the endpoint calls it.")
+    @Option(names = "--model", required = true, paramLabel = "NAME", description = "Model name at the endpoint.")
     String model = "";
 
-    @Option(names = "--key-file", paramLabel = "FILE", description = "Holds the endpoint's key, if it wants one.")
+    @Option(names = "--key-file", paramLabel = "FILE", description = "File with the endpoint's API key, if required.")
     @Nullable
     Path keyFile;
 
     @Option(
             names = "--without-probabilities",
-            description = "For an endpoint that gives none: the model is asked twice, with the rulings in both orders,"
-                    + " and must name the same one. Small models guess so.")
+            description = "For an endpoint without log-probabilities: ask twice, with the rulings in both "
+                    + "orders, and require the same answer. Unreliable with small models.")
     boolean plain;
 
     @Option(
@@ -95,7 +95,7 @@ public final class JudgeCommand implements Callable<Integer> {
             paramLabel = "SECONDS",
             converter = TimeConverters.Seconds.class,
             defaultValue = "120",
-            description = "How long one answer of the model may take (default: ${DEFAULT-VALUE}).")
+            description = "Timeout for one model response (default: ${DEFAULT-VALUE}).")
     long patience = 120;
 
     @Option(
@@ -103,14 +103,14 @@ public final class JudgeCommand implements Callable<Integer> {
             paramLabel = "N",
             defaultValue = "2000000",
             description =
-                    "What questions and answers may cost; it does not judge beyond that (default: ${DEFAULT-VALUE}).")
+                    "Daily token budget for prompts and responses; no judging beyond it (default: ${DEFAULT-VALUE}).")
     long tokensPerDay = 2_000_000;
 
     @Option(
             names = "--work-dir",
             paramLabel = "DIR",
             defaultValue = ".autonet/judge",
-            description = "Where judgements outlive a crash (default: ${DEFAULT-VALUE}).")
+            description = "Folder that stores judgements for crash recovery (default: ${DEFAULT-VALUE}).")
     Path workDir = Path.of(".autonet", "judge");
 
     @Override
@@ -179,7 +179,10 @@ public final class JudgeCommand implements Callable<Integer> {
                 .orElseThrow(
                         () -> new UserError("NO_SUCH_PROCESS", "nobody founded " + id, "compare it with court list"));
         if (founded.terms().models() == 0) {
-            throw new UserError("COURT_UNFIT", "people judge at " + founded.name(), "name a court of judges");
+            throw new UserError(
+                    "COURT_UNFIT",
+                    "human jurors judge at " + founded.name(),
+                    "choose a court with language-model judges");
         }
         var juror = founded.jurors().get(key.identity());
         if (juror != null) {

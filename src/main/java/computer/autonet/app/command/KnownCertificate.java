@@ -34,8 +34,8 @@ record KnownCertificate(Path folder) {
         if (!text.matches(DIGITS)) {
             throw new UserError(
                     "CERTIFICATE_INVALID",
-                    where + " has '" + text + "', which is no certificate's id",
-                    "take the 64 digits that committee show prints at a node that you trust");
+                    where + " has '" + text + "', which is not a checkpoint id",
+                    "use the 64-digit id from committee show on a trusted node");
         }
         return Hash.ofHex(text);
     }

@@ -42,7 +42,7 @@ import picocli.CommandLine.Option;
 @Command(
         name = "network",
         mixinStandardHelpOptions = true,
-        description = "Make the beginning of a network.",
+        description = "Create a network's genesis file, keys and TLS certificates.",
         subcommandsRepeatable = false)
 public final class NetworkCommand {
     /** The keys of each node: enough to fill a round of three solvers, its committee and an appeal. */
@@ -79,8 +79,8 @@ public final class NetworkCommand {
     @Command(
             name = "create",
             mixinStandardHelpOptions = true,
-            description = "Write a genesis file, a keystore for an owner of projects and one per node, each with its "
-                    + "password beside it, and network.conf, which the nodes' settings include.",
+            description = "Write a genesis file, keystores with password files for a project owner and each "
+                    + "node, and network.conf for the nodes' settings to include.",
             footer = {
                 "Example: autonet network create --out deploy/local/network --nodes a,b,c",
                 "         autonet network create --out net --allocate owner:0x...:1000000",
@@ -100,7 +100,7 @@ public final class NetworkCommand {
                             names = "--name",
                             paramLabel = "TEXT",
                             defaultValue = "local",
-                            description = "For people (default: ${DEFAULT-VALUE}).")
+                            description = "Display name (default: ${DEFAULT-VALUE}).")
                     String name,
             @Option(
                             names = "--allocate",
@@ -115,15 +115,16 @@ public final class NetworkCommand {
                             names = "--time-divisor",
                             paramLabel = "N",
                             defaultValue = "10080",
-                            description = "By how much the times of locks are shortened; 1 on a public network "
-                                    + "(default: ${DEFAULT-VALUE}: a week is a minute).")
+                            description =
+                                    "Divisor for lock durations; 1 on a public network (default: ${DEFAULT-VALUE}: a week"
+                                            + " becomes a minute).")
                     long timeDivisor,
             @Option(
                             names = "--law",
                             paramLabel = "NAME=VALUE",
                             description =
-                                    "A parameter of the law that it begins with, as law show writes them, such as "
-                                            + "solver-stake=60; repeatable.")
+                                    "Initial protocol parameter in the format of law show, such as solver-stake=60; "
+                                            + "repeatable.")
                     @Nullable
                     Map<String, String> parameters)
             throws IOException {
@@ -209,8 +210,7 @@ public final class NetworkCommand {
             name = "certify",
             mixinStandardHelpOptions = true,
             description =
-                    "Write a new TLS key and certificate for a node, for a new one or in the place of the old. A node "
-                            + "reads its folder again when it changes.",
+                    "Issue or renew a node's TLS key and certificate. A running node reloads them " + "automatically.",
             footer = "Example: autonet network certify --network deploy/local/network --node d --host d.example")
     int certify(
             @Mixin OutputOptions output,
@@ -218,7 +218,7 @@ public final class NetworkCommand {
                             names = "--network",
                             required = true,
                             paramLabel = "DIR",
-                            description = "The folder that network create wrote, with its authority.")
+                            description = "Output folder of network create, which holds the certificate authority.")
                     Path network,
             @Option(names = "--node", required = true, paramLabel = "NAME", description = "The node's name.")
                     String node,
@@ -236,7 +236,7 @@ public final class NetworkCommand {
             if (!TlsAuthority.isHost(host)) {
                 throw new UserError(
                         "HOST_INVALID",
-                        "--host '" + host + "' is no host name or IP address",
+                        "--host '" + host + "' is not a host name or IP address",
                         "write it in ASCII, without port, scheme or brackets");
             }
         }
@@ -268,7 +268,7 @@ public final class NetworkCommand {
                 throw new UserError(
                         "NODE_NAME_INVALID",
                         "'" + node + "' cannot name a node" + (taken ? ": that name is taken" : ""),
-                        "give each node a name of its own of at most 32 letters, digits, - and _, such as a,b,c");
+                        "give each node a unique name of at most 32 letters, digits, - and _, such as a,b,c");
             }
         }
     }

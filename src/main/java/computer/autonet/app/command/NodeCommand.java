@@ -165,10 +165,7 @@ public final class NodeCommand implements Callable<Integer> {
         var console = new Console(output);
         var node = new RunningNode(config, genesis, jobs, targets, console, output);
         for (End end = node.run(trainer, false); end == End.CUT_OFF; end = node.run(trainer, true)) {
-            console.say(
-                    "cut off",
-                    "the other nodes could not reach this one and continue without it; it joins them again",
-                    event -> event);
+            console.say("cut off", "the cluster could not reach this node and removed it; rejoining", event -> event);
         }
         return 0;
     }

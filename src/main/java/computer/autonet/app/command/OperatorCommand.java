@@ -24,7 +24,7 @@ import picocli.CommandLine.Option;
         mixinStandardHelpOptions = true,
         description = {
             "Add, remove and replace the nodes of a cluster on Kubernetes, one at a time, until Ctrl-C.",
-            "The chart runs it with operator.enabled=true; docs/operate/kubernetes.md says what it is good for."
+            "The Helm chart runs it with operator.enabled=true; see docs/operate/kubernetes.md."
         },
         footer = "Example: autonet operator --cluster autonet")
 public final class OperatorCommand implements Callable<Integer> {
@@ -41,14 +41,14 @@ public final class OperatorCommand implements Callable<Integer> {
             names = "--server",
             paramLabel = "URL",
             defaultValue = "https://kubernetes.default.svc",
-            description = "The API of Kubernetes (default: ${DEFAULT-VALUE}).")
+            description = "Kubernetes API server (default: ${DEFAULT-VALUE}).")
     URI server = URI.create("https://kubernetes.default.svc");
 
     @Option(
             names = "--account",
             paramLabel = "DIR",
             defaultValue = "/var/run/secrets/kubernetes.io/serviceaccount",
-            description = "A folder with token, ca.crt and namespace of a ServiceAccount, as pods have it "
+            description = "Folder with a ServiceAccount's token, ca.crt and namespace, as mounted in pods "
                     + "(default: ${DEFAULT-VALUE}).")
     Path account = Path.of("/var/run/secrets/kubernetes.io/serviceaccount");
 
@@ -93,10 +93,10 @@ public final class OperatorCommand implements Callable<Integer> {
                     "NOT_FOUND: " + e.getMessage() + "; install the chart with operator.enabled=true";
                 case HttpURLConnection.HTTP_FORBIDDEN, HttpURLConnection.HTTP_UNAUTHORIZED ->
                     "FORBIDDEN: " + e.getMessage() + "; give the account the rights that the chart's Role has";
-                default -> "REFUSED: " + e.getMessage() + "; it is tried again";
+                default -> "REFUSED: " + e.getMessage() + "; retrying";
             };
         } catch (IOException e) {
-            return "UNAVAILABLE: " + server + " does not answer (" + IoFailure.reason(e) + "); it is tried again";
+            return "UNAVAILABLE: " + server + " does not answer (" + IoFailure.reason(e) + "); retrying";
         }
     }
 }

@@ -32,8 +32,8 @@ import picocli.CommandLine.Option;
         name = "run",
         mixinStandardHelpOptions = true,
         description = {
-            "Keep shards of others' blobs until Ctrl-C, without being a node of the cluster.",
-            "What is kept is paid by agreements, to the account of the identity that runs this.",
+            "Run a storage provider outside the cluster until Ctrl-C.",
+            "Storage agreements pay the account of the identity that runs it.",
             "A day before the stake expires, the next one is locked for 90 days."
         },
         footer = "Example: autonet provider run --gateway node-a:9090 --as storer")
@@ -55,7 +55,7 @@ public final class ProvideCommand implements Callable<Integer> {
             paramLabel = "FILE",
             defaultValue = "provider.conf",
             description =
-                    "What provider enrol wrote (default: ${DEFAULT-VALUE}); further settings are those of a node.")
+                    "Configuration written by provider enrol (default: ${DEFAULT-VALUE}); node settings also apply.")
     Path file = Path.of("provider.conf");
 
     @Override

@@ -41,13 +41,14 @@ import picocli.CommandLine.Parameters;
         name = "repeat",
         mixinStandardHelpOptions = true,
         description = {
-            "Repeat a solver's whole training, and compare it with what the solver committed to.",
-            "Owner-supplied data is fetched from the network. Otherwise give the --data, --seed, --share and --split of the solver.",
+            "Replay a solver's full training run and compare the result with its commitment.",
+            "Owner-supplied data is fetched from the network.",
+            "Otherwise give the --data, --seed, --share and --split of the solver.",
             "Nothing changes in the network: a slash is not undone."
         },
         footer = {
             "Example: autonet task repeat HEX --solver 34fec43c --data digits --share 6/7",
-            "Exit 0 if the work repeats, 1 if it does not."
+            "Exit 0 if the replay matches, 1 if it does not."
         })
 public final class RepeatCommand implements Callable<Integer> {
     /** As many as tables show. */
@@ -84,7 +85,7 @@ public final class RepeatCommand implements Callable<Integer> {
             names = "--solver",
             required = true,
             paramLabel = "ADDRESS",
-            description = "Whose training; the digits that task show prints are enough.")
+            description = "The solver's address, or the prefix that task show prints.")
     String solver = "";
 
     public RepeatCommand() {
@@ -118,7 +119,7 @@ public final class RepeatCommand implements Callable<Integer> {
         }
         ParticipantConfig.Data source = data.data(false)
                 .orElseThrow(() -> new UserError(
-                        "DATA_MISSING", "a training cannot be repeated without its data", "name it with --data"));
+                        "DATA_MISSING", "training cannot be replayed without its data", "name it with --data"));
         Examples examples =
                 LocalData.of(source, work.terms().recipe(), session.client()).training();
         output.progress(
@@ -131,7 +132,7 @@ public final class RepeatCommand implements Callable<Integer> {
         if (result.repeats()) {
             return 0;
         }
-        output.progress("DOES_NOT_REPEAT: the pledged data does not give what "
+        output.progress("DOES_NOT_REPEAT: replay on the pledged data does not produce the update that "
                 + work.update().solver().brief() + " committed to; do not rely on its update");
         return 1;
     }

@@ -15,7 +15,7 @@ import picocli.CommandLine.Parameters;
         mixinStandardHelpOptions = true,
         description = {
             "Verify a backup, and write it into the empty journal of a network whose nodes are all stopped.",
-            "Its blobs go to the disk of the node with these settings; copy them to a second.",
+            "Blobs are restored to the configured node's disk; copy them to a second node.",
             "If it is interrupted, restore the same backup again.",
             "autonet import is the same command. Both also take an export of the whole network."
         },

@@ -16,7 +16,7 @@ import picocli.CommandLine.Parameters;
         mixinStandardHelpOptions = true,
         description = {
             "Verify a program's export, and write it into the empty journal of a node that is stopped.",
-            "The program goes on there with its memory and money. Use it only if its network is gone."
+            "The program resumes with its memory and funds. Use this only if its network is gone."
         },
         footer = "Example: autonet program resurrect my-token --config node.conf")
 public final class ResurrectCommand implements Callable<Integer> {

@@ -163,7 +163,7 @@ final class RunningNode {
     private static CliException cutOff() {
         return CliException.ours(
                 "CUT_OFF",
-                "the other nodes could not reach this one and continue without it, so it has ended",
+                "the cluster could not reach this node and removed it, so the node has stopped",
                 "start it again when the network works: all acknowledged messages are in the journal");
     }
 
@@ -184,8 +184,8 @@ final class RunningNode {
             console.say(
                     "undone",
                     "after " + NodeCommand.LEAVE_PATIENCE.toSeconds() + " s: " + String.join("; ", undone)
-                            + ". Unless it is started again in time, each may cost up to 1% of its stake"
-                            + " (silence-charge in the law)",
+                            + ". Unless it restarts in time, each may cost up to 1% of its stake (protocol "
+                            + "parameter silence-charge)",
                     event -> event.with("owed", undone));
         }
     }
@@ -193,8 +193,8 @@ final class RunningNode {
     private static void tellOwed(Console console, List<String> owed) {
         console.say(
                 "stopping",
-                "does first, for at most " + NodeCommand.LEAVE_PATIENCE.toSeconds() + " s, what it owes ("
-                        + String.join("; ", owed) + "); Ctrl-C again ends it at once",
+                "waits up to " + NodeCommand.LEAVE_PATIENCE.toSeconds() + " s to finish pending work ("
+                        + String.join("; ", owed) + "); press Ctrl-C again to stop immediately",
                 event -> event.with("owed", owed));
     }
 
@@ -210,7 +210,7 @@ final class RunningNode {
             long seconds = config.getDuration("autonet.overlay.leave-time").toSeconds();
             console.say(
                     "leaving",
-                    "hands over the shards of blobs that only it has, for at most " + seconds
+                    "hands off blob fragments that no other node holds, for at most " + seconds
                             + " s (autonet.overlay.leave-time), then its processes and leases",
                     event -> event.with("seconds", seconds));
         }

@@ -14,10 +14,10 @@ import picocli.CommandLine.Parameters;
         name = "soak",
         mixinStandardHelpOptions = true,
         description =
-                "Repeat one kind of trial with many seeds: kills, cuts, faults, ... Without a name, list the kinds.",
+                "Run a soak test (crashes, partitions, faults, ...) with many seeds. Without a name, list the tests.",
         footer = {
             "Example: autonet soak faults --minutes 60",
-            "It continues where its last run ended, failed seeds first, and appends a row for",
+            "It resumes after the previous run, retries failed seeds first, and appends a row for",
             "docs/measurements.md to target/soak/results.md. Exit 0: none failed. 1: one did."
         })
 public final class SoakCommand implements Callable<Integer> {
@@ -29,10 +29,10 @@ public final class SoakCommand implements Callable<Integer> {
             names = "--minutes",
             paramLabel = "N",
             defaultValue = "10",
-            description = "How long. Default: ${DEFAULT-VALUE}.")
+            description = "Duration. Default: ${DEFAULT-VALUE}.")
     int minutes;
 
-    @Option(names = "--seed", paramLabel = "S", description = "One trial on this seed, to repeat what failed.")
+    @Option(names = "--seed", paramLabel = "S", description = "Run only this seed, to reproduce a failure.")
     @Nullable
     Long seed;
 

@@ -18,11 +18,11 @@ import picocli.CommandLine.Unmatched;
         name = "test",
         mixinStandardHelpOptions = true,
         description =
-                "Run the tests of the contracts, if Node.js is installed, and of Java. Other arguments go to Maven.",
+                "Run the Java tests and, if Node.js is installed, the contract tests. Other arguments go to Maven.",
         footer = {
             "Example: autonet test",
             "         autonet test -Dtest=AuditTest",
-            "It prints what it left out. With --json stdout is one object, the numbers of tests; everything",
+            "Skipped tests are reported. With --json, stdout is one object with the test counts; everything",
             "else goes to stderr. Exit 0: all passed. 1: one did not."
         })
 public final class TestCommand implements Callable<Integer> {

@@ -128,15 +128,14 @@ public final class WorkerCommand implements Callable<Integer> {
             names = "--work-dir",
             paramLabel = "DIR",
             defaultValue = ".autonet/worker",
-            description = "Where unfinished work outlives a crash (default: ${DEFAULT-VALUE}).")
+            description = "Folder that stores unfinished work for crash recovery (default: ${DEFAULT-VALUE}).")
     Path workDir = Path.of(".autonet", "worker");
 
     @Option(
             names = "--certificate",
             paramLabel = "HEX",
-            description =
-                    "A certificate of the network that you know from elsewhere (committee show): the node's past must "
-                            + "have it. Default: the last one that a worker with this --work-dir saw.")
+            description = "Id of a checkpoint from a trusted source (committee show); the node's history must "
+                    + "contain it. Default: the last checkpoint seen with this --work-dir.")
     @Nullable
     String certificate;
 
@@ -213,7 +212,7 @@ public final class WorkerCommand implements Callable<Integer> {
     /** CERT-12: who works for a node that shows another past earns nothing, and may sign what it is charged for. */
     final class Findings implements CertifiedPast.Findings {
         private static final String ASK_FOR_NEWER =
-                "ask somebody you trust for a newer certificate (committee show) and pass --certificate";
+                "get a newer checkpoint from a trusted source (committee show) and pass --certificate";
 
         private final KnownCertificate seen;
         private final Console console;
@@ -238,8 +237,7 @@ public final class WorkerCommand implements Callable<Integer> {
         public void differs(String why) {
             over.completeExceptionally(new UserError(
                     "NODE_UNRELIABLE",
-                    "the node at " + gateway.address() + " does not show what the network's committee certified: "
-                            + why,
+                    "the node at " + gateway.address() + " does not match the validators' checkpoint: " + why,
                     "work through another node (--gateway HOST:PORT)"));
         }
 
@@ -247,7 +245,7 @@ public final class WorkerCommand implements Callable<Integer> {
         public void lostTrack(String why) {
             over.completeExceptionally(new UserError(
                     "NODE_UNRELIABLE",
-                    "the node at " + gateway.address() + " may have invented the network that it shows: " + why,
+                    "the node at " + gateway.address() + " may be serving a forged network: " + why,
                     ASK_FOR_NEWER));
         }
 
@@ -257,14 +255,15 @@ public final class WorkerCommand implements Callable<Integer> {
             Instant since = Instant.ofEpochSecond(sinceMillis / 1_000);
             console.say(
                     "unchecked",
-                    "what the node at " + gateway.address() + " has shown since " + since + " may be invented: " + why
-                            + "; if the network still certifies, " + ASK_FOR_NEWER + ", or use another --gateway",
+                    "what the node at " + gateway.address() + " has shown since " + since + " may be forged: " + why
+                            + "; if the network still produces checkpoints, " + ASK_FOR_NEWER
+                            + ", or use another --gateway",
                     event -> event.with("since", since.toString()).with("why", why));
         }
 
         @Override
         public void confirmed() {
-            console.say("checked", "certificates confirm again what the node shows", event -> event);
+            console.say("checked", "checkpoints confirm the node's data again", event -> event);
         }
     }
 
@@ -287,7 +286,7 @@ public final class WorkerCommand implements Callable<Integer> {
         } else if (member == null) {
             text = "never worked: the last round had begun before its stake arrived";
         } else {
-            text = "never worked: no round drew it";
+            text = "never worked: not selected for any round";
         }
         Amount earned = member == null ? Amount.ZERO : member.earned();
         Amount charged = member == null ? Amount.ZERO : member.charged();

@@ -108,7 +108,7 @@ final class AdversaryMatrix {
         } finally {
             machine.shutdownNow();
             if (!machine.awaitTermination(1, TimeUnit.MINUTES)) {
-                screen.line("a run does not stop; what it has written is in %s", folder);
+                screen.line("a run did not stop; its output is in", folder);
             }
         }
     }

@@ -148,7 +148,7 @@ final class Citizens {
             }
             Thread.sleep(LOOK_MILLIS);
         }
-        throw new IllegalStateException(process + " did not go on in " + PATIENCE_MILLIS / 1_000 + " s");
+        throw new IllegalStateException(process + " made no progress in " + PATIENCE_MILLIS / 1_000 + " s");
     }
 
     /** A vote, with those of all who have delegated theirs. */

@@ -198,7 +198,7 @@ final class Demo {
             try {
                 Files.createDirectories(dataDir);
             } catch (IOException e) {
-                throw new UserError("DATA_DIR_UNUSABLE", dataDir + " cannot be made", "name another --data-dir", e);
+                throw new UserError("DATA_DIR_UNUSABLE", dataDir + " cannot be created", "name another --data-dir", e);
             }
             Files.writeString(
                     dataDir.resolve(Parameter.RULES_VERSION.label()),
@@ -270,7 +270,7 @@ final class Demo {
             return ProcessId.parse(
                     Files.readString(file, StandardCharsets.UTF_8).strip());
         }
-        screen.status("founding and funding the project");
+        screen.status("creating and funding the project");
         // A crash between founding and noting the project leaves one without members, and a second one is founded.
         PhaseTimes phases = cast.allHonest() ? PHASES : SHORT_PHASES;
         ProcessId project = lesson.found(node, cast, withTimeToTrain(phases, lesson, cast), options.privateData);
@@ -332,7 +332,7 @@ final class Demo {
         Exporter.Exported exported = export(GatewayLogSource.of(node.api()), export, participants, screen);
         AuditReport verdict = new Verifier(new ExportFolder(export)).verify();
         if (!verdict.holds()) {
-            throw new IllegalStateException("the exported log does not hold: " + verdict.problem());
+            throw new IllegalStateException("the exported log is invalid: " + verdict.problem());
         }
         screen.endStatus();
         return new DemoResult(

@@ -30,13 +30,13 @@ import picocli.CommandLine.Mixin;
             "         autonet demo --governance",
             "         autonet demo --dataset fashion --model cnn --rounds 20 --json",
             "With --json stdout ends with one object, whose amounts are numbers of ATN; progress goes to stderr.",
-            "Ctrl-C ends with 130, SIGTERM with 143; what is acknowledged stays in the folder."
+            "Exits with 130 on Ctrl-C and 143 on SIGTERM; acknowledged messages stay in the data folder."
         })
 public final class DemoCommand implements Callable<Integer> {
     /** What a shell expects of a program that was stopped by Ctrl-C. */
     private static final int STOPPED = 130;
 
-    private static final String ANEW = "stopped; this demo cannot be continued, only begun anew in another folder";
+    private static final String ANEW = "stopped; this demo cannot be resumed, so restart it in another folder";
 
     @Mixin
     private final OutputOptions output = new OutputOptions();
@@ -56,7 +56,7 @@ public final class DemoCommand implements Callable<Integer> {
         if (options.adversaryMatrix) {
             return run(
                     screen,
-                    () -> "stopped; the same command goes on after the last run that has ended",
+                    () -> "stopped; run the same command to resume after the last completed run",
                     () -> matrix(screen));
         }
         if (options.programs) {
@@ -68,7 +68,7 @@ public final class DemoCommand implements Callable<Integer> {
         var demo = new Demo(options, screen, new PyTorchTrainer(PyTorchTrainer.defaultCache()));
         return run(
                 screen,
-                () -> "stopped; nothing acknowledged is lost, go on with\n  " + options.command(demo.dataDir())
+                () -> "stopped; nothing acknowledged is lost, resume with\n  " + options.command(demo.dataDir())
                         + (options.serve ? " --serve --gateway-port " + options.gatewayPort : ""),
                 () -> {
                     demo.run(result -> report(out, screen, demo, result));

@@ -55,19 +55,19 @@ final class DemoOptions {
             names = "--model",
             defaultValue = "mlp",
             paramLabel = "mlp|cnn",
-            description = "The network that is trained (default: ${DEFAULT-VALUE}).")
+            description = "Model architecture (default: ${DEFAULT-VALUE}).")
     String model = "mlp";
 
     @Option(
             names = "--split",
             defaultValue = "iid",
             paramLabel = "iid|dirichlet:ALPHA",
-            description = "How the solvers' data differ (default: ${DEFAULT-VALUE}).")
+            description = "How data is distributed across solvers (default: ${DEFAULT-VALUE}).")
     String split = "iid";
 
     @Option(
             names = "--private-data",
-            description = "Solvers keep their data to themselves: nobody repeats their training, and it weighs less.")
+            description = "Keep solvers' data private. Training is not replayed, and updates get less weight.")
     boolean privateData;
 
     @Option(
@@ -78,30 +78,27 @@ final class DemoOptions {
 
     @Option(
             names = "--adversary-matrix",
-            description =
-                    "Runs a demo with each kind of adversary, and shows what each earned, what it cost the model and "
-                            + "by what it was caught. Stopped, it goes on if started again.")
+            description = "Run a demo for each kind of adversary and show its earnings, its effect on the model"
+                    + " and how it was detected. Resumes if interrupted.")
     boolean adversaryMatrix;
 
     @Option(
             names = "--programs",
-            description =
-                    "Instead: a currency, an order book, two traders and one that asks a trained model, each a program in Lua, "
-                            + "in half a minute.")
+            description = "Run the Lua programs demo instead (half a minute): a token, an order book, two "
+                    + "traders and a client of a trained model.")
     boolean programs;
 
     @Option(
             names = "--governance",
-            description =
-                    "Instead: members of an organisation change the law, a circle of people signs, and judges look at a text, "
-                            + "in a minute.")
+            description = "Run the governance demo instead (a minute): a vote on protocol parameters, a "
+                    + "multisignature approval, and a judged amendment.")
     boolean governance;
 
     @Option(
             names = "--judge",
             paramLabel = "NAME=URL",
-            description = "With --governance: a language model that sums up and judges, such as "
-                    + "small=http://127.0.0.1:8080/v1; repeatable. With fewer than two, people judge.")
+            description = "With --governance: a language model that summarises and judges, such as "
+                    + "small=http://127.0.0.1:8080/v1; repeatable. With fewer than two, human jurors judge.")
     Map<String, String> judges = new LinkedHashMap<>();
 
     @Option(names = "--quick", description = "A matrix of single adversaries, with 3 rounds a run.")
@@ -111,7 +108,7 @@ final class DemoOptions {
             names = "--seed",
             paramLabel = "N",
             defaultValue = "1",
-            description = "Data split, initial weights and keys follow from it (default: ${DEFAULT-VALUE}).")
+            description = "Seed for the data split, initial weights and keys (default: ${DEFAULT-VALUE}).")
     long seed = 1;
 
     @Option(
@@ -129,7 +126,7 @@ final class DemoOptions {
             names = "--gateway-port",
             paramLabel = "PORT",
             defaultValue = "0",
-            description = "Port of the gateway; 0 takes any free one (default: ${DEFAULT-VALUE}).")
+            description = "Gateway port; 0 picks a free port (default: ${DEFAULT-VALUE}).")
     int gatewayPort;
 
     /** How many times the usual steps each training has. Only measurements ask for more than one. */
@@ -164,7 +161,7 @@ final class DemoOptions {
                         .anyMatch(behaviour -> behaviour.label().equals(kind)))
                 .findFirst()
                 .map(role -> "'" + text + "' does not fit: " + kind + " is a kind of " + role.label())
-                .orElse("no adversary is called '" + text + "'");
+                .orElse("unknown adversary '" + text + "'");
     }
 
     private static String labels(List<Role> roles) {
@@ -193,7 +190,7 @@ final class DemoOptions {
         require(
                 !(programs || governance) || (adversaries.isEmpty() && !serve && !adversaryMatrix),
                 (programs ? "--programs" : "--governance") + " with --adversary, --adversary-matrix or --serve",
-                "leave them out: it has participants of its own, and ends by itself");
+                "omit them: this demo has its own participants and exits when done");
         require(governance || judges.isEmpty(), "--judge without --governance", "add it");
         require(!(programs && governance), "--programs with --governance", "run one after the other");
         require(gatewayPort >= 0, "--gateway-port " + gatewayPort, "give a port, or 0 for any free one");

@@ -228,7 +228,7 @@ final class GovernanceDemo {
     /** For those who were not there. It changes nothing: it is not even sent to the network. */
     private List<String> sumUp(Citizens people, ProcessId proposal) {
         if (models.isEmpty()) {
-            people.say("    no language model is configured (--judge), so nobody sums up what was said");
+            people.say("    no language model is configured (--judge), so the discussion is not summarised");
             return List.of();
         }
         LanguageModel first = models.get(0);
@@ -241,12 +241,12 @@ final class GovernanceDemo {
                     .map(sentence -> sentence.text() + " " + sentence.remarks())
                     .toList();
             people.say(
-                    "    %s sums up what was said; %d sentences without a source are left out",
+                    "    %s summarises the discussion; %d sentences without a source are left out",
                     first.judge().model(), summary.dropped());
             sentences.forEach(sentence -> people.say("      %s", sentence));
             return sentences;
         } catch (JudgeException e) {
-            people.say("    nobody sums up what was said: %s", String.valueOf(e.getMessage()));
+            people.say("    the discussion was not summarised: %s", String.valueOf(e.getMessage()));
             return List.of();
         }
     }

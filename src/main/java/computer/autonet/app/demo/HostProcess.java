@@ -32,7 +32,7 @@ final class HostProcess implements AutoCloseable {
         BufferedReader said = process.inputReader(StandardCharsets.UTF_8);
         String address = said.readLine();
         if (address == null) {
-            throw new IllegalStateException("the node ended at its start: see node.log in " + folder);
+            throw new IllegalStateException("the node exited during startup: see node.log in " + folder);
         }
         return new HostProcess(process, RemoteGateway.at(HostPort.parse(address), PATIENCE));
     }

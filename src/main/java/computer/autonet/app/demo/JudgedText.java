@@ -166,7 +166,7 @@ final class JudgedText {
             sitting.forEach(MachineJudge::turn);
             Thread.sleep(LOOK_MILLIS);
         }
-        throw new IllegalStateException(court + " came to no end");
+        throw new IllegalStateException(court + " did not finish");
     }
 
     private void vote(String juror, ProcessId trial, TrialState.Opened state) {

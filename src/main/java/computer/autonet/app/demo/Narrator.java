@@ -16,19 +16,19 @@ record Narrator(DemoParticipants cast, Screen screen) implements WorkListener {
                     "round %d  %s trains, step %d of %d, loss %.3f",
                     t.round(), name, t.step(), t.steps(), t.lossNats());
         } else if (event instanceof WorkEvent.Measuring m) {
-            screen.status("round %d  %s measures model %d of %d", m.round(), name, m.model(), m.models());
+            screen.status("round %d  %s evaluates model %d of %d", m.round(), name, m.model(), m.models());
         } else if (event instanceof WorkEvent.Proposed p) {
-            screen.status("round %d  %s proposes with a sealed set of held-out images", p.round(), name);
+            screen.status("round %d  %s proposes and commits to a held-out set", p.round(), name);
         } else if (event instanceof WorkEvent.Committed c) {
             screen.status("round %d  %s has committed its update", c.round(), name);
         } else if (event instanceof WorkEvent.TruthRevealed t) {
-            screen.status("round %d  %s reveals the truth", t.round(), name);
+            screen.status("round %d  %s reveals the held-out set", t.round(), name);
         } else if (event instanceof WorkEvent.Revealed r) {
             screen.status("round %d  %s reveals its update", r.round(), name);
         } else if (event instanceof WorkEvent.Opened o) {
-            screen.status("round %d  %s opens its vote", o.round(), name);
+            screen.status("round %d  %s reveals its vote", o.round(), name);
         } else if (event instanceof WorkEvent.Averaged a) {
-            screen.status("round %d  %s certifies the average", a.round(), name);
+            screen.status("round %d  %s attests the average", a.round(), name);
         } else if (event instanceof WorkEvent.Misbehaved m) {
             screen.status("round %d  %s %s", m.round(), name, m.how());
         } else if (event instanceof WorkEvent.Troubled t) {

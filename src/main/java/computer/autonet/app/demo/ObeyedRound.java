@@ -36,7 +36,7 @@ final class ObeyedRound {
                         ProjectCommand.Join.stake(project, Role.SOLVER, data, former, people.now())));
         double accuracy = round.train(project, committee::handIn).accuracy();
         people.say(
-                "    %d solvers who stake more train a model in one round; it reads %.1f%% of new digits",
+                "    %d solvers who stake more train a model in one round; its test accuracy is %.1f%%",
                 OneRound.PARTICIPANTS, 100 * accuracy);
         return accuracy;
     }

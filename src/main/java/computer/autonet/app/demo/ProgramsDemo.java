@@ -109,10 +109,10 @@ final class ProgramsDemo {
             show(host.gateway(), images, 0);
             await(host.gateway(), ORDERS_BEFORE_THE_KILL, 0, false);
         }
-        say("the node is killed, and away for %d s; the traders' clocks go on", AWAY_MILLIS / 1_000);
+        say("the node is killed and stays down for %d s; the traders' timers keep running", AWAY_MILLIS / 1_000);
         Thread.sleep(AWAY_MILLIS);
         try (Node node = start()) {
-            say("it is back");
+            say("the node has restarted");
             show(node.api(), images, IMAGES);
             await(node.api(), ORDERS, 2 * IMAGES, true);
             return finish(node.api());
@@ -130,7 +130,7 @@ final class ProgramsDemo {
     private TrainedModel train(OneRound round) throws InterruptedException {
         say("%d solvers train a model of digits", OneRound.PARTICIPANTS);
         OneRound.Trained trained = round.train(round.found(), () -> {});
-        say("  it reads %.1f%% of new ones", 100 * trained.accuracy());
+        say("  test accuracy: %.1f%%", 100 * trained.accuracy());
         ModelSpec shape = round.lesson().model();
         return new TrainedModel(
                 trained.model(), shape.architecture().label(), shape.rows(), shape.cols(), shape.classes());

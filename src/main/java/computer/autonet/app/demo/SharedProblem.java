@@ -66,7 +66,7 @@ final class SharedProblem {
             organisations.add(enter(owner, problem));
         }
         Posed solved = answer(problem);
-        people.say("    each part was added up by all three, and what two of them said counts");
+        people.say("    all three computed each part, and the majority's answer counts");
         people.say("    %s's organisation gave other sums for one part, and lost what it had staked on that", LIAR);
         people.say(
                 "    treasuries of %s: %s ATN, from %s each",

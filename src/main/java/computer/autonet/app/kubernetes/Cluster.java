@@ -97,11 +97,11 @@ record Cluster(int wanted, int quorum, int replicas, int available, List<Node> n
         if (silent.isPresent()) {
             return new ReconcileDecision(
                     Phase.UPDATING,
-                    silent.get().name() + " does not tell yet whether it has the rules of all laws",
+                    silent.get().name() + " has not yet reported whether it supports all enacted rules versions",
                     Optional.empty());
         }
         Optional<Node> worse = updated.stream().filter(Cluster::lacksLaws).findFirst();
-        return worse.isPresent() && !lacksLaws(old) ? lacking(worse.get()) : replace(old, "runs what was there before");
+        return worse.isPresent() && !lacksLaws(old) ? lacking(worse.get()) : replace(old, "runs the previous revision");
     }
 
     private static boolean lacksLaws(Node node) {

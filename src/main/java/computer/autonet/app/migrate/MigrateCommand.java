@@ -25,7 +25,8 @@ import picocli.CommandLine.Parameters;
         mixinStandardHelpOptions = true,
         description = {
             "Convert the data of an earlier release (commit d170c4c) into a new network.",
-            "Keeps keys, balances, blobs and models, returns stakes and escrows, and archives the logs. Never changes OLD."
+            "Keeps keys, balances, blobs and models, returns stakes and escrows, and archives the logs.",
+            "Never changes OLD."
         },
         footer = {
             "Example: autonet migrate data --genesis net/genesis.json --out migrated",

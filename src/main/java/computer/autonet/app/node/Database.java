@@ -91,7 +91,8 @@ record Database(List<String> points) {
         try (CqlSession session = CqlSession.builder()
                 .withConfigLoader(DriverConfigLoaderFromConfig.fromConfig(once(config)))
                 .build()) {
-            LOG.debug("{} lets this node in", session.getMetadata().getClusterName());
+            LOG.debug(
+                    "{} accepted this node's connection", session.getMetadata().getClusterName());
         } catch (AllNodesFailedException e) {
             e.getAllErrors().values().stream()
                     .flatMap(List::stream)
@@ -101,12 +102,13 @@ record Database(List<String> points) {
                     .ifPresent(why -> {
                         throw new UserError(
                                 "DATABASE_REFUSED",
-                                "the database refused this node, or this node its certificate: " + why.getMessage(),
+                                "the database refused this node, or its certificate is not trusted: "
+                                        + why.getMessage(),
                                 "correct username, password-file, ca or verify-hosts in autonet.cassandra",
                                 e);
                     });
         } catch (DriverException e) {
-            LOG.debug("the database ended the connection", e);
+            LOG.debug("the database closed the connection", e);
         }
     }
 
@@ -175,7 +177,7 @@ record Database(List<String> points) {
                 if (!passes(why) || System.nanoTime() - end > 0) {
                     throw silent("it answered " + why, e);
                 }
-                LOG.warn("the database is asked again, because it answered {}", String.valueOf(why));
+                LOG.warn("retrying after the database returned {}", String.valueOf(why));
             }
             if (!pause()) {
                 return;

@@ -25,7 +25,8 @@ public final class DatabaseLogin extends PlainTextAuthProviderBase {
     @Override
     protected Credentials getCredentials(EndPoint node, String authenticator) {
         if (user.isEmpty()) {
-            throw new AuthenticationException(node, "it asks for a user, and autonet.cassandra.username is empty");
+            throw new AuthenticationException(
+                    node, "it requires authentication, but autonet.cassandra.username is empty");
         }
         try {
             return new Credentials(

@@ -41,14 +41,14 @@ public final class JoinNotice {
         if (seeds.get(0).equals(self)) {
             // LEASE-08.
             founds = config.getString("autonet.journal").equals("cassandra")
-                    ? ", or, as the first seed, for the leases of all others to end, at most "
+                    ? ", or, as the first seed, for all other leases to expire, at most "
                             + config.getDuration("autonet.lease.heartbeat-timeout")
                                     .toSeconds()
-                            + " s after their last sign of life, to found the cluster"
-                    : ", or founds it";
+                            + " s after their last renewal, to form the cluster"
+                    : ", or forms the cluster itself";
         }
-        return "this node is not in its cluster yet: it waits for one of " + others + " to let it in" + founds
-                + "; it ends if that does not come within "
+        return "this node is not in its cluster yet: it waits for one of " + others + " to admit it" + founds
+                + "; it exits if it has not joined within "
                 + config.getDuration("pekko.cluster.shutdown-after-unsuccessful-join-seed-nodes")
                         .toSeconds()
                 + " s";

@@ -71,7 +71,7 @@ final class Joining {
                     List<String> others = failure == null ? owners : List.of();
                     if (isFirstSeed() && failure != null) {
                         LOG.warn(
-                                "the leases cannot be read yet, so this first seed founds no cluster: {}",
+                                "the leases cannot be read yet, so this first seed does not form a cluster: {}",
                                 failure.toString());
                     } else if (isFirstSeed() && others.isEmpty()) {
                         cluster.manager().tell(new JoinSeedNodes(seeds));

@@ -352,7 +352,7 @@ public final class Node implements AutoCloseable {
     private void wake(RestoreMark mark) {
         processes.wake().thenCompose(all -> mark.clear()).whenComplete((done, failure) -> {
             if (failure != null && !hasEnded()) {
-                LOG.warn("not all processes of the restored journal have answered; they are asked again");
+                LOG.warn("some processes of the restored journal have not responded; retrying");
                 system.scheduler().scheduleOnce(WAKE_AGAIN, () -> wake(mark), system.executionContext());
             }
         });

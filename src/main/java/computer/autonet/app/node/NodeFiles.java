@@ -112,7 +112,7 @@ record NodeFiles(Path data, Path keystore, Path password, List<TlsFolder> certif
             throw new UserError(
                     "CERTIFICATE_MISSING",
                     CLIENT_CA + " is set and " + GATEWAY_TLS + " is not",
-                    "clients show their certificates over TLS alone: set both");
+                    "client certificates require TLS: set both");
         }
         return new TransportSettings(
                 tls(config, GATEWAY_TLS, callers),

@@ -41,19 +41,19 @@ record NodeMeters(
 
     /** Before the edges listen. */
     static void countRefusals(TransportSettings wires, Metrics metrics) {
-        metrics.expect("autonet.requests.refused", "Requests that were not read, by the limit", "limit", "address");
+        metrics.expect("autonet.requests.refused", "Requests rejected before being read, by limit", "limit", "address");
         wires.observeRefusals(() -> metrics.count("autonet.requests.refused", "limit", "address"));
     }
 
     void register(Metrics metrics) {
         metrics.expect(
                 "autonet.submissions",
-                "Messages submitted here, by what became of them",
+                "Messages submitted to this node, by outcome",
                 "outcome",
                 GatewayEndpoint.submissionOutcomes().toArray(String[]::new));
         metrics.expect(
                 "autonet.projects",
-                "Projects that this node works for, by what happened to them",
+                "Projects that this node works for, by event",
                 "outcome",
                 "joined",
                 "complete",
@@ -69,7 +69,7 @@ record NodeMeters(
                         .map(CountingListener::label)
                         .toArray(String[]::new));
         endpoint.observeSubmissions(outcome -> metrics.count("autonet.submissions", "outcome", outcome));
-        metrics.gauge("autonet.submissions.in.flight", "Submissions under way", endpoint::submissionsInFlight);
+        metrics.gauge("autonet.submissions.in.flight", "Submissions in flight", endpoint::submissionsInFlight);
         metrics.gauge(
                 "autonet.submissions.wait.seconds",
                 "How long the oldest queued message has waited because checkpoints are overdue",
@@ -80,22 +80,22 @@ record NodeMeters(
                 () -> awareness.surroundings().up());
         metrics.gauge(
                 "autonet.cluster.unreachable",
-                "Members that do not answer",
+                "Unreachable cluster members",
                 () -> awareness.surroundings().unreachable());
-        metrics.gauge("autonet.fresh", "1 while a majority is within reach", () -> awareness.fresh() ? 1 : 0);
+        metrics.gauge("autonet.fresh", "1 while a majority is reachable", () -> awareness.fresh() ? 1 : 0);
         metrics.gauge("autonet.serving", "1 while gRPC health says SERVING", () -> serving.getAsBoolean() ? 1 : 0);
         metrics.gauge(
                 "autonet.law.ready",
-                "1 while this program has the versions of every law that is enacted",
+                "1 while this build supports every enacted rules version",
                 // No number before it has read them: one would be a promise, or raise an alarm.
                 () -> !knowsLaws.getAsBoolean() ? Double.NaN : ready.getAsBoolean() ? 1 : 0);
         metrics.gauge(
                 "autonet.certified.timestamp.seconds",
-                "Up to when the newest certificate covers all logs, in seconds since 1970; 0 while there is none",
+                "Unix time up to which the latest checkpoint covers all logs; 0 if there is none",
                 () -> certifiedMillis.getAsLong() / MILLIS);
         metrics.gauge(
                 "autonet.tls.end.timestamp.seconds",
-                "When the first of this node's TLS certificates ends, in seconds since 1970",
+                "Unix time of the earliest expiry of this node's TLS certificates",
                 () -> certificatesEnd
                         .get()
                         .map(end -> (double) end.getEpochSecond())
@@ -104,8 +104,9 @@ record NodeMeters(
                 "autonet.journal.answers",
                 "1 if the journal answered its last probe",
                 () -> survival.health().journalAnswers() ? 1 : 0);
-        metrics.gauge("autonet.blobs.bytes", "Taken by blobs", () -> ofDisk(Survival.Disk::blobBytes));
-        metrics.gauge("autonet.blobs.free.bytes", "Left on the blobs' disk", () -> ofDisk(Survival.Disk::freeBytes));
+        metrics.gauge("autonet.blobs.bytes", "Disk space used by blobs", () -> ofDisk(Survival.Disk::blobBytes));
+        metrics.gauge(
+                "autonet.blobs.free.bytes", "Free space on the blob disk", () -> ofDisk(Survival.Disk::freeBytes));
         var hosting = new Hosting();
         metrics.beforeScrapes(() -> hosting.shards = hosted.get());
         metrics.gauge(

@@ -75,7 +75,7 @@ final class NodeStorage implements AutoCloseable {
         throw new UserError(
                 "KEY_UNSUPPORTED",
                 "the key '" + NodeKeystore.OWN + "' of the node's keystore signs with " + key.scheme(),
-                "give it another name: the node draws an Ed25519 key of that name for itself");
+                "rename it: the node generates its own Ed25519 key with that name");
     }
 
     static NodeStorage open(Config config, Path data, Ed25519Key key, ActorSystem<?> system) throws IOException {

@@ -71,7 +71,7 @@ final class OwnIdentities {
         var all = CompletableFuture.allOf(claims.values().toArray(CompletableFuture<?>[]::new));
         CompletableFuture.delayedExecutor(QUIET_SECONDS, TimeUnit.SECONDS).execute(() -> {
             if (!all.isDone()) {
-                LOG.warn("waiting until it is known whether another node runs with this keystore");
+                LOG.warn("checking whether another node is using this keystore");
             }
         });
         try {

@@ -122,7 +122,8 @@ final class Ports {
     private static UserError notHere(Place place, IOException cause) {
         return new UserError(
                 "HOST_UNUSABLE",
-                "the " + place.topic() + " cannot listen at " + place.host() + ", which is no address of this machine",
+                "the " + place.topic() + " cannot listen at " + place.host()
+                        + ", which is not an address of this machine",
                 "correct " + place.remedy("autonet." + place.topic() + ".host"),
                 cause);
     }
@@ -150,7 +151,7 @@ final class Ports {
         return new UserError(
                 "PORT_IN_USE",
                 "the " + place.topic() + " cannot listen at " + place.host() + ":" + place.port()
-                        + ", where another program does",
+                        + ", which is already in use",
                 "choose another port, or 0 for any free one, with " + place.remedy(place.key()),
                 cause);
     }
@@ -159,7 +160,7 @@ final class Ports {
         try {
             socket.close();
         } catch (IOException e) {
-            throw new IllegalStateException("a socket that only listened cannot be closed", e);
+            throw new IllegalStateException("cannot close the probe socket", e);
         }
     }
 }

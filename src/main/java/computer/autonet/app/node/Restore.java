@@ -95,7 +95,7 @@ public final class Restore {
         } catch (CompletionException e) {
             throw new UserError(
                     "RESTORE_INTERRUPTED",
-                    "the journal did not take all of it (" + e.getCause() + ")",
+                    "the journal write was incomplete (" + e.getCause() + ")",
                     "read node.log in " + data + ", and restore the same backup again",
                     e);
         } finally {
@@ -115,7 +115,7 @@ public final class Restore {
             if (!logs.isEmpty()) {
                 throw new UserError(
                         "JOURNAL_NOT_EMPTY",
-                        "the journal has processes already",
+                        "the journal is not empty",
                         "restore into a new one: name another autonet.data-dir, or another autonet.cassandra.keyspace");
             }
             ask(mark.write(unfinished));
@@ -131,7 +131,7 @@ public final class Restore {
         if (lease.isPresent() && !isAlone(lease.get())) {
             throw new UserError(
                     "JOURNAL_IN_USE",
-                    "another program used the database meanwhile, or may have",
+                    "another program may have used the database during the restore",
                     "stop all nodes, drop the keyspace, and restore again");
         }
         ask(mark.write(WRITTEN + backup.id()));
@@ -248,7 +248,7 @@ public final class Restore {
         if (note.filter(left -> left.startsWith(UNFINISHED)).isPresent()) {
             throw new UserError(
                     "RESTORE_UNFINISHED",
-                    "the journal has only a part of the backup that was being restored",
+                    "the journal contains a partially restored backup",
                     "restore the same backup again");
         }
         return note.map(written -> mark);

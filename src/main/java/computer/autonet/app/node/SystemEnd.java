@@ -31,7 +31,9 @@ final class SystemEnd {
         shutdown.addTask(last, "autonet-ending", () -> {
             later.execute(() -> {
                 if (!ended.isDone()) {
-                    LOG.warn("connections to other nodes have not closed within {} ms; ending without", patienceMillis);
+                    LOG.warn(
+                            "connections to other nodes did not close within {} ms; shutting down anyway",
+                            patienceMillis);
                     PekkoInternals.abandonConnections(system);
                     later.execute(() -> giveUp(ended, patienceMillis));
                 }
@@ -44,7 +46,9 @@ final class SystemEnd {
     /** What is left of it ends with the JVM. */
     private static void giveUp(CompletableFuture<Done> ended, long patienceMillis) {
         if (ended.complete(Done.getInstance())) {
-            LOG.warn("the actor system has not ended within {} ms of its last phase; giving it up", 2 * patienceMillis);
+            LOG.warn(
+                    "the actor system did not terminate within {} ms of its last phase; abandoning it",
+                    2 * patienceMillis);
         }
     }
 }

@@ -53,15 +53,15 @@ public final class TurnedAway {
         if (reason instanceof Outdated outdated) {
             return Optional.of(new UserError(
                     "VERSION_UNKNOWN",
-                    "the law that is about to be in force cannot be kept here: "
+                    "this node does not support the upcoming protocol parameters: "
                             + outdated.why().found(),
                     outdated.why().remedy() + ", and start the node again"));
         }
         if (reason == CoordinatedShutdown.incompatibleConfigurationDetectedReason()) {
             return Optional.of(new UserError(
                     "NETWORK_DIFFERS",
-                    "the cluster at autonet.cluster.seeds is of another network, or set up in another way that its "
-                            + "node.log names",
+                    "the cluster at autonet.cluster.seeds belongs to another network or has incompatible "
+                            + "settings (see its node.log)",
                     "start with that network's genesis file"));
         }
         if (reason == CoordinatedShutdown.clusterJoinUnsuccessfulReason()) {

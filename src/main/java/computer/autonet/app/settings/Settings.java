@@ -136,8 +136,8 @@ public final class Settings {
         }
         throw new UserError(
                 "CONFIG_INVALID",
-                "autonet.cluster.host is '" + host + "', and the address of a node has no underscore",
-                "write another name of the host, or its address in digits");
+                "autonet.cluster.host is '" + host + "', but a node's host name must not contain an underscore",
+                "use another host name or an IP address");
     }
 
     /** What a value that cannot be read, or has the wrong form, comes to. */

@@ -43,7 +43,8 @@ import picocli.CommandLine.Spec;
         abbreviateSynopsis = true,
         description = {
             "Train a model on your own table, text or images.",
-            "Without --gateway, a network with every role runs inside this command and no data leaves the machine. After an interruption, the same command continues."
+            "Without --gateway, this command runs a network with every role, and no data leaves the machine.",
+            "After an interruption, the same command continues."
         },
         footer = {
             "Example: autonet train examples/penguins.csv --label species --out model",

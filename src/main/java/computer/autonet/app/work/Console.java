@@ -69,8 +69,8 @@ public record Console(OutputOptions output) implements ProjectWork.Listener {
             say(
                     "paused",
                     project.hash().brief() + " " + why
-                            + "; when that is fixed, its owner continues with project resume,"
-                            + " or ends it with project close",
+                            + "; once that is fixed, the owner continues it with project resume, or ends it with "
+                            + "project close",
                     event -> event.with("project", project).with("why", why));
         }
     }
@@ -123,7 +123,7 @@ public record Console(OutputOptions output) implements ProjectWork.Listener {
                     "charged",
                     who + " " + amount.toTokens(4) + " ATN of its stake for "
                             + holder.kind().label() + " " + holder.hash().brief()
-                            + "; docs/spec/stake.md says for what",
+                            + "; see docs/spec/stake.md for the reasons",
                     event -> event.with(holder.kind().label(), holder)
                             .with("role", member.role().label())
                             .with("who", member.identity())

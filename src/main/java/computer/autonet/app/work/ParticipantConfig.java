@@ -167,7 +167,7 @@ public record ParticipantConfig(Role role, String identity, Stake stake, Optiona
         } catch (IllegalArgumentException e) {
             throw new UserError(
                     "ROLE_UNKNOWN",
-                    "no role is called '" + label + "'",
+                    "unknown role '" + label + "'",
                     "write proposer, solver, coordinator or aggregator",
                     e);
         }

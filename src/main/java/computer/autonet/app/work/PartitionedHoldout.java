@@ -20,8 +20,8 @@ public record PartitionedHoldout(Partition partition, int rounds, int share, int
         Examples truth = partition.truth(round - 1, share, shares);
         for (int spare = rounds; revealed.contains(truth.id()); spare++) {
             if (spare >= partition.maxRounds()) {
-                throw new IllegalStateException("no fresh truth is left for attempt " + attempt + " at round " + round
-                        + ": ask for fewer rounds or give a larger data set");
+                throw new IllegalStateException("no unused held-out set is left for attempt " + attempt + " at round "
+                        + round + ": ask for fewer rounds or give a larger data set");
             }
             truth = partition.truth(spare, share, shares);
         }

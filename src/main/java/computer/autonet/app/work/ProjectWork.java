@@ -250,7 +250,7 @@ public final class ProjectWork implements AutoCloseable {
                             if (seen.state() instanceof ProjectState.Founded founded) {
                                 begin(project, founded, seen.nextSlot());
                             } else {
-                                throw new IllegalStateException("nobody has founded it");
+                                throw new IllegalStateException("it has not been created");
                             }
                         },
                         executor)

@@ -42,9 +42,9 @@ public final class WorkReporter implements WorkListener {
             isNew(name, "halted");
             console.say(
                     "halted",
-                    name + " takes no turn: no certificate covers what has happened since " + since
-                            + "; it goes on by itself when two thirds of the committee's stake sign again (committee"
-                            + " show)",
+                    name + " is paused: no checkpoint covers events since " + since
+                            + "; it resumes automatically when two thirds of the validators' stake sign again "
+                            + "(committee show)",
                     report -> report.with("who", name).with("since", since.toString()));
             return;
         }
@@ -54,8 +54,8 @@ public final class WorkReporter implements WorkListener {
         if (event instanceof WorkEvent.StakeTooLow low) {
             console.say(
                     "stake",
-                    name + " staked " + low.stake() + " ATN and is not drawn any more: the law asks for " + low.least()
-                            + " ATN; run project leave for it, then start this program again",
+                    name + " staked " + low.stake() + " ATN and is no longer selected: the minimum stake is "
+                            + low.least() + " ATN; run project leave for it, then start this program again",
                     report ->
                             report.with("who", name).with("staked", low.stake()).with("least", low.least()));
         } else if (event instanceof WorkEvent.StakeRenewed e) {
@@ -75,7 +75,7 @@ public final class WorkReporter implements WorkListener {
         } else if (event instanceof WorkEvent.Staked && acts) {
             console.say("staked", "as " + role.label(), report -> report.with("role", role.label()));
         } else if (event instanceof WorkEvent.Proposed e) {
-            act(e.round(), "proposed, with a sealed set of held-out examples");
+            act(e.round(), "proposed, and committed to a held-out set");
         } else if (event instanceof WorkEvent.Committed e) {
             act(e.round(), "trained and committed");
         } else if (event instanceof WorkEvent.Opened e) {

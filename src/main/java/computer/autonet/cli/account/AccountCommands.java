@@ -41,7 +41,7 @@ import picocli.CommandLine.Spec;
         name = "account",
         addMethodSubcommands = false,
         mixinStandardHelpOptions = true,
-        description = "Show an account; transfer what it holds, stake and withdraw ATN.")
+        description = "Show an account, transfer assets, and stake or withdraw ATN.")
 public final class AccountCommands implements Runnable {
     private final CliContext equipment;
 
@@ -62,8 +62,8 @@ public final class AccountCommands implements Runnable {
             name = "accept",
             mixinStandardHelpOptions = true,
             description = {
-                "Say which assets of organisations your account takes; others go back to whoever sends them.",
-                "The list takes the place of the one before. ATN, and what the network began with, it takes anyhow."
+                "Set which organisation-issued assets your account accepts; others are returned to the sender.",
+                "The list replaces the previous one. ATN and genesis assets are always accepted."
             },
             footer = "Example: autonet account accept 5a0c...e1 --as bob")
     int accept(
@@ -73,7 +73,7 @@ public final class AccountCommands implements Runnable {
             @Parameters(
                             arity = "0..*",
                             paramLabel = "ASSET",
-                            description = "The 64 digits that dao show prints; none at all: no asset.")
+                            description = "Asset ids (64 hex digits, see dao show); omit to clear the list.")
                     @Nullable
                     List<String> assets) {
         List<Hash> accepted = (assets == null ? List.<String>of() : assets)
@@ -197,7 +197,7 @@ public final class AccountCommands implements Runnable {
                     String to,
             @Parameters(
                             paramLabel = "AMOUNT",
-                            description = "In ATN, such as 12.5; of another asset, in its smallest units.")
+                            description = "Amount in ATN, such as 12.5, or in the smallest units of another asset.")
                     String amount) {
         Amount sum = asset.amount(amount);
         SigningKey key = signer.key(equipment.keyFiles());
@@ -215,10 +215,7 @@ public final class AccountCommands implements Runnable {
     @Command(
             name = "stake",
             mixinStandardHelpOptions = true,
-            description = {
-                "Lock ATN for a role in a project and join it.",
-                "How much at least, the law says: see law show."
-            },
+            description = {"Lock ATN for a role in a project and join it.", "See law show for the minimum stake."},
             footer = "Example: autonet account stake --as alice --project HEX --role proposer 100")
     int stake(
             @Mixin OutputOptions output,
@@ -259,14 +256,14 @@ public final class AccountCommands implements Runnable {
             throw CliException.users(
                     "DATA_UNKNOWN",
                     "a solver of " + founded.terms().name() + " joins with the root of its data set",
-                    "start a worker or a node with that data: it stakes by itself");
+                    "start a worker or a node with that data: it stakes automatically");
         }
     }
 
     @Command(
             name = "withdraw",
             mixinStandardHelpOptions = true,
-            description = "Return a lock to the balance, once its holder has released it or it has ended.",
+            description = "Return a released or expired lock to the balance.",
             footer = {
                 "Example: autonet account withdraw --as alice 1",
                 "         autonet account withdraw --as alice --for project:HEX 4"
@@ -278,10 +275,11 @@ public final class AccountCommands implements Runnable {
             @Option(
                             names = "--for",
                             paramLabel = "OWNER",
-                            description = "Whose lock, if it has ended: an address or project:HEX (default: your own).")
+                            description =
+                                    "Owner of the expired lock: an address or project:HEX (default: your account).")
                     @Nullable
                     String owner,
-            @Parameters(paramLabel = "LOCK", description = "Its number, as account show lists it.") long lock) {
+            @Parameters(paramLabel = "LOCK", description = "Lock number from account show.") long lock) {
         SigningKey key = signer.key(equipment.keyFiles());
         try (Session session = gateway.open(equipment.connector())) {
             Hash whose = owner == null ? key.identity().address() : signer.owner(equipment, gateway, owner);

@@ -42,7 +42,7 @@ import picocli.CommandLine.Spec;
         name = "key",
         addMethodSubcommands = false,
         mixinStandardHelpOptions = true,
-        description = "Make and show identities, and register further keys of theirs.")
+        description = "Create and show identities, and register additional keys.")
 public final class KeyCommands implements Runnable {
     private static final int SEED_SIZE = 32;
     private static final String NEW_PASSWORD = "AUTONET_NEW_KEYSTORE_PASSWORD";
@@ -89,7 +89,7 @@ public final class KeyCommands implements Runnable {
             throws IOException {
         KeyFiles.Store store = keystore.openOrCreate(equipment.keyFiles());
         if (type == Type.RSA) {
-            output.progress("searching for two primes of 2,048 bits, some seconds");
+            output.progress("generating a 4,096-bit RSA key; this takes a few seconds");
         }
         SigningKey key = fresh(type);
         store.add(name, key);
@@ -178,7 +178,7 @@ public final class KeyCommands implements Runnable {
             name = "password",
             mixinStandardHelpOptions = true,
             description = {
-                "Give the keystore another password.",
+                "Change the keystore's password.",
                 "The identities stay the same, and earlier copies of the file keep the old password.",
                 "Run it as the user who owns the file: afterwards only the caller can read it."
             },
@@ -204,10 +204,10 @@ public final class KeyCommands implements Runnable {
             name = "register",
             mixinStandardHelpOptions = true,
             description = {
-                "Register a further key of an identity in its account; it replaces the previous one.",
-                "Keys are derived from the identity's own, unless --with names another one of the",
-                "keystore, which signs, too: the root identity for owner, or a secp256k1 key for chain.",
-                "A member of the committee signs certificates with the derived key for chain."
+                "Register an additional key in an identity's account, replacing the previous key for that use.",
+                "The key is derived from the identity's key, unless --with names another identity in the",
+                "keystore, which co-signs: the root identity for owner, or a secp256k1 key for chain.",
+                "A validator signs checkpoints with its derived chain key."
             },
             footer = {
                 "Example: autonet key register --as alice --use encryption",
@@ -230,7 +230,7 @@ public final class KeyCommands implements Runnable {
         if (use == KeyUse.OWNER ? other == null : other != null && use != KeyUse.CHAIN) {
             throw CliException.users(
                     "USAGE",
-                    "--with names the root identity for owner, or another key for chain, and nothing else takes it",
+                    "--with applies only to owner (the root identity) and chain (another key)",
                     other == null ? "add --with NAME" : "leave out --with");
         }
         try (Session session = gateway.open(equipment.connector())) {
@@ -297,7 +297,7 @@ public final class KeyCommands implements Runnable {
     @Command(
             name = "registered",
             mixinStandardHelpOptions = true,
-            description = "List the further keys that an identity has registered.",
+            description = "List an identity's registered keys.",
             footer = "Example: autonet key registered alice --at 12")
     int registered(
             @Mixin OutputOptions output,

@@ -42,7 +42,7 @@ import picocli.CommandLine.Spec;
         name = "mandate",
         addMethodSubcommands = false,
         mixinStandardHelpOptions = true,
-        description = "Let another key spend from your account, within limits; use or end that.")
+        description = "Grant, use and revoke mandates: capped permissions to spend from an account.")
 public final class MandateCommands implements Runnable {
     private final CliContext equipment;
 
@@ -62,7 +62,7 @@ public final class MandateCommands implements Runnable {
     @Command(
             name = "grant",
             mixinStandardHelpOptions = true,
-            description = "Grant a mandate, or pass on one that you hold.",
+            description = "Grant a mandate, or delegate one that you hold.",
             footer = "Example: autonet mandate grant --as alice --to bob --cap 100 --days 30")
     int grant(
             @Mixin OutputOptions output,
@@ -74,13 +74,13 @@ public final class MandateCommands implements Runnable {
                             names = "--to",
                             required = true,
                             paramLabel = "HOLDER",
-                            description = "Who may act: an address or a name in the keystore.")
+                            description = "The grantee: an address or a name in the keystore.")
                     String to,
             @Option(
                             names = "--cap",
                             required = true,
                             paramLabel = "AMOUNT",
-                            description = "The most that may be spent under it: in ATN, or smallest units of --asset.")
+                            description = "Spending cap, in ATN or the smallest units of --asset.")
                     String cap,
             @Option(
                             names = "--may",
@@ -101,19 +101,19 @@ public final class MandateCommands implements Runnable {
                             converter = TimeConverters.Days.class,
                             defaultValue = "30",
                             paramLabel = "N",
-                            description = "How long it is valid from now (default: ${DEFAULT-VALUE}).")
+                            description = "Days until it expires (default: ${DEFAULT-VALUE}).")
                     long days,
             @Option(
                             names = "--depth",
                             defaultValue = "0",
                             paramLabel = "N",
-                            description = "How often it may be passed on (default: ${DEFAULT-VALUE}).")
+                            description = "Maximum re-delegation depth (default: ${DEFAULT-VALUE}).")
                     int depth,
             @Option(
                             names = "--under",
                             defaultValue = "0",
                             paramLabel = "NUMBER",
-                            description = "The mandate that you pass on from; needs --for.")
+                            description = "The parent mandate to delegate from; requires --for.")
                     long under) {
         Amount most = asset.amount(cap);
         if (under != 0) {
@@ -231,7 +231,7 @@ public final class MandateCommands implements Runnable {
                     String to,
             @Parameters(
                             paramLabel = "AMOUNT",
-                            description = "In ATN, such as 12.5; of another asset, in its smallest units.")
+                            description = "Amount in ATN, such as 12.5, or in the smallest units of another asset.")
                     String amount) {
         Amount sum = asset.amount(amount);
         principal.require();
@@ -255,7 +255,7 @@ public final class MandateCommands implements Runnable {
     @Command(
             name = "revoke",
             mixinStandardHelpOptions = true,
-            description = "End a mandate and all that were passed on from it.",
+            description = "Revoke a mandate and all mandates delegated from it.",
             footer = "Example: autonet mandate revoke --as alice 1")
     int revoke(
             @Mixin OutputOptions output,

@@ -21,7 +21,7 @@ final class ProofOptions {
     @Nullable
     Path file;
 
-    @Option(names = "--lock", paramLabel = "LOCK", description = "Prove this lock, too, or that there is none.")
+    @Option(names = "--lock", paramLabel = "LOCK", description = "Also prove this lock, or its absence.")
     @Nullable
     Long lock;
 
@@ -36,7 +36,7 @@ final class ProofOptions {
     void write(Session session, ProcessId account, Report report) {
         if (file == null) {
             if (lock != null || asset != null) {
-                throw CliException.users("PROOF_MISSING", "nothing is to be proved", "name a file with --proof");
+                throw CliException.users("PROOF_MISSING", "no proof was requested", "name a file with --proof");
             }
             return;
         }
@@ -63,7 +63,7 @@ final class ProofOptions {
             return proof;
         } catch (CodecException e) {
             throw CliException.ours(
-                    "ANSWER_INVALID", "the node's proof shows nothing: " + e.getMessage(), "ask another node");
+                    "ANSWER_INVALID", "the node's proof is invalid: " + e.getMessage(), "ask another node");
         }
     }
 }

@@ -54,7 +54,7 @@ public final class BackupCommand implements Callable<Integer> {
             names = "--out",
             required = true,
             paramLabel = "DIR",
-            description = "A folder that does not exist. It appears when the backup is complete and holds.")
+            description = "A new folder, created once the backup is complete and verified.")
     Path out = Path.of("");
 
     @Option(
@@ -71,7 +71,7 @@ public final class BackupCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         if (Files.exists(out)) {
-            throw CliException.users("FOLDER_EXISTS", out + " is there already", "name a new folder");
+            throw CliException.users("FOLDER_EXISTS", out + " already exists", "name a new folder");
         }
         requireKeystores();
         Path whole = out.toAbsolutePath();

@@ -34,7 +34,7 @@ import picocli.CommandLine.Spec;
         name = "committee",
         addMethodSubcommands = false,
         mixinStandardHelpOptions = true,
-        description = "Show the committee that makes the network's beacons and certifies its logs; join and leave it.")
+        description = "Show, join or leave the validator set, which produces beacons and checkpoints.")
 public final class CommitteeCommands implements Runnable {
     private final CliContext equipment;
 
@@ -54,7 +54,7 @@ public final class CommitteeCommands implements Runnable {
     @Command(
             name = "show",
             mixinStandardHelpOptions = true,
-            description = "Show the members, the last beacon and certificate, and whose output is awaited.",
+            description = "Show the validators, the latest beacon and checkpoint, and pending contributions.",
             footer = "Example: autonet committee show")
     int show(@Mixin OutputOptions output, @Mixin GatewayOptions gateway) {
         try (Session session = gateway.open(equipment.connector())) {
@@ -122,7 +122,7 @@ public final class CommitteeCommands implements Runnable {
             mixinStandardHelpOptions = true,
             description = {
                 "Lock a stake and enrol; the identity needs registered keys for vrf and chain.",
-                "A node that works as a coordinator does all this by itself, and what members owe."
+                "A node that runs a coordinator joins and performs validator duties automatically."
             },
             footer = "Example: autonet committee join --as alice")
     int join(
@@ -132,7 +132,7 @@ public final class CommitteeCommands implements Runnable {
             @Parameters(
                             paramLabel = "AMOUNT",
                             arity = "0..1",
-                            description = "In ATN; default: as much as the law asks for.")
+                            description = "Stake in ATN; default: the protocol minimum.")
                     @Nullable
                     String amount) {
         SigningKey key = signer.key(equipment.keyFiles());
@@ -149,7 +149,7 @@ public final class CommitteeCommands implements Runnable {
     @Command(
             name = "leave",
             mixinStandardHelpOptions = true,
-            description = "Leave the committee; the stake returns when its lock time is over.",
+            description = "Leave the validator set; the stake is returned after its lock period.",
             footer = "Example: autonet committee leave --as alice")
     int leave(@Mixin OutputOptions output, @Mixin GatewayOptions gateway, @Mixin SignerOptions signer) {
         SigningKey key = signer.key(equipment.keyFiles());

@@ -19,7 +19,7 @@ import picocli.CommandLine.Option;
 @Command(
         name = "export",
         mixinStandardHelpOptions = true,
-        description = "Write every log of the network, and the blobs that they name, to a new folder.",
+        description = "Export all logs of the network, and the blobs they reference, to a new folder.",
         footer = {
             "Example: autonet export --out audit && autonet verify audit",
             "         autonet export --out one --process project:HEX"
@@ -39,7 +39,7 @@ public final class ExportCommand implements Callable<Integer> {
     @Option(
             names = "--process",
             paramLabel = "ID",
-            description = "Only this process, as KIND:HEX, with all that its log needs to be verified; repeatable.")
+            description = "Export only this process (KIND:HEX) and the data needed to verify its log; repeatable.")
     List<String> processes = List.of();
 
     public ExportCommand(CliContext equipment) {

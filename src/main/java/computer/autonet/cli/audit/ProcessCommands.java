@@ -30,7 +30,7 @@ import picocli.CommandLine.Spec;
         name = "process",
         addMethodSubcommands = false,
         mixinStandardHelpOptions = true,
-        description = "Show any process, or act on it.")
+        description = "Inspect any process, or send it a signed command.")
 public final class ProcessCommands implements Runnable {
     private final CliContext equipment;
 
@@ -65,7 +65,7 @@ public final class ProcessCommands implements Runnable {
                             names = "--rows",
                             paramLabel = "COUNT",
                             defaultValue = "0",
-                            description = "How many rows of each table; else as many as the node gives.")
+                            description = "Rows per table; default: the node's limit.")
                     int rows,
             @Parameters(paramLabel = "ID", description = "The process, as KIND:HEX.") String process) {
         try (Session session = gateway.open(equipment.connector())) {
@@ -87,7 +87,7 @@ public final class ProcessCommands implements Runnable {
             @Mixin GatewayOptions gateway,
             @Option(names = "--from", paramLabel = "SLOT", defaultValue = "0", description = "The first slot.")
                     long from,
-            @Option(names = "--no-follow", description = "Print the existing entries, and end.") boolean once,
+            @Option(names = "--no-follow", description = "Print the existing entries and exit.") boolean once,
             @Parameters(paramLabel = "ID", description = "The process, as KIND:HEX.") String process) {
         try (Session session = gateway.open(equipment.connector())) {
             ProcessId id = session.process(process);
@@ -105,7 +105,7 @@ public final class ProcessCommands implements Runnable {
             name = "act",
             mixinStandardHelpOptions = true,
             description = {
-                "Sign any act and send it.",
+                "Sign and send any command.",
                 "ACTION is a message in autonet/v1/KIND.proto, and BODY its JSON; bytes may be written 0xHEX."
             },
             footer = "Example: autonet process act --as alice solver Declare '{\"capacity\": 2}'")
@@ -124,7 +124,7 @@ public final class ProcessCommands implements Runnable {
                             arity = "0..1",
                             defaultValue = "{}",
                             paramLabel = "BODY",
-                            description = "The fields of the act; empty if omitted.")
+                            description = "The command's fields as JSON; empty if omitted.")
                     String body) {
         SigningKey key = signer.key(equipment.keyFiles());
         try (Session session = gateway.open(equipment.connector())) {
@@ -144,9 +144,7 @@ public final class ProcessCommands implements Runnable {
                 .filter(known -> known.label().equals(label))
                 .findFirst()
                 .orElseThrow(() -> CliException.users(
-                        "ID_INVALID",
-                        "no kind of process is called '" + label + "'",
-                        "write KIND:HEX, KIND of " + Kind.all()));
+                        "ID_INVALID", "unknown process kind '" + label + "'", "write KIND:HEX, KIND of " + Kind.all()));
         return KindCodec.of(kind)
                 .existence()
                 .usual(

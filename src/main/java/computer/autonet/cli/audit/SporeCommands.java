@@ -42,7 +42,7 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "spore",
         mixinStandardHelpOptions = true,
-        description = "Put a network into one file, from which an empty machine grows it again.")
+        description = "Save a network to one file (a spore), and restore it on another machine.")
 public final class SporeCommands implements Runnable {
     private final CliContext equipment;
 
@@ -62,8 +62,8 @@ public final class SporeCommands implements Runnable {
             name = "make",
             mixinStandardHelpOptions = true,
             description = {
-                "Write one file that says all about the network as it is now: its genesis, each log and its end, and",
-                "each blob by its hash. Whoever grows it fetches logs and blobs from nodes, or has them in the file."
+                "Write a spore: one file with the network's genesis, current log heads and blob hashes.",
+                "spore grow fetches the logs and blobs from nodes, unless the file includes them."
             },
             footer = {
                 "Example: autonet spore make --out network.spore",
@@ -75,13 +75,14 @@ public final class SporeCommands implements Runnable {
             @Option(names = "--out", required = true, paramLabel = "FILE", description = "A new file.") Path out,
             @Option(
                             names = "--whole",
-                            description = "With all logs and blobs, so that it grows also when no node is left.")
+                            description = "Include all logs and blobs, so that restoring needs no running node.")
                     boolean whole,
             @Option(
                             names = "--seed",
                             paramLabel = "HOST:PORT",
-                            description = "A gateway that will have what is not in the file; repeatable. Those of all"
-                                    + " nodes that the asked one knows are named in any case.")
+                            description =
+                                    "Gateway from which to fetch data that is not in the file; repeatable. Gateways known"
+                                            + " to the queried node are always listed.")
                     @Nullable
                     List<String> seeds,
             @Option(
@@ -92,7 +93,7 @@ public final class SporeCommands implements Runnable {
                     String program)
             throws IOException {
         if (Files.exists(out)) {
-            throw CliException.users("FILE_EXISTS", out + " is there already", "name a new file");
+            throw CliException.users("FILE_EXISTS", out + " already exists", "name a new file");
         }
         Set<HostPort> known = new LinkedHashSet<>();
         if (seeds != null) {

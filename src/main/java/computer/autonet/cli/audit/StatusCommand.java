@@ -24,7 +24,7 @@ import picocli.CommandLine.Mixin;
 @Command(
         name = "status",
         mixinStandardHelpOptions = true,
-        description = "Show whether a node answers, its network, and how many processes that has.",
+        description = "Show a node's availability, network and process count.",
         footer = {"Example: autonet status --gateway 127.0.0.1:9090", "Exit 0 if the node serves, 1 if it does not."})
 public final class StatusCommand implements Callable<Integer> {
     private final CliContext equipment;

@@ -28,7 +28,7 @@ import picocli.CommandLine.Parameters;
             "Check an export without a node.",
             "Checks every signature, hash, decision, state root and blob, and that no money appeared or vanished."
         },
-        footer = {"Example: autonet verify audit", "Exit 0: it holds. 1: it does not. 2: the folder is no export."})
+        footer = {"Example: autonet verify audit", "Exit 0: valid. 1: invalid. 2: the folder is not an export."})
 public final class VerifyCommand implements Callable<Integer> {
     private static final double NANOS = 1e9;
 
@@ -41,31 +41,29 @@ public final class VerifyCommand implements Callable<Integer> {
     @Option(
             names = "--network",
             paramLabel = "HEX",
-            description = "The network that it must be of: its id, or at least its first 8 digits. Anybody can make an "
-                    + "export that holds, of a network of their own.")
+            description = "Expected network id, or at least its first 8 digits. Without it, a valid export of "
+                    + "any other network passes too.")
     String network = "";
 
     @Option(
             names = "--certificate",
             paramLabel = "HEX",
-            description =
-                    "A certificate that it must have, such as the newest that another node shows (committee show). "
-                            + "Without one, the end of a history can be missing.")
+            description = "Checkpoint that the export must contain, such as another node's latest (committee "
+                    + "show). Without it, a truncated history can pass.")
     @Nullable
     String certificate;
 
     @Option(
             names = "--skip-programs",
-            description =
-                    "Believe the logs in what programs answered, instead of computing it again: that takes most of the "
-                            + "time where there are many.")
+            description = "Trust recorded program results instead of recomputing them, which dominates the run "
+                    + "time if there are many.")
     boolean skipsPrograms;
 
     @Override
     public Integer call() {
         if (!network.isEmpty() && !network.matches("[0-9a-f]{8,64}")) {
             throw CliException.users(
-                    "NETWORK_INVALID", "'" + network + "' is no network's id", "give 8 to 64 digits from 0 to f");
+                    "NETWORK_INVALID", "'" + network + "' is not a network id", "give 8 to 64 hex digits");
         }
         output.progress("replaying " + folder);
         long start = System.nanoTime();
@@ -105,9 +103,7 @@ public final class VerifyCommand implements Callable<Integer> {
         }
         if (!certificate.matches("[0-9a-f]{64}")) {
             throw CliException.users(
-                    "CERTIFICATE_INVALID",
-                    "'" + certificate + "' is no certificate's id",
-                    "give 64 digits from 0 to f");
+                    "CERTIFICATE_INVALID", "'" + certificate + "' is not a checkpoint id", "give 64 hex digits");
         }
         return Optional.of(Hash.ofHex(certificate));
     }

@@ -25,13 +25,10 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "verify-proof",
         mixinStandardHelpOptions = true,
-        description = {
-            "Check a proof of what an account has, without a node.",
-            "It proves only what the state with that root contains."
-        },
+        description = {"Verify an account proof offline.", "It proves only what the state with that root contains."},
         footer = {
             "Example: autonet verify-proof --root HEX alice.proof",
-            "Exit 0: it holds. 1: it does not. 2: the file cannot be read."
+            "Exit 0: valid. 1: invalid. 2: the file cannot be read."
         })
 public final class VerifyProofCommand implements Callable<Integer> {
     private static final int MAX_PROOF_BYTES = 16 << 20;
@@ -43,8 +40,8 @@ public final class VerifyProofCommand implements Callable<Integer> {
             names = "--root",
             required = true,
             paramLabel = "HEX",
-            description = "The state's root, from somebody you trust: your own node, or the manifest of an export that "
-                    + "you verified. Anybody can make a proof that fits a root of their own.")
+            description = "State root from a trusted source: your own node, or the manifest of an export that "
+                    + "you verified. A proof against an untrusted root proves nothing.")
     String root = "";
 
     @Parameters(paramLabel = "FILE", description = "A file that account show --proof wrote.")
@@ -53,13 +50,13 @@ public final class VerifyProofCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         if (!root.matches("[0-9a-f]{64}")) {
-            throw CliException.users("ROOT_INVALID", "'" + root + "' is no state root", "give 64 digits from 0 to f");
+            throw CliException.users("ROOT_INVALID", "'" + root + "' is not a state root", "give 64 hex digits");
         }
         try {
             StateProof proof = StateProof.decode(Bytes.of(BoundedInput.read(file, MAX_PROOF_BYTES, "a proof")));
             StateProof.Shown shown = proof.check();
             if (!shown.root().equals(Hash.ofHex(root))) {
-                return fails("it is of a state with the root " + shown.root());
+                return fails("the proof is for state root " + shown.root());
             }
             output.print(report(proof, shown));
             return 0;

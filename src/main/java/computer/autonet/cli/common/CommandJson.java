@@ -47,7 +47,7 @@ public final class CommandJson {
         } catch (CodecException | IllegalArgumentException | JsonProcessingException e) {
             throw CliException.users(
                     "ACT_INVALID",
-                    "'" + text + "' is no " + action + ": "
+                    "'" + text + "' is not a valid " + action + ": "
                             + IoFailure.withoutJavaNames(String.valueOf(e.getMessage()))
                                     .lines()
                                     .findFirst()

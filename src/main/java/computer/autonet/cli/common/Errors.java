@@ -43,8 +43,7 @@ public final class Errors implements IExecutionExceptionHandler, IParameterExcep
             err.println(expected.get().getMessage());
             return expected.get().exit();
         }
-        err.println(TerminalText.escape(
-                "INTERNAL: " + cause + "; this is a fault of the program, please report it with this trace"));
+        err.println(TerminalText.escape("INTERNAL: " + cause + "; this is a bug, please report it with this trace"));
         var trace = new StringWriter();
         cause.printStackTrace(new PrintWriter(trace));
         trace.toString().lines().map(TerminalText::escape).forEach(err::println);
@@ -60,7 +59,7 @@ public final class Errors implements IExecutionExceptionHandler, IParameterExcep
         if (cause instanceof RefusedException refused && refused.code().equals("UNKNOWN_METHOD")) {
             return Optional.of(CliException.users(
                     "NO_GATEWAY",
-                    "what answers there is no gateway",
+                    "the server is not an Autonet gateway",
                     "name one with --gateway HOST:PORT, which a node tells when it starts"));
         }
         if (cause instanceof RefusedException || cause instanceof KeysException || cause instanceof TrainingException) {
@@ -81,7 +80,7 @@ public final class Errors implements IExecutionExceptionHandler, IParameterExcep
         }
         return UnknownVersionException.behind(cause)
                 .map(newer -> CliException.users(
-                        "VERSION_UNKNOWN", "the network goes on by a later version: " + newer.found(), newer.remedy()))
+                        "VERSION_UNKNOWN", "the network uses a later version: " + newer.found(), newer.remedy()))
                 .or(() -> explainIo(cause));
     }
 
@@ -113,7 +112,7 @@ public final class Errors implements IExecutionExceptionHandler, IParameterExcep
     public int handleParseException(ParameterException misuse, String[] arguments) {
         CommandLine command = misuse.getCommandLine();
         String what = String.valueOf(misuse.getMessage())
-                .replaceAll("is not an? (int|long|Integer|Long)$", "is no whole number")
+                .replaceAll("is not an? (int|long|Integer|Long)$", "is not a whole number")
                 .replaceAll("is not a (double|float)$", "is not a number")
                 .replaceAll("(?s)cannot convert ('.*') to [\\w. ]+ \\(java\\..*", "$1 is not valid here");
         if (misuse instanceof UnmatchedArgumentException unmatched

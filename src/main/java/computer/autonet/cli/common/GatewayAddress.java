@@ -35,16 +35,15 @@ public final class GatewayAddress {
             names = "--ca",
             paramLabel = "FILE",
             defaultValue = "${env:AUTONET_CA:-}",
-            description = "For a gateway with TLS: the authority that signed its certificate, such as the ca.crt of "
-                    + "network create (AUTONET_CA).")
+            description = "CA certificate for a gateway that uses TLS, such as the ca.crt from network create "
+                    + "(AUTONET_CA).")
     String authority = "";
 
     @Option(
             names = "--client-certificate",
             paramLabel = "DIR",
             defaultValue = "${env:AUTONET_CLIENT_CERTIFICATE:-}",
-            description = "For a gateway that asks who calls: a folder with your tls.crt and tls.key "
-                    + "(AUTONET_CLIENT_CERTIFICATE).")
+            description = "For mutual TLS: a folder with your tls.crt and tls.key (AUTONET_CLIENT_CERTIFICATE).")
     String certificate = "";
 
     /** A gateway without TLS. */
@@ -72,8 +71,8 @@ public final class GatewayAddress {
             if (own.isPresent()) {
                 throw CliException.users(
                         "CA_MISSING",
-                        "--client-certificate is given and --ca is not",
-                        "name the authority that signed the gateway's certificate with --ca");
+                        "--client-certificate requires --ca",
+                        "pass the gateway's CA certificate with --ca");
             }
             return Optional.empty();
         }
@@ -161,6 +160,6 @@ public final class GatewayAddress {
         if (text.matches("(?s).*received fatal alert: .*(certificate|unknown_ca).*")) {
             return "show a certificate that the gateway trusts with --client-certificate";
         }
-        return "name the authority that signed its certificate with --ca";
+        return "pass its CA certificate with --ca";
     }
 }

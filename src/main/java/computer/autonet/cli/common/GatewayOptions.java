@@ -19,7 +19,7 @@ public final class GatewayOptions {
             paramLabel = "SECONDS",
             converter = TimeConverters.Seconds.class,
             defaultValue = "60",
-            description = "How long one answer may take (default: ${DEFAULT-VALUE}).")
+            description = "Timeout per request (default: ${DEFAULT-VALUE}).")
     long timeoutSeconds = 60;
 
     /** How long one answer may take. */

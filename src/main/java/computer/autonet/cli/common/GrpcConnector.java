@@ -61,7 +61,7 @@ public final class GrpcConnector implements Connector {
             throw CliException.unanswered(
                     "HOST_UNKNOWN",
                     "no host " + address.host() + " is known to this machine",
-                    "correct the name, or write the address in digits, such as 127.0.0.1:" + address.port());
+                    "correct the host name, or use an IP address, such as 127.0.0.1:" + address.port());
         } catch (IOException e) {
             throw Session.nothingAnswers(address);
         }

@@ -50,7 +50,7 @@ public final class KeystoreOptions {
         if (keystore.startsWith("?")) {
             throw CliException.users(
                     "HOME_MISSING",
-                    "the environment has no HOME, in which the keystore would be",
+                    "HOME is not set, so the default keystore cannot be located",
                     "set HOME, or name the file with --keystore");
         }
     }

@@ -37,7 +37,7 @@ public final class Parse {
         } catch (IllegalArgumentException e) {
             throw CliException.users(
                     "ID_INVALID",
-                    "'" + text + "' names no process",
+                    "'" + text + "' is not a process id",
                     "write KIND:HEX with all 64 digits, as --json prints it, or with at least the first eight");
         }
     }
@@ -62,7 +62,7 @@ public final class Parse {
         if (text.startsWith("p") && !text.contains(":") && ProgramState.id(text).isEmpty()) {
             throw CliException.users(
                     "ID_INVALID",
-                    "'" + text + "' is no program's whole id",
+                    "'" + text + "' is not a full program id",
                     "write all 43 characters, as spawn printed them");
         }
         return ProgramState.id(text)
@@ -80,7 +80,7 @@ public final class Parse {
         return ProgramState.id(text)
                 .orElseThrow(() -> CliException.users(
                         "ID_INVALID",
-                        "'" + text + "' is no message",
+                        "'" + text + "' is not a message id or number",
                         "write its number, or the 43 characters of its id"));
     }
 
@@ -90,7 +90,7 @@ public final class Parse {
         } catch (IllegalArgumentException e) {
             throw CliException.users(
                     "ASSET_INVALID",
-                    "'" + text + "' names no asset",
+                    "'" + text + "' is not an asset",
                     "write ATN, the 0x-address of a token's contract, or its 64 digits");
         }
     }
@@ -104,7 +104,9 @@ public final class Parse {
     public static Amount units(String text) {
         if (!text.matches("0|[1-9][0-9]{0,33}")) {
             throw CliException.users(
-                    "AMOUNT_INVALID", "'" + text + "' is no number of units", "write a whole number, such as 1000000");
+                    "AMOUNT_INVALID",
+                    "'" + text + "' is not a number of units",
+                    "write a whole number, such as 1000000");
         }
         return new Amount(new BigInteger(text));
     }
@@ -119,7 +121,7 @@ public final class Parse {
         } catch (IllegalArgumentException e) {
             throw CliException.users(
                     "AMOUNT_INVALID",
-                    "'" + text + "' is no amount of asset " + asset,
+                    "'" + text + "' is not an amount of asset " + asset,
                     "write a whole number of its smallest units, such as 1250");
         }
     }
@@ -129,7 +131,7 @@ public final class Parse {
             return Amount.parseTokens(text);
         } catch (IllegalArgumentException e) {
             throw CliException.users(
-                    "AMOUNT_INVALID", "'" + text + "' is no amount of ATN", "write a decimal number, such as 12.5");
+                    "AMOUNT_INVALID", "'" + text + "' is not an amount of ATN", "write a decimal number, such as 12.5");
         }
     }
 
@@ -140,7 +142,7 @@ public final class Parse {
         } catch (IllegalArgumentException e) {
             throw CliException.users(
                     "ID_INVALID",
-                    "'" + text + "' names no blob",
+                    "'" + text + "' is not a blob id",
                     "write the 64 hexadecimal digits that blob put or --json prints, or the CID");
         }
     }
@@ -150,8 +152,7 @@ public final class Parse {
                 .orElseThrow(() -> CliException.users(
                         "POLICY_INVALID",
                         "--policy is '" + text + "'",
-                        "write the shards that are needed, +, and how many more there are, such as 4+1: "
-                                + Policy.range()));
+                        "write DATA+PARITY fragment counts, such as 4+1: " + Policy.range()));
     }
 
     /** Before anything else is done, since it is named by its path then. */

@@ -55,11 +55,9 @@ public final class Password {
     public static char[] choose(@Nullable Path file, String flag, String variable, String whose, String prompt) {
         boolean typed = file == null && System.getenv(variable) == null;
         char[] first = find(file, flag, variable, whose, prompt);
-        if (typed && !Arrays.equals(first, find(file, flag, variable, whose, "The same again: "))) {
+        if (typed && !Arrays.equals(first, find(file, flag, variable, whose, "Repeat the password: "))) {
             throw CliException.users(
-                    "PASSWORD_DIFFERS",
-                    "the two passwords are not the same",
-                    "repeat the command; nothing was written");
+                    "PASSWORD_DIFFERS", "the passwords do not match", "repeat the command; nothing was written");
         }
         return first;
     }

@@ -11,7 +11,7 @@ public final class PrincipalOptions {
     @Option(
             names = "--for",
             paramLabel = "OWNER",
-            description = "Whose account: an address or a name in the keystore (default: your own).")
+            description = "Account owner: an address or a name in the keystore (default: you).")
     @Nullable
     String owner;
 

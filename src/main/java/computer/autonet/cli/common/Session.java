@@ -118,9 +118,9 @@ public final class Session implements AutoCloseable {
                     .<RuntimeException>map(word -> new UnreachableException(address + " cannot answer: " + word, cause))
                     .orElseGet(() -> CliException.unanswered(
                             "UNAVAILABLE",
-                            address + " accepted the connection and ended it",
-                            "try again, and see that this is the port for gRPC, not for HTTP; a gateway with TLS needs --ca, "
-                                    + "and --client-certificate if it asks who calls"));
+                            address + " accepted the connection and closed it",
+                            "retry, and check that this is the gRPC port, not the HTTP port; TLS needs --ca, and "
+                                    + "mutual TLS also --client-certificate"));
         }
         return cause instanceof RuntimeException known ? known : new IllegalStateException(cause);
     }
@@ -267,8 +267,8 @@ public final class Session implements AutoCloseable {
         } catch (CliException | UnreachableException e) {
             throw CliException.ours(
                     "OUTCOME_UNKNOWN",
-                    address + " did not say whether it applied the act on " + target,
-                    "look at the account or project before you repeat it, since that would be a second act");
+                    address + " did not confirm whether it applied the command to " + target,
+                    "check the account or project before retrying, because a retry is a second command");
         }
     }
 

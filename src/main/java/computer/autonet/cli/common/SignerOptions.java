@@ -16,7 +16,7 @@ public final class SignerOptions {
             names = "--as",
             required = true,
             paramLabel = "NAME",
-            description = "The identity that acts: its name in the keystore.")
+            description = "Keystore name of the signing identity.")
     String name = "";
 
     /** What signs. */

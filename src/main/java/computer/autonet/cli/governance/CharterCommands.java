@@ -36,7 +36,7 @@ import picocli.CommandLine.Spec;
         name = "charter",
         addMethodSubcommands = false,
         mixinStandardHelpOptions = true,
-        description = "Show and check charters, by which organisations decide, and try what they would have decided.")
+        description = "Show, validate and simulate charters, the decision rules of organisations.")
 public final class CharterCommands implements Runnable {
     @Spec
     CommandSpec spec = CommandSpec.create();
@@ -59,14 +59,14 @@ public final class CharterCommands implements Runnable {
     @Command(
             name = "show",
             mixinStandardHelpOptions = true,
-            description = "Print a charter that comes with the program, to begin with.",
+            description = "Print a built-in charter to use as a template.",
             footer = "Example: autonet charter show circle > ours.json")
     int show(
             @Mixin OutputOptions output,
             @Parameters(paramLabel = "NAME", description = "stakers, council, circle, nomic or jury.") String name) {
         if (!CharterFile.BUILT_IN.contains(name)) {
             throw CliException.users(
-                    "CHARTER_UNKNOWN", "no charter is called '" + name + "'", "take one of " + CharterFile.BUILT_IN);
+                    "CHARTER_UNKNOWN", "unknown charter '" + name + "'", "choose one of " + CharterFile.BUILT_IN);
         }
         output.raw(CharterFile.builtIn(name));
         return 0;
@@ -75,7 +75,7 @@ public final class CharterCommands implements Runnable {
     @Command(
             name = "check",
             mixinStandardHelpOptions = true,
-            description = "Say whether an organisation can decide by a charter, and how it would.",
+            description = "Validate a charter and describe its decision rules.",
             footer = "Example: autonet charter check ours.json")
     int check(@Mixin OutputOptions output, @Parameters(paramLabel = "FILE", description = "A charter.") String file) {
         output.print(CharterFile.add(new Report(), charter(file)));
@@ -86,13 +86,13 @@ public final class CharterCommands implements Runnable {
             name = "simulate",
             mixinStandardHelpOptions = true,
             description = {
-                "Say what a charter would have decided with some votes, and who could have decided alone.",
+                "Simulate a vote under a charter, and show who could decide it alone.",
                 "The votes are a JSON list: [{\"member\": \"ann\", \"weight\": 100, \"ranking\": [1]}, ...].",
-                "A ranking names alternatives, the best first; 0 is none of them; none at all abstains.",
+                "A ranking lists alternatives, best first; 0 means none of them; an empty ranking abstains.",
                 "weight is the amount that a member has locked, where the electorate has stakes.",
                 "With the electorate members, each vote lists its \"organisations\": [\"a\", ...].",
                 "Where members approve, a ranking lists all that a member approves.",
-                "Where jurors decide, the votes are theirs."
+                "For a jury charter, give the jurors' votes."
             },
             footer = "Example: autonet charter simulate ours.json --votes votes.json")
     int simulate(

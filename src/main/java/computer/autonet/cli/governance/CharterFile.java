@@ -90,7 +90,7 @@ public final class CharterFile {
             });
             return new CharterFile(name, fields);
         } catch (IllegalArgumentException e) {
-            throw invalid(name, String.valueOf(e.getMessage()), "write it as charter show circle does");
+            throw invalid(name, String.valueOf(e.getMessage()), "use the output of charter show circle as a template");
         } catch (IOException e) {
             if (e instanceof NoSuchFileException) {
                 throw CliException.users(

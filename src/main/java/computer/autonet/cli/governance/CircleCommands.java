@@ -31,8 +31,8 @@ import picocli.CommandLine.Spec;
         addMethodSubcommands = false,
         mixinStandardHelpOptions = true,
         description = {
-            "Sign what a circle does, or decline to. It does only what enough of its members have signed.",
-            "Found one with dao create --charter circle, and propose something with proposal create."
+            "Approve or decline proposals of a circle, a multisignature organisation.",
+            "Create a circle with dao create --charter circle, and a proposal with proposal create."
         })
 public final class CircleCommands implements Runnable {
     private final CliContext equipment;
@@ -52,7 +52,7 @@ public final class CircleCommands implements Runnable {
     @Command(
             name = "approve",
             mixinStandardHelpOptions = true,
-            description = "Sign a proposal. When enough members have, it takes effect.",
+            description = "Sign a proposal. It takes effect once it has enough signatures.",
             footer = "Example: autonet circle approve proposal:1234abcd --as alice")
     int approve(
             @Mixin OutputOptions output,
@@ -65,7 +65,7 @@ public final class CircleCommands implements Runnable {
     @Command(
             name = "decline",
             mixinStandardHelpOptions = true,
-            description = "Say that you will not sign a proposal. When too few are left who could, it is over.",
+            description = "Decline to sign a proposal. It fails once too few possible signers remain.",
             footer = "Example: autonet circle decline proposal:1234abcd --as alice")
     int decline(
             @Mixin OutputOptions output,
@@ -84,7 +84,7 @@ public final class CircleCommands implements Runnable {
                 throw CliException.users(
                         "NOT_A_CIRCLE",
                         motion.dao().brief() + " decides without signatures",
-                        "see " + Program.called() + " proposal show " + id.brief() + " for how it does");
+                        "see " + Program.called() + " proposal show " + id.brief() + " for its decision rules");
             }
             Report report = Reports.applied(session.submit(
                     key,

@@ -37,8 +37,8 @@ import picocli.CommandLine.Spec;
         addMethodSubcommands = false,
         mixinStandardHelpOptions = true,
         description = {
-            "Found a court, or be a juror at one. What jurors decide: see jury.",
-            "Judges with language models: see judge."
+            "Create a court or enlist as a juror. For trials, see jury.",
+            "For language-model judges, see judge."
         })
 public final class CourtCommands implements Runnable {
     private final CliContext equipment;
@@ -58,44 +58,43 @@ public final class CourtCommands implements Runnable {
     @Command(
             name = "create",
             mixinStandardHelpOptions = true,
-            description = "Found a court. Jurors decide whether they want to serve there.",
+            description = "Create a court at which jurors can enlist.",
             footer = "Example: autonet court create --as alice --name fair --seats 3 --fee 1 --bond 5")
     int create(
             @Mixin OutputOptions output,
             @Mixin GatewayOptions gateway,
             @Mixin SignerOptions signer,
-            @Option(names = "--name", required = true, paramLabel = "TEXT", description = "What it is called.")
-                    String name,
+            @Option(names = "--name", required = true, paramLabel = "TEXT", description = "Display name.") String name,
             @Option(
                             names = "--seats",
                             defaultValue = "3",
                             paramLabel = "N",
-                            description = "Of a first panel: 3, 5 or 7 (default: ${DEFAULT-VALUE}).")
+                            description = "Size of the first panel: 3, 5 or 7 (default: ${DEFAULT-VALUE}).")
                     int seats,
             @Option(
                             names = "--fee",
                             defaultValue = "1",
                             paramLabel = "ATN",
-                            description = "What a seat earns (default: ${DEFAULT-VALUE}).")
+                            description = "Juror fee per seat (default: ${DEFAULT-VALUE}).")
                     String fee,
             @Option(
                             names = "--bond",
                             defaultValue = "5",
                             paramLabel = "ATN",
-                            description = "What a juror risks for a seat (default: ${DEFAULT-VALUE}).")
+                            description = "Juror bond per seat (default: ${DEFAULT-VALUE}).")
                     String bond,
             @Option(
                             names = "--evidence",
                             defaultValue = "3d",
                             paramLabel = "TIME",
-                            description = "How long parties bring evidence (default: ${DEFAULT-VALUE}).")
+                            description = "Duration of the evidence phase (default: ${DEFAULT-VALUE}).")
                     String evidence,
             @Option(
                             names = "--vote",
                             defaultValue = "2d",
                             paramLabel = "TIME",
-                            description = "How long jurors have to seal their votes, and again to open them "
-                                    + "(default: ${DEFAULT-VALUE}).")
+                            description =
+                                    "Duration of each of the vote's commit and reveal phases (default: ${DEFAULT-VALUE}).")
                     String vote,
             @Option(
                             names = "--appeal",
@@ -108,7 +107,7 @@ public final class CourtCommands implements Runnable {
                             defaultValue = "0",
                             paramLabel = "N",
                             description =
-                                    "Have language models judge, 2 or more different ones for a ruling; 0: people.")
+                                    "Number of distinct language models required for a ruling, at least 2; 0 for human jurors.")
                     int models) {
         var terms = new CourtTerms(
                 seats,
@@ -231,9 +230,9 @@ public final class CourtCommands implements Runnable {
             name = "enlist",
             mixinStandardHelpOptions = true,
             description = {
-                "Lock a stake to be drawn as a juror; the more, the likelier.",
-                "Each seat risks one bond of it, which you lose if you are silent or outvoted in the end.",
-                "If you never had an encryption key one is registered: private evidence is encrypted to it."
+                "Stake to become a juror. A larger stake is more likely to be drawn.",
+                "Each seat risks one bond, which you lose if you miss the vote or disagree with the final ruling.",
+                "Registers an encryption key for private evidence if you have never had one."
             },
             footer = "Example: autonet court enlist court:1234abcd 20 --as bob")
     int enlist(
@@ -276,7 +275,7 @@ public final class CourtCommands implements Runnable {
     @Command(
             name = "resign",
             mixinStandardHelpOptions = true,
-            description = "Be a juror no more, once your trials are over.",
+            description = "Resign as a juror once your trials are over.",
             footer = "Example: autonet court resign court:1234abcd --as bob")
     int resign(
             @Mixin OutputOptions output,

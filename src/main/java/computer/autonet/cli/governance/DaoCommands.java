@@ -60,8 +60,8 @@ import picocli.CommandLine.Spec;
         addMethodSubcommands = false,
         mixinStandardHelpOptions = true,
         description = {
-            "Found organisations and join them. Members decide by votes or signatures, and own a treasury.",
-            "What they decide about: see proposal."
+            "Create and join organisations, which own a treasury and decide by votes or signatures.",
+            "For their decisions, see proposal."
         })
 public final class DaoCommands implements Runnable {
     /** How soon somebody who watches hears of something. */
@@ -91,7 +91,7 @@ public final class DaoCommands implements Runnable {
     @Command(
             name = "create",
             mixinStandardHelpOptions = true,
-            description = "Found an organisation.",
+            description = "Create an organisation.",
             footer = {
                 "Example: autonet dao create --as alice --name helpers --charter stakers --fund 100",
                 "         autonet dao create --as alice --name family --charter circle --member alice \\",
@@ -101,32 +101,28 @@ public final class DaoCommands implements Runnable {
             @Mixin OutputOptions output,
             @Mixin GatewayOptions gateway,
             @Mixin SignerOptions signer,
-            @Option(names = "--name", required = true, paramLabel = "TEXT", description = "What it is called.")
-                    String name,
+            @Option(names = "--name", required = true, paramLabel = "TEXT", description = "Display name.") String name,
             @Option(
                             names = "--purpose",
                             defaultValue = "",
                             paramLabel = "TEXT",
-                            description = "What it is for, in a few sentences.")
+                            description = "Its purpose, in a few sentences.")
                     String purpose,
             @Option(
                             names = "--charter",
                             required = true,
                             paramLabel = "FILE",
-                            description = "How it decides: stakers, council, circle, nomic, jury, or a file like those"
-                                    + " (charter show).")
+                            description =
+                                    "Decision rules: stakers, council, circle, nomic, jury, or a charter file (see "
+                                            + "charter show).")
                     String charter,
-            @Option(
-                            names = "--set",
-                            paramLabel = "FIELD=VALUE",
-                            description = "Another value for a field of the charter; repeatable.")
+            @Option(names = "--set", paramLabel = "FIELD=VALUE", description = "Override a charter field; repeatable.")
                     @Nullable
                     Map<String, String> changes,
             @Option(
                             names = "--member",
                             paramLabel = "OWNER",
-                            description =
-                                    "A member from the beginning: an address or a name in the keystore; repeatable.")
+                            description = "Initial member: an address or a name in the keystore; repeatable.")
                     @Nullable
                     List<String> members,
             @Option(names = "--fund", defaultValue = "0", paramLabel = "AMOUNT", description = "ATN for its treasury.")
@@ -136,7 +132,7 @@ public final class DaoCommands implements Runnable {
                             defaultValue = "0",
                             paramLabel = "UNITS",
                             description =
-                                    "How much there shall be of an asset of its own; all of it goes to the treasury.")
+                                    "Issue the organisation's own asset with this total supply, paid to the treasury.")
                     String issue) {
         Amount funds = Parse.amount(fund);
         Amount own = Parse.units(issue);
@@ -294,7 +290,7 @@ public final class DaoCommands implements Runnable {
             mixinStandardHelpOptions = true,
             description = {
                 "Print each entry of an organisation's log.",
-                "With --for also a line when a vote ends soon in which somebody has not voted."
+                "With --for, also print a reminder when that member has not voted and the deadline is near."
             },
             footer = "Example: autonet dao watch dao:1234abcd --for alice --before 6h")
     int watch(
@@ -305,11 +301,11 @@ public final class DaoCommands implements Runnable {
                             names = "--before",
                             defaultValue = "1d",
                             paramLabel = "TIME",
-                            description = "How long before its end a vote is mentioned (default: ${DEFAULT-VALUE}).")
+                            description = "How long before the deadline to remind (default: ${DEFAULT-VALUE}).")
                     String before,
             @Option(names = "--from", paramLabel = "SLOT", defaultValue = "0", description = "The first slot.")
                     long from,
-            @Option(names = "--no-follow", description = "Print what there is, and end.") boolean once,
+            @Option(names = "--no-follow", description = "Print the existing entries and exit.") boolean once,
             @Parameters(paramLabel = "ID", description = "The organisation.") String dao)
             throws InterruptedException {
         long notice = Parse.time("--before", before).toMillis();
@@ -344,8 +340,8 @@ public final class DaoCommands implements Runnable {
             name = "assemble",
             mixinStandardHelpOptions = true,
             description = {
-                "Where members of other organisations vote: ask these who their members are now, and list them.",
-                "Something can be proposed in the hour after that."
+                "Refresh and list the voters of an organisation whose electorate is other organisations' members.",
+                "Proposals can be created for one hour afterwards."
             },
             footer = "Example: autonet dao assemble dao:1234abcd --as alice")
     int assemble(
@@ -402,8 +398,8 @@ public final class DaoCommands implements Runnable {
             name = "approve",
             mixinStandardHelpOptions = true,
             description = {
-                "Approve proposals, where the charter counts what members approve at any time.",
-                "The numbers take the place of those before; 0 leaves things as they are; none at all takes all back."
+                "Approve proposals under a charter with continuous approval voting.",
+                "The list replaces your previous approvals; 0 is the status quo; an empty list withdraws all."
             },
             footer = "Example: autonet dao approve dao:1234abcd 3 5 --as alice")
     int approve(
@@ -411,7 +407,8 @@ public final class DaoCommands implements Runnable {
             @Mixin GatewayOptions gateway,
             @Mixin SignerOptions signer,
             @Parameters(index = "0", paramLabel = "ID", description = "The organisation.") String dao,
-            @Parameters(index = "1..*", arity = "0..*", paramLabel = "NUMBER", description = "Of a proposal.") @Nullable
+            @Parameters(index = "1..*", arity = "0..*", paramLabel = "NUMBER", description = "Proposal numbers.")
+                    @Nullable
                     List<Long> numbers) {
         return act(output, gateway, signer, dao, new DaoCommand.Approve(numbers == null ? List.of() : numbers));
     }
@@ -420,8 +417,8 @@ public final class DaoCommands implements Runnable {
             name = "join",
             mixinStandardHelpOptions = true,
             description = {
-                "Lock something for your votes. It takes the place of what you had locked before.",
-                "You have it back when you have left and no vote that you could take part in is open."
+                "Lock a deposit for voting weight. It replaces your previous deposit.",
+                "It is returned after you leave and all votes for which you are eligible have closed."
             },
             footer = "Example: autonet dao join dao:1234abcd 250 --as alice")
     int join(
@@ -432,7 +429,7 @@ public final class DaoCommands implements Runnable {
             @Parameters(
                             index = "1",
                             paramLabel = "AMOUNT",
-                            description = "In ATN, such as 12.5; of another asset, in its smallest units.")
+                            description = "Amount in ATN, such as 12.5, or in the smallest units of another asset.")
                     String amount) {
         SigningKey key = signer.key(equipment.keyFiles());
         try (Session session = gateway.open(equipment.connector())) {
@@ -443,8 +440,8 @@ public final class DaoCommands implements Runnable {
                     .locks()
                     .orElseThrow(() -> CliException.users(
                             "NO_LOCKS",
-                            "money does not count in " + id.brief(),
-                            "see with dao show how members enter"));
+                            "deposits give no voting weight in " + id.brief(),
+                            "see dao show for how to join"));
             Amount sum = Parse.amount(deposit.asset(), amount);
             requireWelcome(state, deposit, sum, key.identity());
             Receipt receipt = session.submit(key, DaoCommand.Join.lock(id, deposit, sum, session.nowMillis()));
@@ -467,15 +464,15 @@ public final class DaoCommands implements Runnable {
                 && !state.members().containsKey(who)) {
             throw CliException.users(
                     "NOT_A_MEMBER",
-                    "no registrar has entered " + who.brief() + " as a person",
-                    "ask one of those whom dao show names");
+                    "no registrar has registered " + who.brief() + " as a person",
+                    "ask a registrar listed by dao show");
         }
     }
 
     @Command(
             name = "leave",
             mixinStandardHelpOptions = true,
-            description = "Be a member no more.",
+            description = "Leave an organisation.",
             footer = "Example: autonet dao leave dao:1234abcd --as alice")
     int leave(
             @Mixin OutputOptions output,
@@ -497,7 +494,7 @@ public final class DaoCommands implements Runnable {
     @Command(
             name = "register",
             mixinStandardHelpOptions = true,
-            description = "As a registrar, enter a person: this key is its only one here.",
+            description = "As a registrar, register a person, attesting that this is their only key here.",
             footer = "Example: autonet dao register dao:1234abcd bob --as registrar")
     int register(
             @Mixin OutputOptions output,
@@ -512,7 +509,7 @@ public final class DaoCommands implements Runnable {
     @Command(
             name = "strike",
             mixinStandardHelpOptions = true,
-            description = "As a registrar, take a person off the roll.",
+            description = "As a registrar, remove a registered person.",
             footer = "Example: autonet dao strike dao:1234abcd bob --as registrar")
     int strike(
             @Mixin OutputOptions output,
@@ -532,8 +529,8 @@ public final class DaoCommands implements Runnable {
             name = "recount",
             mixinStandardHelpOptions = true,
             description = {
-                "Count all votes again from the signed messages in an export, and compare.",
-                "Whether the messages are genuine, verify says."
+                "Recount all votes from the signed messages in an export, and compare the results.",
+                "Use verify to check that the messages are authentic."
             },
             footer = "Example: autonet dao recount out")
     int recount(

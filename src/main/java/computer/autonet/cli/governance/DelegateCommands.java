@@ -36,8 +36,8 @@ import picocli.CommandLine.Spec;
         addMethodSubcommands = false,
         mixinStandardHelpOptions = true,
         description = {
-            "Have another member vote for you where you do not vote yourself.",
-            "Or an agent: a key of nobody who is a member. It votes in your name, and is shown as an agent."
+            "Delegate your vote to another member. Your own vote overrides the delegate's.",
+            "A delegate that is not a member is an agent: it votes on your behalf and is labelled as such."
         })
 public final class DelegateCommands implements Runnable {
     private final CliContext equipment;
@@ -57,7 +57,7 @@ public final class DelegateCommands implements Runnable {
     @Command(
             name = "grant",
             mixinStandardHelpOptions = true,
-            description = "Delegate your vote on proposals that are put from now on.",
+            description = "Delegate your vote on future proposals.",
             footer = "Example: autonet delegate grant dao:1234abcd bob --as alice --topic money --time 90d")
     int grant(
             @Mixin OutputOptions output,
@@ -67,25 +67,25 @@ public final class DelegateCommands implements Runnable {
                             names = "--topic",
                             defaultValue = "",
                             paramLabel = "TOPIC",
-                            description = "One of the charter's (default: all for which you name nobody else).")
+                            description = "A topic of the charter (default: all topics without another delegate).")
                     String topic,
             @Option(
                             names = "--share",
                             defaultValue = "100%",
                             paramLabel = "PERCENT",
-                            description = "How much of your weight (default: ${DEFAULT-VALUE}).")
+                            description = "Share of your voting weight (default: ${DEFAULT-VALUE}).")
                     String share,
             @Option(
                             names = "--time",
                             defaultValue = "1y",
                             paramLabel = "TIME",
-                            description = "For how long, such as 90d (default: ${DEFAULT-VALUE}).")
+                            description = "Duration, such as 90d (default: ${DEFAULT-VALUE}).")
                     String time,
             @Option(
                             names = "--depth",
                             paramLabel = "TIMES",
                             description =
-                                    "How often it may be passed on, 0 to 8 (default: 1; an agent passes nothing on).")
+                                    "Maximum re-delegation depth, 0 to 8 (default: 1; agents cannot re-delegate).")
                     @Nullable
                     Integer depth,
             @Parameters(index = "0", paramLabel = "ID", description = "The organisation.") String dao,
@@ -120,13 +120,17 @@ public final class DelegateCommands implements Runnable {
     @Command(
             name = "revoke",
             mixinStandardHelpOptions = true,
-            description = "Vote yourself again, on proposals that are put from now on.",
+            description = "Revoke a delegation for future proposals.",
             footer = "Example: autonet delegate revoke dao:1234abcd --as alice --topic money")
     int revoke(
             @Mixin OutputOptions output,
             @Mixin GatewayOptions gateway,
             @Mixin SignerOptions signer,
-            @Option(names = "--topic", defaultValue = "", paramLabel = "TOPIC", description = "As you named it.")
+            @Option(
+                            names = "--topic",
+                            defaultValue = "",
+                            paramLabel = "TOPIC",
+                            description = "The topic of the delegation.")
                     String topic,
             @Parameters(paramLabel = "ID", description = "The organisation.") String dao) {
         SigningKey key = signer.key(equipment.keyFiles());
@@ -140,7 +144,7 @@ public final class DelegateCommands implements Runnable {
     @Command(
             name = "show",
             mixinStandardHelpOptions = true,
-            description = "Show who votes for whom in an organisation.",
+            description = "List an organisation's delegations.",
             footer = "Example: autonet delegate show dao:1234abcd")
     int show(
             @Mixin OutputOptions output,

@@ -47,8 +47,8 @@ import picocli.CommandLine.Spec;
         addMethodSubcommands = false,
         mixinStandardHelpOptions = true,
         description = {
-            "Ask judges, see what language models were asked and answered, or judge with one.",
-            "Where models do not agree nothing is decided, and people can be asked."
+            "Ask language-model judges, inspect their prompts and responses, or run a judge.",
+            "If the models disagree there is no ruling, and the question can go to human jurors."
         })
 public final class JudgeCommands implements Runnable {
     private final CliContext equipment;
@@ -69,8 +69,8 @@ public final class JudgeCommands implements Runnable {
             name = "ask",
             mixinStandardHelpOptions = true,
             description = {
-                "Ask the judges of a court a question that has yes or no for an answer; you pay the first panel.",
-                "Or ask whether a text that guardians support can stand beside the principles of the constitution."
+                "Ask a court's judges a yes/no question; you pay the first panel.",
+                "Or ask whether an amendment text that guardians support is consistent with the constitution."
             },
             footer = {
                 "Example: autonet judge ask \"Is the logo as agreed?\" --court court:1234abcd --as alice",
@@ -80,17 +80,21 @@ public final class JudgeCommands implements Runnable {
             @Mixin OutputOptions output,
             @Mixin GatewayOptions gateway,
             @Mixin SignerOptions signer,
-            @Option(names = "--court", paramLabel = "ID", description = "Whose judges answer the question.") @Nullable
-                    String court,
-            @Option(names = "--text", defaultValue = "", paramLabel = "TEXT", description = "What you say of it.")
+            @Option(names = "--court", paramLabel = "ID", description = "The court to ask.") @Nullable String court,
+            @Option(
+                            names = "--text",
+                            defaultValue = "",
+                            paramLabel = "TEXT",
+                            description = "Your statement on the question.")
                     String text,
             @Option(
                             names = "--amendment",
                             paramLabel = "NUMBER",
-                            description = "The text, as listed by law show. The constitution names the court.")
+                            description = "Amendment number from law show. The constitution specifies the court.")
                     @Nullable
                     Long amendment,
-            @Parameters(arity = "0..1", paramLabel = "QUESTION", description = "In at most 100 characters.") @Nullable
+            @Parameters(arity = "0..1", paramLabel = "QUESTION", description = "The question, at most 100 characters.")
+                    @Nullable
                     String question) {
         if ((amendment == null) != (question != null && court != null)
                 || amendment != null && (question != null || court != null || !text.isEmpty())) {
@@ -140,7 +144,7 @@ public final class JudgeCommands implements Runnable {
                 .filter(Amendment::isText)
                 .orElseThrow(() -> CliException.users(
                         "NO_SUCH_AMENDMENT",
-                        "amendment " + number + " is no text",
+                        "amendment " + number + " is not a text amendment",
                         "take one that " + Program.called() + " law show lists"));
     }
 
@@ -149,7 +153,7 @@ public final class JudgeCommands implements Runnable {
         if (amendment.verdict() != Verdict.WAITING) {
             throw CliException.users(
                     "WRONG_PHASE",
-                    "amendment " + number + " does not wait for judges: " + LawCommands.told(amendment.verdict()),
+                    "amendment " + number + " is not awaiting judgement: " + LawCommands.told(amendment.verdict()),
                     "ask when enough people support it, and before it is decided");
         }
         return ConstitutionalText.of(number, amendment);
@@ -159,14 +163,17 @@ public final class JudgeCommands implements Runnable {
             name = "show",
             mixinStandardHelpOptions = true,
             description = {
-                "Show what judges were asked, with which language model each of them judged, and what came of it.",
-                "What a model was asked and answered, word for word, is the blob beside its vote: see blob get."
+                "Show a trial's question, each judge's language model, and the outcome.",
+                "The blob listed with each vote holds the exact prompt and response: see blob get."
             },
             footer = {"Example: autonet judge show trial:1234abcd", "         autonet judge show --amendment 2"})
     int show(
             @Mixin OutputOptions output,
             @Mixin GatewayOptions gateway,
-            @Option(names = "--amendment", paramLabel = "NUMBER", description = "The last trial of this text.")
+            @Option(
+                            names = "--amendment",
+                            paramLabel = "NUMBER",
+                            description = "Show the latest trial of this amendment.")
                     @Nullable
                     Long amendment,
             @Parameters(arity = "0..1", paramLabel = "ID", description = "The trial.") @Nullable String trial) {

@@ -51,7 +51,7 @@ import picocli.CommandLine.Spec;
         name = "jury",
         addMethodSubcommands = false,
         mixinStandardHelpOptions = true,
-        description = "Have jurors decide a question, such as who gets a sum; bring evidence, vote, appeal.")
+        description = "Resolve disputes by jury: open a trial, submit evidence, vote and appeal.")
 public final class JuryCommands implements Runnable {
     /** The largest blob that jurors' clients read whole. */
     private static final int MAX_EXHIBIT_BYTES = 256 << 20;
@@ -75,8 +75,8 @@ public final class JuryCommands implements Runnable {
             name = "open",
             mixinStandardHelpOptions = true,
             description = {
-                "Claim something at a court. You lock the sum in dispute and the fees of the first jurors.",
-                "The sum goes to whom the ruling names, otherwise back to you.",
+                "Open a trial at a court. You lock the disputed amount and the first panel's fees.",
+                "The amount goes to the ruling's beneficiary, or back to you if there is none.",
                 "With --work-by jurors decide whether you must accept somebody's work, and pay for it.",
                 "With --private only parties and jurors can read the evidence."
             },
@@ -89,22 +89,27 @@ public final class JuryCommands implements Runnable {
             @Mixin OutputOptions output,
             @Mixin GatewayOptions gateway,
             @Mixin SignerOptions signer,
-            @Option(names = "--question", paramLabel = "TEXT", description = "What jurors decide.") @Nullable
+            @Option(names = "--question", paramLabel = "TEXT", description = "The question for the jurors.") @Nullable
                     String question,
-            @Option(names = "--text", defaultValue = "", paramLabel = "TEXT", description = "What you say of it.")
+            @Option(
+                            names = "--text",
+                            defaultValue = "",
+                            paramLabel = "TEXT",
+                            description = "Your statement on the question.")
                     String text,
-            @Option(names = "--sum", defaultValue = "0", paramLabel = "ATN", description = "What is in dispute.")
+            @Option(names = "--sum", defaultValue = "0", paramLabel = "ATN", description = "The disputed amount.")
                     String sum,
             @Option(
                             names = "--ruling",
                             paramLabel = "TEXT=OWNER",
-                            description = "A ruling, and who gets the sum by it; repeatable.")
+                            description = "A possible ruling and its beneficiary; repeatable.")
                     @Nullable
                     Map<String, String> rulings,
             @Option(
                             names = "--work-by",
                             paramLabel = "OWNER",
-                            description = "Instead of these: who gets the sum if its work is accepted.")
+                            description =
+                                    "Instead of --question and --ruling: the party to pay if its work is accepted.")
                     @Nullable
                     String worker,
             @Option(names = "--private", description = "Only parties and jurors can read the evidence.")
@@ -115,7 +120,7 @@ public final class JuryCommands implements Runnable {
         }
         if (confidential && !text.isEmpty()) {
             throw new ParameterException(
-                    spec.commandLine(), "everybody could read --text: bring it as evidence, with jury evidence");
+                    spec.commandLine(), "--text would be public: submit it with jury evidence instead");
         }
         if (rulings != null && rulings.containsKey("none")) {
             throw new ParameterException(
@@ -254,7 +259,7 @@ public final class JuryCommands implements Runnable {
             name = "evidence",
             mixinStandardHelpOptions = true,
             description = {
-                "As a party, bring evidence.",
+                "As a party, submit evidence.",
                 "In a private trial it is encrypted to the parties; show it to jurors with disclose."
             },
             footer = "Example: autonet jury evidence trial:1234abcd \"The draft that I got\" --file logo.png --as"
@@ -263,9 +268,9 @@ public final class JuryCommands implements Runnable {
             @Mixin OutputOptions output,
             @Mixin GatewayOptions gateway,
             @Mixin SignerOptions signer,
-            @Option(names = "--file", paramLabel = "FILE", description = "What shows it.") @Nullable Path file,
+            @Option(names = "--file", paramLabel = "FILE", description = "File to attach.") @Nullable Path file,
             @Parameters(index = "0", paramLabel = "ID", description = "The trial.") String trial,
-            @Parameters(index = "1", paramLabel = "TEXT", description = "What it shows.") String text) {
+            @Parameters(index = "1", paramLabel = "TEXT", description = "Description of the evidence.") String text) {
         return act(output, gateway, signer, trial, (session, key, id, state) -> {
             Optional<byte[]> content = file == null
                     ? Optional.empty()
@@ -284,7 +289,7 @@ public final class JuryCommands implements Runnable {
             mixinStandardHelpOptions = true,
             description = {
                 "As a party of a private trial, let the jurors read all evidence.",
-                "Do it while they seal their votes, and again after an appeal, which has other jurors."
+                "Run it during the commit phase, and again after each appeal, which has new jurors."
             },
             footer = "Example: autonet jury disclose trial:1234abcd --as alice")
     int disclose(
@@ -309,7 +314,7 @@ public final class JuryCommands implements Runnable {
             @Mixin OutputOptions output,
             @Mixin GatewayOptions gateway,
             @Mixin SignerOptions signer,
-            @Option(names = "--out", required = true, paramLabel = "DIR", description = "Where to write it.") Path out,
+            @Option(names = "--out", required = true, paramLabel = "DIR", description = "Output folder.") Path out,
             @Parameters(paramLabel = "ID", description = "The trial.") String trial) {
         return act(
                 output,
@@ -330,14 +335,18 @@ public final class JuryCommands implements Runnable {
     @Command(
             name = "vote",
             mixinStandardHelpOptions = true,
-            description = "As a juror, seal your vote. Open it with reveal when all have, or you lose your bond.",
+            description =
+                    "As a juror, commit your vote. Run reveal once all jurors have committed, or you lose your bond.",
             footer = "Example: autonet jury vote trial:1234abcd yes --as bob")
     int vote(
             @Mixin OutputOptions output,
             @Mixin GatewayOptions gateway,
             @Mixin SignerOptions signer,
             @Parameters(index = "0", paramLabel = "ID", description = "The trial.") String trial,
-            @Parameters(index = "1", paramLabel = "RULING", description = "Its text, or none if you cannot tell.")
+            @Parameters(
+                            index = "1",
+                            paramLabel = "RULING",
+                            description = "The ruling's text, or none if you cannot decide.")
                     String ruling) {
         return act(output, gateway, signer, trial, (session, key, id, state) -> {
             List<String> rulings =
@@ -345,20 +354,20 @@ public final class JuryCommands implements Runnable {
             int choice = ruling.equals("none") ? 0 : rulings.indexOf(ruling) + 1;
             if (choice == 0 && !ruling.equals("none")) {
                 throw CliException.users(
-                        "RULING_UNKNOWN", "there is no ruling '" + ruling + "'", "take none or one of " + rulings);
+                        "RULING_UNKNOWN", "there is no ruling '" + ruling + "'", "choose none or one of " + rulings);
             }
             return Reports.applied(session.submit(key, id, new TrialCommand.Seal(seal(key, id, state, choice))))
                     .with(
                             "next",
                             Program.called() + " jury reveal " + id.brief() + " --as " + signer.name()
-                                    + " when jurors open their votes");
+                                    + " in the reveal phase");
         });
     }
 
     @Command(
             name = "reveal",
             mixinStandardHelpOptions = true,
-            description = "As a juror, open the vote that you sealed.",
+            description = "As a juror, reveal your committed vote.",
             footer = "Example: autonet jury reveal trial:1234abcd --as bob")
     int reveal(
             @Mixin OutputOptions output,
@@ -376,8 +385,8 @@ public final class JuryCommands implements Runnable {
                     .findFirst()
                     .orElseThrow(() -> CliException.users(
                             "VOTE_MISSING",
-                            key.identity().brief() + " has sealed no vote in this round",
-                            "vote first, while jurors seal their votes"));
+                            key.identity().brief() + " has not committed a vote in this round",
+                            "vote first, during the commit phase"));
             return Reports.applied(session.submit(
                             key, id, new TrialCommand.Reveal(choice, salt(key, id, state), Optional.empty())))
                     .with("vote", ruling(state, choice));
@@ -387,7 +396,8 @@ public final class JuryCommands implements Runnable {
     @Command(
             name = "appeal",
             mixinStandardHelpOptions = true,
-            description = "Pay for twice as many other jurors, and one more, who judge again. Three times at most.",
+            description =
+                    "Appeal a ruling of N jurors by paying for a new panel of 2N+1. At most three appeals are allowed.",
             footer = "Example: autonet jury appeal trial:1234abcd --as alice")
     int appeal(
             @Mixin OutputOptions output,
@@ -397,7 +407,7 @@ public final class JuryCommands implements Runnable {
         return act(output, gateway, signer, trial, (session, key, id, state) -> {
             if (state.stage() != Stage.RULED) {
                 throw CliException.users(
-                        "WRONG_PHASE", stage(state), "appeal when there is a ruling, before it stands");
+                        "WRONG_PHASE", stage(state), "appeal after a ruling and before it becomes final");
             }
             var terms = state.matter().terms();
             int jurors = terms.seats(state.round() + 1);

@@ -45,7 +45,7 @@ import picocli.CommandLine.Spec;
         name = "law",
         addMethodSubcommands = false,
         mixinStandardHelpOptions = true,
-        description = "Show the parameters by which the network decides; propose and judge changes.")
+        description = "Show the protocol parameters (the law); propose and vote on changes.")
 public final class LawCommands implements Runnable {
     private final CliContext equipment;
 
@@ -65,8 +65,7 @@ public final class LawCommands implements Runnable {
     @Command(
             name = "show",
             mixinStandardHelpOptions = true,
-            description =
-                    "Show the law in force, enacted changes with their times, and whether the node supports them.",
+            description = "Show current protocol parameters, scheduled changes, and whether the node supports them.",
             footer = "Example: autonet law show")
     int show(@Mixin OutputOptions output, @Mixin GatewayOptions gateway) {
         try (Session session = gateway.open(equipment.connector())) {
@@ -121,9 +120,9 @@ public final class LawCommands implements Runnable {
             name = "propose",
             mixinStandardHelpOptions = true,
             description = {
-                "Propose new values of parameters; they are in force some days after the guardians adopt them.",
-                "Or propose a text to stand beside the principles, which judges must find to fit them.",
-                "Whoever is no guardian pays the amendment-fee of law show."
+                "Propose new parameter values; they take effect some days after the guardians adopt them.",
+                "Or propose a text for the constitution, which judges must find consistent with its principles.",
+                "Non-guardians pay amendment-fee (see law show)."
             },
             footer = {
                 "Example: autonet law propose --as alice --title \"Dearer work\" solver-stake=60",
@@ -135,7 +134,8 @@ public final class LawCommands implements Runnable {
             @Mixin OutputOptions output,
             @Mixin GatewayOptions gateway,
             @Mixin SignerOptions signer,
-            @Option(names = "--title", required = true, paramLabel = "TEXT", description = "What it is.") String title,
+            @Option(names = "--title", required = true, paramLabel = "TEXT", description = "A short title.")
+                    String title,
             @Option(
                             names = "--reason",
                             defaultValue = "",
@@ -145,19 +145,20 @@ public final class LawCommands implements Runnable {
             @Option(
                             names = "--governor",
                             paramLabel = "DAO",
-                            description = "Let this organisation change the law, too; none ends that.")
+                            description =
+                                    "Also allow this organisation to change protocol parameters; none revokes the permission.")
                     @Nullable
                     String governor,
             @Option(
                             names = "--court",
                             paramLabel = "COURT",
-                            description = "Have this court judge texts; none ends that.")
+                            description = "Court that reviews amendment texts; none removes it.")
                     @Nullable
                     String court,
             @Option(
                             names = "--text",
                             paramLabel = "TEXT",
-                            description = "What shall stand beside the principles; nothing else changes with it.")
+                            description = "Text to add to the constitution; cannot be combined with other changes.")
                     @Nullable
                     String text,
             @Parameters(
@@ -179,7 +180,7 @@ public final class LawCommands implements Runnable {
             throw new ParameterException(
                     spec.commandLine(),
                     change
-                            ? "--text stands alone: what comes with a change is its --reason"
+                            ? "--text cannot be combined with other changes: use --reason to explain a change"
                             : "there is nothing to propose: give NAME=VALUE or --text");
         }
         SigningKey key = signer.key(equipment.keyFiles());
@@ -245,7 +246,7 @@ public final class LawCommands implements Runnable {
             @Option(names = "--support", required = true, paramLabel = "yes|no", description = "For or against it.")
                     String support,
             @Option(names = "--reason", defaultValue = "", paramLabel = "TEXT", description = "Why.") String reason,
-            @Parameters(paramLabel = "NUMBER", description = "As printed by law propose.") long amendment) {
+            @Parameters(paramLabel = "NUMBER", description = "Amendment number from law propose.") long amendment) {
         if (!support.equals("yes") && !support.equals("no")) {
             throw new ParameterException(spec.commandLine(), "--support " + support + ": write yes or no");
         }

@@ -25,38 +25,35 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** Flags that set the actions of a proposal, which are executed if it passes. */
-@Topic("What follows if it is adopted")
+@Topic("Actions if adopted")
 final class MeasureOptions {
     @Option(names = "--pay", paramLabel = "OWNER=AMOUNT", description = "Pay from the treasury; repeatable.")
     @Nullable
     Map<String, String> pay;
 
-    @Option(names = "--asset", defaultValue = "ATN", paramLabel = "ASSET", description = "What is paid.")
+    @Option(names = "--asset", defaultValue = "ATN", paramLabel = "ASSET", description = "The asset to pay.")
     String asset = "ATN";
 
     @Option(
             names = "--law",
             paramLabel = "NAME=VALUE",
-            description = "Change the law of the network, if the organisation governs it; repeatable.")
+            description = "Change a protocol parameter, if the organisation governs the network; repeatable.")
     @Nullable
     Map<String, String> law;
 
-    @Option(names = "--admit", paramLabel = "OWNER", description = "Take a member; repeatable.")
+    @Option(names = "--admit", paramLabel = "OWNER", description = "Admit a member; repeatable.")
     @Nullable
     List<String> admit;
 
-    @Option(names = "--expel", paramLabel = "OWNER", description = "Send a member away; repeatable.")
+    @Option(names = "--expel", paramLabel = "OWNER", description = "Expel a member; repeatable.")
     @Nullable
     List<String> expel;
 
-    @Option(
-            names = "--replace",
-            paramLabel = "OLD=NEW",
-            description = "Give a member's place to another key; repeatable.")
+    @Option(names = "--replace", paramLabel = "OLD=NEW", description = "Replace a member's key; repeatable.")
     @Nullable
     Map<String, String> replace;
 
-    @Option(names = "--charter", paramLabel = "FILE", description = "Decide by another charter from then on.")
+    @Option(names = "--charter", paramLabel = "FILE", description = "Replace the charter.")
     @Nullable
     String charter;
 
@@ -73,35 +70,34 @@ final class MeasureOptions {
     @Option(
             names = "--skill",
             paramLabel = "SKILL=AMOUNT",
-            description = "For --enter: how much of the stake is put on a skill that pieces need; repeatable.")
+            description = "For --enter: part of the stake to allocate to a required skill; repeatable.")
     @Nullable
     Map<String, String> skills;
 
     @Option(
             names = "--instruct",
             paramLabel = "PROGRAM",
-            description = "Send a program the message that --action, --tag and --data make.")
+            description = "Send a program the message given by --action, --tag and --data.")
     @Nullable
     String program;
 
     @Option(
             names = "--ratify",
-            description =
-                    "Put title and text beside the principles of the constitution, when judges have found that they "
-                            + "fit; or make the changes of --law, --governor and --court. In the guardians' place.")
+            description = "Act in place of the guardians: add the title and text to the constitution once "
+                    + "judges find them consistent with it, or apply --law, --governor and --court.")
     boolean ratify;
 
     @Option(
             names = "--governor",
             paramLabel = "DAO",
-            description = "For --ratify: who decides from then on; none gives it back to the guardians.")
+            description = "For --ratify: the new governing organisation; none returns control to the guardians.")
     @Nullable
     String governor;
 
     @Option(
             names = "--court",
             paramLabel = "COURT",
-            description = "For --ratify: which judges texts from then on; none ends that.")
+            description = "For --ratify: the new court for amendment texts; none removes it.")
     @Nullable
     String court;
 

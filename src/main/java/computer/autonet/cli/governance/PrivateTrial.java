@@ -52,7 +52,7 @@ record PrivateTrial(Session session, SigningKey key, ProcessId id, TrialState.Op
                 .with(
                         "next",
                         Program.called() + " jury disclose " + id.brief()
-                                + " --as NAME when jurors seal their votes, or they cannot read it");
+                                + " --as NAME during the commit phase, or they cannot read it");
     }
 
     private Receipt bring(byte[] exhibit, List<Bytes> parties) {
@@ -63,7 +63,9 @@ record PrivateTrial(Session session, SigningKey key, ProcessId id, TrialState.Op
     Report disclose() {
         if (state.stage() != Stage.SEALING) {
             throw CliException.users(
-                    "WRONG_PHASE", JuryCommands.stage(state), "do it while jurors seal their votes, after each appeal");
+                    "WRONG_PHASE",
+                    JuryCommands.stage(state),
+                    "run it during the commit phase, and again after each appeal");
         }
         List<Hash> jurors = state.panel().seats().stream()
                 .map(seat -> seat.juror().address())

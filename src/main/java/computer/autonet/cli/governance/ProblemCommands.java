@@ -56,7 +56,7 @@ import picocli.CommandLine.Spec;
         name = "problem",
         addMethodSubcommands = false,
         mixinStandardHelpOptions = true,
-        description = "Have teams solve a problem piece by piece, and check one another.")
+        description = "Split a problem into pieces that teams solve and cross-check.")
 public final class ProblemCommands implements Runnable {
     private final CliContext equipment;
 
@@ -76,7 +76,7 @@ public final class ProblemCommands implements Runnable {
             name = "create",
             mixinStandardHelpOptions = true,
             description = {
-                "Pose a problem, and lock what its pieces cost.",
+                "Create a problem and lock the payment for its pieces.",
                 "The file is JSON; docs/spec/problem.md has its fields and an example."
             },
             footer = "Example: autonet problem create sums.json --as alice")
@@ -227,7 +227,7 @@ public final class ProblemCommands implements Runnable {
             name = "enter",
             mixinStandardHelpOptions = true,
             description = {
-                "Enter a problem as a team, with a stake that you lose if you are silent or wrong.",
+                "Enter a problem as a team. You lose stake for missing or wrong answers.",
                 "An organisation enters by a proposal: proposal create --enter."
             },
             footer = {
@@ -241,13 +241,13 @@ public final class ProblemCommands implements Runnable {
             @Option(
                             names = "--agent",
                             paramLabel = "OWNER",
-                            description = "The key that answers for you; your own if left out.")
+                            description = "The key that submits your answers; default: your own.")
                     @Nullable
                     String agent,
             @Option(
                             names = "--skill",
                             paramLabel = "SKILL=AMOUNT",
-                            description = "How much of your stake you put on a skill that pieces need; repeatable.")
+                            description = "Part of your stake to allocate to a required skill; repeatable.")
                     @Nullable
                     Map<String, String> skills,
             @Parameters(index = "0", paramLabel = "ID", description = "The problem.") String problem,
@@ -299,7 +299,7 @@ public final class ProblemCommands implements Runnable {
     @Command(
             name = "leave",
             mixinStandardHelpOptions = true,
-            description = "Take no other piece, and have your stake back when the present one is done.",
+            description = "Leave a problem. Your stake is returned when your current piece is done.",
             footer = "Example: autonet problem leave problem:1234abcd --as bob")
     int leave(
             @Mixin OutputOptions output,
@@ -318,9 +318,9 @@ public final class ProblemCommands implements Runnable {
             name = "answer",
             mixinStandardHelpOptions = true,
             description = {
-                "Answer your piece. First this seals the answer, so that nobody can copy it.",
-                "Give the same answer again when all teams have: then it is opened.",
-                "A program of the network can find it, or the model that a project has trained."
+                "Answer your piece. The first call commits to the answer, so that it cannot be copied.",
+                "Once all teams have committed, submit the same answer again to reveal it.",
+                "The answer can also come from a hosted program or a project's trained model."
             },
             footer = {
                 "Example: autonet problem answer problem:1234abcd 3,-5,8 --as bob",
@@ -338,7 +338,7 @@ public final class ProblemCommands implements Runnable {
                             index = "1",
                             arity = "0..1",
                             paramLabel = "NUMBERS",
-                            description = "Whole numbers with commas between them, or a file that has them.")
+                            description = "Comma-separated integers, or a file that contains them.")
                     @Nullable
                     String numbers) {
         if ((numbers == null) == solver.isEmpty()) {
@@ -357,7 +357,7 @@ public final class ProblemCommands implements Runnable {
                 throw CliException.users(
                         "NO_PIECE",
                         key.identity().brief() + " has no piece of this problem now",
-                        team == null ? "enter first" : "wait until you are drawn for one");
+                        team == null ? "enter first" : "wait until you are assigned one");
             }
             Piece piece = state.plan().pieces().get((int) team.piece() - 1);
             Numbers answer = own.orElseGet(() -> solver.solve(session, equipment, state, team.piece()));
@@ -366,7 +366,7 @@ public final class ProblemCommands implements Runnable {
                         "NUMBERS_INVALID",
                         "the answer has " + Report.count(answer.values().size(), "number") + ", and piece "
                                 + team.piece() + " wants " + piece.size(),
-                        "seal nothing that you could not open");
+                        "correct the answer, or it cannot be revealed");
             }
             int failures = state.failures().getOrDefault(team.piece(), 0);
             Hash salt = Hash.of(key.salt(id, failures, "piece " + team.piece()).toArray());
@@ -387,7 +387,7 @@ public final class ProblemCommands implements Runnable {
                             ? report
                             : report.with(
                                     "next",
-                                    "the same command when all teams have sealed their answers"
+                                    "the same command when all teams have committed their answers"
                                             + (solver.isEmpty() ? "" : ", with these numbers")));
         }
         return 0;

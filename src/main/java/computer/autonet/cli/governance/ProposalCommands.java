@@ -57,7 +57,7 @@ import picocli.CommandLine.Spec;
         name = "proposal",
         addMethodSubcommands = false,
         mixinStandardHelpOptions = true,
-        description = "Propose something to an organisation, discuss it, and vote.")
+        description = "Create, discuss and vote on an organisation's proposals.")
 public final class ProposalCommands implements Runnable {
     private static final long LOOK_AGAIN_MILLIS = 1_000;
 
@@ -84,8 +84,8 @@ public final class ProposalCommands implements Runnable {
             name = "create",
             mixinStandardHelpOptions = true,
             description = {
-                "Propose something to an organisation that you are a member of.",
-                "If it is adopted, all that the options name takes effect together, or none of it."
+                "Create a proposal in an organisation that you belong to.",
+                "If it is adopted, its actions take effect atomically."
             },
             footer = {
                 "Example: autonet proposal create dao:1234abcd --as alice --title \"Pay for the logo\" --pay bob=25",
@@ -98,20 +98,17 @@ public final class ProposalCommands implements Runnable {
             @Mixin SignerOptions signer,
             @Mixin MeasureOptions measures,
             @Mixin MessageOptions letter,
-            @Option(names = "--title", required = true, paramLabel = "TEXT", description = "What it is.") String title,
-            @Option(names = "--text", defaultValue = "", paramLabel = "TEXT", description = "Why, and whatever helps.")
+            @Option(names = "--title", required = true, paramLabel = "TEXT", description = "A short title.")
+                    String title,
+            @Option(names = "--text", defaultValue = "", paramLabel = "TEXT", description = "Rationale and background.")
                     String text,
             @Option(
                             names = "--topic",
                             defaultValue = "",
                             paramLabel = "TOPIC",
-                            description = "One of the charter's, by which members delegate their votes.")
+                            description = "A topic of the charter; it determines which delegations apply.")
                     String topic,
-            @Option(
-                            names = "--choice",
-                            paramLabel = "TEXT",
-                            description = "One of several to choose from, in a poll; repeatable.")
-                    @Nullable
+            @Option(names = "--choice", paramLabel = "TEXT", description = "An option in a poll; repeatable.") @Nullable
                     List<String> choices,
             @Parameters(paramLabel = "ID", description = "The organisation.") String dao) {
         SigningKey key = signer.key(equipment.keyFiles());
@@ -122,7 +119,7 @@ public final class ProposalCommands implements Runnable {
             wanted.addAll(measures.asked(session, who -> signer.owner(equipment, gateway, who)));
             if (choices != null && !wanted.isEmpty()) {
                 throw new ParameterException(
-                        spec.commandLine(), "--choice makes a poll, from which nothing follows: leave out the rest");
+                        spec.commandLine(), "--choice creates a poll, which has no actions: omit the action options");
             }
             List<Alternative> alternatives = choices == null
                     ? List.of(new Alternative("", wanted))
@@ -148,7 +145,7 @@ public final class ProposalCommands implements Runnable {
                 .orElseThrow(() -> CliException.users(
                         "NO_SUCH_PROCESS",
                         "nobody put " + proposal,
-                        "compare it with proposal list; one that was put just now is there a moment later"));
+                        "check proposal list; a new proposal takes a moment to appear"));
     }
 
     @Command(
@@ -156,7 +153,7 @@ public final class ProposalCommands implements Runnable {
             mixinStandardHelpOptions = true,
             description = {
                 "List the proposals of an organisation.",
-                "With --for only those that somebody can vote on now, and has not."
+                "With --for, list only open proposals that await that member's vote."
             },
             footer = {
                 "Example: autonet proposal list dao:1234abcd",
@@ -185,7 +182,7 @@ public final class ProposalCommands implements Runnable {
     @Command(
             name = "show",
             mixinStandardHelpOptions = true,
-            description = "Show a proposal: what it says, what was said about it, and who voted with whose weight.",
+            description = "Show a proposal with its discussion, votes and delegated weights.",
             footer = "Example: autonet proposal show proposal:1234abcd")
     int show(
             @Mixin OutputOptions output,
@@ -203,8 +200,8 @@ public final class ProposalCommands implements Runnable {
             name = "summary",
             mixinStandardHelpOptions = true,
             description = {
-                "Have a language model of your own summarise what was said about a proposal.",
-                "Each sentence names the remarks that it rests on. Nothing of it is sent to the network."
+                "Summarise a proposal's discussion with your own language model.",
+                "Each sentence cites the comments it is based on. Nothing is sent to the network."
             },
             footer = {
                 "Example: autonet proposal summary proposal:1234abcd \\",
@@ -225,7 +222,7 @@ public final class ProposalCommands implements Runnable {
                 }
             });
             if (remarks.isEmpty()) {
-                throw CliException.users("NO_REMARKS", "nobody has said anything about it", "be the first");
+                throw CliException.users("NO_REMARKS", "the proposal has no comments", "add one with proposal discuss");
             }
             String title = put.motion().title();
             var summary = CitedSummary.of(writer.open(equipment.writers()), title, remarks);
@@ -238,8 +235,8 @@ public final class ProposalCommands implements Runnable {
             name = "explain",
             mixinStandardHelpOptions = true,
             description = {
-                "Have a language model of your own tell in plain words what a proposal would do.",
-                "Each sentence names the facts that it rests on. Nothing of it is sent to the network."
+                "Explain a proposal in plain language with your own language model.",
+                "Each sentence cites the facts it is based on. Nothing is sent to the network."
             },
             footer = {
                 "Example: autonet proposal explain proposal:1234abcd \\",
@@ -287,7 +284,7 @@ public final class ProposalCommands implements Runnable {
     @Command(
             name = "discuss",
             mixinStandardHelpOptions = true,
-            description = "Say something about a proposal.",
+            description = "Comment on a proposal.",
             footer = "Example: autonet proposal discuss proposal:1234abcd \"Too dear\" --as bob")
     int discuss(
             @Mixin OutputOptions output,
@@ -297,7 +294,7 @@ public final class ProposalCommands implements Runnable {
                             names = "--answer",
                             defaultValue = "0",
                             paramLabel = "NUMBER",
-                            description = "The remark that this answers.")
+                            description = "Number of the comment to reply to.")
                     long answers,
             @Option(
                             names = "--side",
@@ -306,7 +303,7 @@ public final class ProposalCommands implements Runnable {
                             description = "for or against, where the charter has a debate before the vote.")
                     Remark.Side side,
             @Parameters(index = "0", paramLabel = "ID", description = "The proposal.") String proposal,
-            @Parameters(index = "1", paramLabel = "TEXT", description = "What you say.") String text) {
+            @Parameters(index = "1", paramLabel = "TEXT", description = "The comment.") String text) {
         SigningKey key = signer.key(equipment.keyFiles());
         try (Session session = gateway.open(equipment.connector())) {
             ProcessId id = session.process(ProposalRules.KIND, proposal);
@@ -325,14 +322,14 @@ public final class ProposalCommands implements Runnable {
         return book.entry(key.identity())
                 .orElseThrow(() -> CliException.users(
                         Code.NOT_A_MEMBER.name(),
-                        key.identity().brief() + " was no member when this was proposed",
+                        key.identity().brief() + " was not a member when this was proposed",
                         "join, and vote on later proposals"));
     }
 
     @Command(
             name = "hide",
             mixinStandardHelpOptions = true,
-            description = "As a moderator, hide a remark. Its text stays in the log.",
+            description = "As a moderator, hide a comment. Its text stays in the log.",
             footer = "Example: autonet proposal hide proposal:1234abcd 3 --reason rude --as moderator")
     int hide(
             @Mixin OutputOptions output,
@@ -340,7 +337,7 @@ public final class ProposalCommands implements Runnable {
             @Mixin SignerOptions signer,
             @Option(names = "--reason", required = true, paramLabel = "TEXT", description = "Why.") String reason,
             @Parameters(index = "0", paramLabel = "ID", description = "The proposal.") String proposal,
-            @Parameters(index = "1", paramLabel = "NUMBER", description = "Of the remark.") long remark) {
+            @Parameters(index = "1", paramLabel = "NUMBER", description = "Comment number.") long remark) {
         return act(output, gateway, signer, proposal, new ProposalCommand.Hide(remark, reason));
     }
 
@@ -362,8 +359,8 @@ public final class ProposalCommands implements Runnable {
             mixinStandardHelpOptions = true,
             description = {
                 "Vote, for yourself and for those who have delegated their votes to you.",
-                "An agent, which is no member, votes only for those who have named it.",
-                "A later vote takes the place of an earlier one."
+                "An agent is not a member and votes only for its delegators.",
+                "A later vote replaces an earlier one."
             },
             footer = {
                 "Example: autonet proposal vote proposal:1234abcd yes --as alice",
@@ -379,8 +376,9 @@ public final class ProposalCommands implements Runnable {
                             arity = "0..1",
                             defaultValue = "yes",
                             paramLabel = "VOTE",
-                            description = "yes, no or abstain; of several alternatives their numbers, the best first, "
-                                    + "where 0 is none of them.")
+                            description =
+                                    "yes, no or abstain; or a ranking of alternatives by number, best first, where 0 "
+                                            + "means none of them.")
                     String vote) {
         List<Integer> ranking = ranked(vote);
         SigningKey key = signer.key(equipment.keyFiles());
@@ -453,8 +451,8 @@ public final class ProposalCommands implements Runnable {
             name = "refer",
             mixinStandardHelpOptions = true,
             description = {
-                "As its author, have jurors decide about a proposal, where the charter says so.",
-                "You lock their fees."
+                "As the author, refer a proposal to a jury, if the charter provides for one.",
+                "You lock the jurors' fees."
             },
             footer = "Example: autonet proposal refer proposal:1234abcd --as alice")
     int refer(
@@ -489,7 +487,7 @@ public final class ProposalCommands implements Runnable {
     @Command(
             name = "veto",
             mixinStandardHelpOptions = true,
-            description = "As a holder of the veto, stop what is adopted before it takes effect.",
+            description = "As a veto holder, veto an adopted proposal before it takes effect.",
             footer = "Example: autonet proposal veto proposal:1234abcd --reason \"against the law\" --as carol")
     int veto(
             @Mixin OutputOptions output,
@@ -503,7 +501,7 @@ public final class ProposalCommands implements Runnable {
     @Command(
             name = "cancel",
             mixinStandardHelpOptions = true,
-            description = "Take back your own proposal while members discuss it.",
+            description = "Withdraw your proposal during its discussion phase.",
             footer = "Example: autonet proposal cancel proposal:1234abcd --as alice")
     int cancel(
             @Mixin OutputOptions output,
@@ -518,7 +516,7 @@ public final class ProposalCommands implements Runnable {
             mixinStandardHelpOptions = true,
             description = {
                 "Wait until a proposal has taken effect, and show what it did.",
-                "That happens by itself, when its delay is over; this fails if it was stopped or came to nothing."
+                "Execution is automatic after the delay. The command fails if the proposal was stopped or failed."
             },
             footer = "Example: autonet proposal execute proposal:1234abcd --within 2d")
     int execute(
@@ -528,7 +526,7 @@ public final class ProposalCommands implements Runnable {
                             names = "--within",
                             defaultValue = "1d",
                             paramLabel = "TIME",
-                            description = "How long to wait at most (default: ${DEFAULT-VALUE}).")
+                            description = "Maximum time to wait (default: ${DEFAULT-VALUE}).")
                     String within,
             @Parameters(paramLabel = "ID", description = "The proposal.") String proposal)
             throws InterruptedException {
@@ -541,7 +539,7 @@ public final class ProposalCommands implements Runnable {
             while (!(put instanceof ProposalState.Closed)) {
                 String stage = ProposalReport.stage(put);
                 if (Duration.ofNanos(System.nanoTime() - began).compareTo(patience) >= 0) {
-                    throw CliException.ours("NOT_YET", stage, "give the command again, or wait longer with --within");
+                    throw CliException.ours("NOT_YET", stage, "run the command again, or wait longer with --within");
                 }
                 if (!stage.equals(told)) {
                     output.progress(stage);

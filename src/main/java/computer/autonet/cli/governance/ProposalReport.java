@@ -92,7 +92,7 @@ final class ProposalReport {
                     closed.ending().name(),
                     closed.note().isEmpty() ? "nothing of " + id.brief() + " takes effect" : closed.note(),
                     closed.ending() == ProposalState.Ending.FAILED
-                            ? "mend that, then propose it again"
+                            ? "fix that, then propose it again"
                             : "see with " + Program.called() + " proposal show " + id.brief() + " how members voted");
         }
         Alternative adopted = closed.motion().alternatives().get(closed.count().winner() - 1);

@@ -21,22 +21,18 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** Flags that name a program or trained model to answer on a team's behalf. */
-@Topic("Who solves it")
+@Topic("Answer source")
 final class SolverOptions {
     private static final ObjectMapper JSON = new ObjectMapper();
 
     @Option(
             names = "--program",
             paramLabel = "ID",
-            description =
-                    "A program of the network. It gets Action=Solve and the piece as JSON, and answers with numbers.")
+            description = "A hosted program. It receives Action=Solve and the piece as JSON, and replies with numbers.")
     @Nullable
     String program;
 
-    @Option(
-            names = "--model",
-            paramLabel = "PROJECT",
-            description = "A project, whose model says the class of each input.")
+    @Option(names = "--model", paramLabel = "PROJECT", description = "A project whose model classifies each input.")
     @Nullable
     String model;
 
@@ -44,7 +40,7 @@ final class SolverOptions {
             names = "--round",
             paramLabel = "N",
             defaultValue = "0",
-            description = "Of the model; 0, the default, is the latest.")
+            description = "The model's round; 0, the default, is the latest.")
     int round;
 
     @Option(names = "--input", paramLabel = "FILE|SET:INDEX", description = "For --model: as for the command infer.")
@@ -62,7 +58,7 @@ final class SolverOptions {
         }
         if (program != null || model == null || input == null) {
             throw CliException.users(
-                    "OPTIONS_INVALID", "it is not clear who solves it", "give --program, or --model with --input");
+                    "OPTIONS_INVALID", "the answer source is ambiguous", "give --program, or --model with --input");
         }
         return new Numbers(RemoteModel.find(session, model, round).classify(input, equipment.images()));
     }

@@ -18,7 +18,7 @@ final class VoterOptions {
     @Option(
             names = "--for",
             paramLabel = "OWNER",
-            description = "Who is to be reminded of votes: an address or a name in the keystore.")
+            description = "The voter to remind: an address or a name in the keystore.")
     @Nullable
     String owner;
 

@@ -147,7 +147,7 @@ final class VotesFile {
                 .map(choice -> choice.as(Parse::number))
                 .toList();
         if (!Count.isRanking(ranking, alternatives)) {
-            throw row.wrong(ranking + " is no ranking of 0 to " + alternatives);
+            throw row.wrong(ranking + " is not a ranking of 0 to " + alternatives);
         }
         return ranking;
     }

@@ -22,13 +22,13 @@ final class WriterOptions {
             names = "--endpoint",
             required = true,
             paramLabel = "URL",
-            description = "What stands before /chat/completions, such as http://127.0.0.1:8080/v1.")
+            description = "Base URL before /chat/completions, such as http://127.0.0.1:8080/v1.")
     URI endpoint = URI.create("http://127.0.0.1:8080/v1");
 
-    @Option(names = "--model", required = true, paramLabel = "NAME", description = "As the endpoint calls it.")
+    @Option(names = "--model", required = true, paramLabel = "NAME", description = "Model name at the endpoint.")
     String model = "";
 
-    @Option(names = "--key-file", paramLabel = "FILE", description = "Holds the endpoint's key, if it wants one.")
+    @Option(names = "--key-file", paramLabel = "FILE", description = "File with the endpoint's API key, if required.")
     @Nullable
     Path keyFile;
 

@@ -52,7 +52,7 @@ final class Attester {
                     "NOT_AUTHORISED",
                     "the program does not name "
                             + ProgramState.text(key.identity().address()) + " as an attester, and takes no bonds",
-                    "found it with --tag Attesters=ID,ID --tag Attestations=NUMBER");
+                    "spawn it with --tag Attesters=ID,ID --tag Attestations=NUMBER");
         }
         bonds = isNamed(state) ? Optional.empty() : state.bondTerms();
     }

@@ -25,14 +25,14 @@ import picocli.CommandLine.Option;
 /** Flags that set the content of a message to a program. */
 @Topic("Message")
 public final class MessageOptions {
-    @Option(names = "--action", paramLabel = "NAME", description = "What the program is to do: the tag Action.")
+    @Option(names = "--action", paramLabel = "NAME", description = "Value of the Action tag.")
     @Nullable
     String action;
 
-    @Option(names = "--tag", paramLabel = "NAME=VALUE", description = "A further tag; repeatable.")
+    @Option(names = "--tag", paramLabel = "NAME=VALUE", description = "An additional tag; repeatable.")
     Map<String, String> tags = new LinkedHashMap<>();
 
-    @Option(names = "--data", paramLabel = "TEXT", description = "The content; @FILE takes it from a file.")
+    @Option(names = "--data", paramLabel = "TEXT", description = "Message body; @FILE reads it from a file.")
     String data = "";
 
     List<Tag> tags() {

@@ -56,8 +56,8 @@ import picocli.CommandLine.Spec;
         addMethodSubcommands = false,
         mixinStandardHelpOptions = true,
         description = {
-            "Have the network run your programs, in Lua or WebAssembly, and send them messages.",
-            "Ids are written as ao writes them: 43 characters, those of programs beginning with prog."
+            "Run Lua or WebAssembly programs on the network, and send them messages.",
+            "Ids use ao's format of 43 characters; program ids start with prog."
         })
 public final class ProgramCommands implements Runnable {
     private final CliContext equipment;
@@ -82,7 +82,7 @@ public final class ProgramCommands implements Runnable {
     @Command(
             name = "new",
             mixinStandardHelpOptions = true,
-            description = "Write a small program to begin with, and how to build it.",
+            description = "Generate a starter program with build instructions.",
             footer = "Example: autonet program new --lang lua my-token")
     int create(
             @Mixin OutputOptions output,
@@ -133,13 +133,17 @@ public final class ProgramCommands implements Runnable {
     @Command(
             name = "spawn",
             mixinStandardHelpOptions = true,
-            description = "Found a program: in Lua from its source, otherwise from a module that was published.",
+            description = "Create a program from Lua source or a published module.",
             footer = "Example: autonet program spawn token.lua --as alice --cron 10s")
     int spawn(
             @Mixin OutputOptions output,
             @Mixin GatewayOptions gateway,
             @Mixin SignerOptions signer,
-            @Option(names = "--module", paramLabel = "ID", description = "Another module than that for Lua.") @Nullable
+            @Option(
+                            names = "--module",
+                            paramLabel = "ID",
+                            description = "A published module to use instead of the Lua runtime.")
+                    @Nullable
                     String module,
             @Option(names = "--tag", paramLabel = "NAME=VALUE", description = "A tag for the program; repeatable.")
                     @Nullable
@@ -147,19 +151,17 @@ public final class ProgramCommands implements Runnable {
             @Option(
                             names = "--cron",
                             paramLabel = "INTERVAL",
-                            description =
-                                    "Have it get a message (Action=Cron) at this pace, such as 10s, 5m, 1h or 1d.")
+                            description = "Send it an Action=Cron message at this interval, such as 10s, 5m, 1h or 1d.")
                     @Nullable
                     String cron,
             @Option(
                             names = "--model",
                             paramLabel = "PROJECT",
-                            description = "Whose newest model the program can ask (Action=Infer).")
+                            description = "Project whose latest model the program can query (Action=Infer).")
                     @Nullable
                     String project,
-            @Option(names = "--no-wait", description = "Do not wait until it has begun.") boolean noWait,
-            @Parameters(arity = "0..1", paramLabel = "FILE", description = "Source that runs when the program begins.")
-                    @Nullable
+            @Option(names = "--no-wait", description = "Do not wait for the program to start.") boolean noWait,
+            @Parameters(arity = "0..1", paramLabel = "FILE", description = "Source to run at startup.") @Nullable
                     Path source) {
         SigningKey key = signer.key(equipment.keyFiles());
         Optional<Bytes> code =
@@ -200,11 +202,11 @@ public final class ProgramCommands implements Runnable {
     @Command(
             name = "send",
             mixinStandardHelpOptions = true,
-            description = "Send a message to a program, and show what it answers.",
+            description = "Send a message to a program and show its reply.",
             footer = {
                 "Example: autonet program send ID --as alice --action Transfer --tag Quantity=5",
                 "         autonet program send ID --as alice --action Buy --pay 2.5",
-                "Exit 0: it answered. 1: it failed at the message, and the money is yours again."
+                "Exit 0: it replied. 1: it failed to handle the message, and any payment is refunded."
             })
     int send(
             @Mixin OutputOptions output,
@@ -215,7 +217,7 @@ public final class ProgramCommands implements Runnable {
             @Option(
                             names = "--pay",
                             paramLabel = "AMOUNT",
-                            description = "Money that goes with it: in ATN, or smallest units of --asset.")
+                            description = "Payment to attach, in ATN or the smallest units of --asset.")
                     @Nullable
                     String pay,
             @Mixin AssetOptions asset,
@@ -261,7 +263,7 @@ public final class ProgramCommands implements Runnable {
             name = "ask",
             aliases = "dry-run",
             mixinStandardHelpOptions = true,
-            description = "Show what a program would answer. It forgets the message, and nobody signs.",
+            description = "Dry-run a message: show the reply without signing anything or changing state.",
             footer = "Example: autonet program ask ID --action Balance")
     int ask(
             @Mixin OutputOptions output,
@@ -280,20 +282,16 @@ public final class ProgramCommands implements Runnable {
             name = "assign",
             mixinStandardHelpOptions = true,
             description = {
-                "Have a program take a message that was sent to another one, as it was signed.",
-                "Only programs with the tag Accept-Assigned=yes do."
+                "Deliver to a program a signed message that was addressed to another program.",
+                "The recipient must have the tag Accept-Assigned=yes."
             },
             footer = "Example: autonet program assign ID MESSAGE --of OTHER")
     int assign(
             @Mixin OutputOptions output,
             @Mixin GatewayOptions gateway,
-            @Option(
-                            names = "--of",
-                            required = true,
-                            paramLabel = "ID",
-                            description = "The program to which it was sent.")
+            @Option(names = "--of", required = true, paramLabel = "ID", description = "The original recipient.")
                     String other,
-            @Parameters(index = "0", paramLabel = "ID", description = "The program that is to take it.") String program,
+            @Parameters(index = "0", paramLabel = "ID", description = "The new recipient.") String program,
             @Parameters(index = "1", paramLabel = "MESSAGE", description = "The message's id.") String message) {
         ProcessId id = gateway.program(equipment.connector(), program);
         Hash wanted = Parse.message(message);
@@ -311,13 +309,13 @@ public final class ProgramCommands implements Runnable {
     @Command(
             name = "result",
             mixinStandardHelpOptions = true,
-            description = "Show what a program answered to a message, once it has.",
+            description = "Wait for a program's result for a message, and show it.",
             footer = "Example: autonet program result ID 7")
     int result(
             @Mixin OutputOptions output,
             @Mixin GatewayOptions gateway,
             @Parameters(index = "0", paramLabel = "ID", description = "The program.") String program,
-            @Parameters(index = "1", paramLabel = "MESSAGE", description = "Its id, or its number.") String message) {
+            @Parameters(index = "1", paramLabel = "MESSAGE", description = "Message id or number.") String message) {
         ProcessId id = gateway.program(equipment.connector(), program);
         Optional<Hash> named = Parse.isMessageNumber(message) ? Optional.empty() : Optional.of(Parse.message(message));
         try (Session session = gateway.open(equipment.connector())) {
@@ -332,7 +330,7 @@ public final class ProgramCommands implements Runnable {
     @Command(
             name = "results",
             mixinStandardHelpOptions = true,
-            description = "Show the last answers of a program.",
+            description = "Show a program's latest results.",
             footer = "Example: autonet program results ID --limit 5")
     int results(
             @Mixin OutputOptions output,
@@ -341,7 +339,7 @@ public final class ProgramCommands implements Runnable {
                             names = "--limit",
                             paramLabel = "N",
                             defaultValue = "10",
-                            description = "How many, at most 100 (default: ${DEFAULT-VALUE}).")
+                            description = "Number of results, at most 100 (default: ${DEFAULT-VALUE}).")
                     int limit,
             @Parameters(paramLabel = "ID", description = "The program.") String program) {
         try (Session session = gateway.open(equipment.connector())) {
@@ -353,7 +351,7 @@ public final class ProgramCommands implements Runnable {
     @Command(
             name = "read",
             mixinStandardHelpOptions = true,
-            description = "Show what a program was told: its last messages, or one of them.",
+            description = "Show the latest messages that a program received, or a single one.",
             footer = {"Example: autonet program read ID --limit 5", "         autonet program read ID 7"})
     int read(
             @Mixin OutputOptions output,
@@ -362,10 +360,10 @@ public final class ProgramCommands implements Runnable {
                             names = "--limit",
                             paramLabel = "N",
                             defaultValue = "10",
-                            description = "How many, without MESSAGE (default: ${DEFAULT-VALUE}).")
+                            description = "Number of messages if MESSAGE is omitted (default: ${DEFAULT-VALUE}).")
                     int limit,
             @Parameters(index = "0", paramLabel = "ID", description = "The program.") String program,
-            @Parameters(index = "1", arity = "0..1", paramLabel = "MESSAGE", description = "Its id, or its number.")
+            @Parameters(index = "1", arity = "0..1", paramLabel = "MESSAGE", description = "Message id or number.")
                     @Nullable
                     String message) {
         ProcessId id = gateway.program(equipment.connector(), program);
@@ -392,7 +390,7 @@ public final class ProgramCommands implements Runnable {
     @Command(
             name = "watch",
             mixinStandardHelpOptions = true,
-            description = "Print what a program gets, says and sends as it happens.",
+            description = "Stream a program's incoming messages, output and outgoing messages.",
             footer = "Example: autonet program watch ID")
     int watch(
             @Mixin OutputOptions output,
@@ -400,10 +398,10 @@ public final class ProgramCommands implements Runnable {
             @Option(
                             names = "--from",
                             paramLabel = "NUMBER",
-                            description = "The first message; otherwise those that come from now on.")
+                            description = "First message to show; default: new messages only.")
                     @Nullable
                     Long from,
-            @Option(names = "--no-follow", description = "Print what there is, and end.") boolean once,
+            @Option(names = "--no-follow", description = "Print the existing entries and exit.") boolean once,
             @Parameters(paramLabel = "ID", description = "The program.") String program) {
         ProcessId id = gateway.program(equipment.connector(), program);
         try (Session session = gateway.open(equipment.connector())) {
@@ -430,7 +428,7 @@ public final class ProgramCommands implements Runnable {
             name = "show",
             aliases = "state",
             mixinStandardHelpOptions = true,
-            description = "Show where a program stands: its messages, its memory's root, its gas.",
+            description = "Show a program's status: messages, memory root and gas.",
             footer = "Example: autonet program show ID")
     int show(
             @Mixin OutputOptions output,
@@ -449,7 +447,7 @@ public final class ProgramCommands implements Runnable {
     @Command(
             name = "trust",
             mixinStandardHelpOptions = true,
-            description = "Say whose messages a program takes, and from when on its answers count.",
+            description = "Show which senders a program accepts and when its results become final.",
             footer = "Example: autonet program trust ID")
     int trust(
             @Mixin OutputOptions output,
@@ -464,7 +462,7 @@ public final class ProgramCommands implements Runnable {
     @Command(
             name = "fuel",
             mixinStandardHelpOptions = true,
-            description = "Buy gas for a program, beyond what is free each hour.",
+            description = "Buy gas for a program beyond its free hourly allowance.",
             footer = "Example: autonet program fuel ID 2.5 --as alice")
     int fuel(
             @Mixin OutputOptions output,
@@ -489,15 +487,15 @@ public final class ProgramCommands implements Runnable {
             name = "trace",
             mixinStandardHelpOptions = true,
             description = {
-                "Follow a message back to what somebody has signed,",
-                "and on to all that was sent because of it, from program to program."
+                "Trace a message back to the signed message that caused it,",
+                "and forward to all messages that it caused, across programs."
             },
             footer = "Example: autonet program trace ID 7")
     int trace(
             @Mixin OutputOptions output,
             @Mixin GatewayOptions gateway,
             @Parameters(index = "0", paramLabel = "ID", description = "The program.") String program,
-            @Parameters(index = "1", paramLabel = "NUMBER", description = "Of the message, as send prints it.")
+            @Parameters(index = "1", paramLabel = "NUMBER", description = "Message number, as printed by send.")
                     long number) {
         try (Session session = gateway.open(equipment.connector())) {
             var trace = new MessageTrace(session);
@@ -513,16 +511,16 @@ public final class ProgramCommands implements Runnable {
             name = "attest",
             mixinStandardHelpOptions = true,
             description = {
-                "Compute what a program answers, and sign it. The program names you in its tag Attesters.",
-                "If it does not, you lock its Bond for what you have computed, and lose that if you are wrong.",
-                "It goes on until it is ended."
+                "Recompute and sign the results of a program that lists you in its Attesters tag.",
+                "If you are not listed, you lock the program's Bond and lose it if your result is wrong.",
+                "Runs until stopped."
             },
             footer = "Example: autonet program attest ID --as carol")
     int attest(
             @Mixin OutputOptions output,
             @Mixin GatewayOptions gateway,
             @Mixin SignerOptions signer,
-            @Option(names = "--no-follow", description = "Attest what waits now, and end.") boolean once,
+            @Option(names = "--no-follow", description = "Attest pending results and exit.") boolean once,
             @Parameters(paramLabel = "ID", description = "The program.") String program) {
         ProcessId id = gateway.program(equipment.connector(), program);
         SigningKey key = signer.key(equipment.keyFiles());
@@ -542,8 +540,8 @@ public final class ProgramCommands implements Runnable {
             name = "export",
             mixinStandardHelpOptions = true,
             description = {
-                "Write a program to a new folder: its log, its account, its memory, and what it has received.",
-                "Anybody can verify it, and a node brings it to life again with autonet program resurrect."
+                "Export a program's log, account, memory and received messages to a new folder.",
+                "Anyone can verify the export, and autonet program resurrect restores it on a node."
             },
             footer = "Example: autonet program export ID --out my-token")
     int export(
@@ -565,15 +563,16 @@ public final class ProgramCommands implements Runnable {
             name = "run",
             mixinStandardHelpOptions = true,
             description = {
-                "Found a program in Lua and talk to it: each line runs there, until the end of input.",
-                "--program goes on with one that you own."
+                "Create a Lua program and open a REPL: each line runs in the program, until the end of input.",
+                "Use --program to connect to a program that you own."
             },
             footer = "Example: autonet program run token.lua --as alice")
     int console(
             @Mixin OutputOptions output,
             @Mixin GatewayOptions gateway,
             @Mixin SignerOptions signer,
-            @Option(names = "--program", paramLabel = "ID", description = "One that exists.") @Nullable String existing,
+            @Option(names = "--program", paramLabel = "ID", description = "An existing program.") @Nullable
+                    String existing,
             @Parameters(arity = "0..1", paramLabel = "FILE", description = "Its source.") @Nullable Path source) {
         if (existing != null && source != null) {
             throw new ParameterException(spec.commandLine(), "give FILE for a new program or --program, not both");

@@ -47,7 +47,7 @@ public final class ProgramReport {
         try {
             return JSON.readTree(text);
         } catch (JsonProcessingException e) {
-            throw CliException.ours("ANSWER_MALFORMED", "the answer is no JSON", "ask another node");
+            throw CliException.ours("ANSWER_MALFORMED", "the answer is not JSON", "ask another node");
         }
     }
 

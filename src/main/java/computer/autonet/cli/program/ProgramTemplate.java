@@ -24,7 +24,7 @@ enum ProgramTemplate {
 
     List<Path> write(Path folder) throws IOException {
         if (Files.exists(folder)) {
-            throw CliException.users("FILE_EXISTS", folder + " is there already", "name a new folder");
+            throw CliException.users("FILE_EXISTS", folder + " already exists", "name a new folder");
         }
         Files.createDirectories(folder);
         List<Path> written = new ArrayList<>();

@@ -48,7 +48,7 @@ public record RemoteProgram(Session session, ProcessId id) {
             throw CliException.users(
                     "NO_SUCH_PROCESS",
                     "nobody founded " + ProgramState.text(id.hash()),
-                    "check the id; a program founded just now is there a moment later");
+                    "check the id; a new program takes a moment to appear");
         }
         return state;
     }

@@ -24,14 +24,14 @@ final class AgreementOptions {
     @Option(
             names = "--price",
             paramLabel = "ATN",
-            description = "For one shard and one period (default: what its keepers ask).")
+            description = "Price per fragment and period (default: the providers' asking price).")
     @Nullable
     String price;
 
     @Option(
             names = "--bond",
             paramLabel = "ATN",
-            description = "What a node locks for each shard (default: 1, or all it can earn if less).")
+            description = "Provider bond per fragment (default: 1, or its maximum earnings if less).")
     @Nullable
     String bond;
 
@@ -39,7 +39,7 @@ final class AgreementOptions {
             names = "--periods",
             paramLabel = "N",
             defaultValue = "28",
-            description = "How often nodes are asked and paid (default: ${DEFAULT-VALUE}).")
+            description = "Number of periods; providers are challenged and paid in each (default: ${DEFAULT-VALUE}).")
     int periods;
 
     @Option(
@@ -85,9 +85,7 @@ final class AgreementOptions {
         Amount price = AgreementTerms.price(AgreementTerms.fair(asked, first.getData()), chunks, periodMillis);
         if (price.isZero()) {
             throw CliException.users(
-                    "PRICE_MISSING",
-                    "enough of those who keep the blob ask for nothing",
-                    "say what you pay with --price");
+                    "PRICE_MISSING", "enough of the blob's providers have no asking price", "set a price with --price");
         }
         return price;
     }

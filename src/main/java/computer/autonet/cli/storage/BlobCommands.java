@@ -54,8 +54,8 @@ import picocli.CommandLine.Spec;
         addMethodSubcommands = false,
         mixinStandardHelpOptions = true,
         description = {
-            "Have nodes keep files for you, and get them back.",
-            "A blob is named by the SHA-256 of its bytes, or by the same as a CID."
+            "Store files on the network and retrieve them.",
+            "A blob's id is the SHA-256 of its content, in hex or as a CID."
         })
 public final class BlobCommands implements Runnable {
     private final CliContext equipment;
@@ -77,9 +77,9 @@ public final class BlobCommands implements Runnable {
             name = "pay",
             mixinStandardHelpOptions = true,
             description = {
-                "Pay the nodes that keep blobs, as long as they show that they have them.",
-                "What all periods cost is locked, and what was not earned returns.",
-                "Blobs whose shards are on the same nodes share an agreement, so these answer once for all of them."
+                "Pay storage providers for as long as they prove that they hold the blobs.",
+                "The cost of all periods is locked, and unearned funds are returned.",
+                "Blobs with the same providers share one agreement, so each provider answers once for all of them."
             },
             footer = "Example: autonet blob pay HEX --as alice --price 0.01 --periods 365 --period 1d")
     int pay(
@@ -91,7 +91,7 @@ public final class BlobCommands implements Runnable {
             @Option(
                             names = "--project",
                             paramLabel = "PROJECT",
-                            description = "A project of yours whose escrow pays; default: you do.")
+                            description = "Pay from the escrow of a project that you own; default: your account.")
                     @Nullable
                     String project) {
         List<BlobId> ids = blobs.stream().map(Parse::blob).distinct().toList();
@@ -133,32 +133,32 @@ public final class BlobCommands implements Runnable {
             name = "put",
             mixinStandardHelpOptions = true,
             description = {
-                "Have a file spread over nodes.",
-                "With --policy K+M it is cut into K+M shards, of which any K give it back.",
+                "Upload a file and distribute it across nodes.",
+                "With --policy K+M it is erasure-coded into K+M fragments, any K of which restore it.",
                 "Putting a file again never shortens the time for which it is kept.",
-                "If it is broken off, the same command sends only what the node does not have yet.",
-                "If --gateway names several with commas and one ends meanwhile, all is sent to the next."
+                "Run the same command again to resume an interrupted upload.",
+                "If --gateway is a comma-separated list and one gateway fails, the upload restarts at the next."
             },
             footer = "Example: autonet blob put model.bin --as alice --policy 4+1 --keep 30d")
     int put(
             @Mixin OutputOptions output,
             @Mixin GatewayOptions gateway,
             @Mixin SignerOptions signer,
-            @Parameters(paramLabel = "FILE", description = "What to store.") Path file,
+            @Parameters(paramLabel = "FILE", description = "The file to store.") Path file,
             @Option(
                             names = "--policy",
                             paramLabel = "K+M",
                             description =
-                                    "Shards that are needed, and how many more there are (default: 1+1, two copies,"
-                                            + " of what is small or kept for less than a day; else 2+1, 4+1 or 10+4, as"
-                                            + " there are nodes).")
+                                    "Data and parity fragments (default: 1+1, two copies, for blobs that are small or "
+                                            + "kept for less than a day; otherwise 2+1, 4+1 or 10+4, depending on the number of "
+                                            + "nodes).")
                     @Nullable
                     String policy,
             @Option(
                             names = "--small",
                             paramLabel = "MIB",
                             defaultValue = "1",
-                            description = "What has fewer MiB is small (default: ${DEFAULT-VALUE}).")
+                            description = "Size in MiB below which a blob counts as small (default: ${DEFAULT-VALUE}).")
                     int small,
             @Option(
                             names = "--keep",
@@ -169,8 +169,9 @@ public final class BlobCommands implements Runnable {
             @Option(
                             names = "--encrypt-to",
                             paramLabel = "OWNER",
-                            description = "Only these can read it: names in the keystore or addresses, each with a"
-                                    + " registered encryption key.")
+                            description =
+                                    "Encrypt for these recipients: names in the keystore or addresses, each with a "
+                                            + "registered encryption key.")
                     @Nullable
                     List<String> readers) {
         Parse.readable(file);
@@ -236,8 +237,8 @@ public final class BlobCommands implements Runnable {
             mixinStandardHelpOptions = true,
             description = {
                 "Fetch a blob; its hash is checked.",
-                "A transfer that was broken off goes on where it ended, if the same --out is given;",
-                "if --gateway names several with commas and one ends, it does so by itself at the next."
+                "Run it again with the same --out to resume an interrupted download.",
+                "If --gateway is a comma-separated list and one gateway fails, the download resumes at the next."
             },
             footer = {
                 "Example: autonet blob get HEX --out model.safetensors",
@@ -249,7 +250,7 @@ public final class BlobCommands implements Runnable {
             @Mixin GatewayOptions gateway,
             @Parameters(paramLabel = "ID", description = "The blob.") String blob,
             @Mixin KeystoreOptions keystore,
-            @Option(names = "--out", required = true, paramLabel = "FILE", description = "Where to write it.") Path out,
+            @Option(names = "--out", required = true, paramLabel = "FILE", description = "Output folder.") Path out,
             @Option(
                             names = "--open-as",
                             paramLabel = "NAME",
@@ -259,9 +260,9 @@ public final class BlobCommands implements Runnable {
             @Option(
                             names = "--layer",
                             paramLabel = "NAME",
-                            description = "Of a model in the safetensors format only this tensor, or all whose names"
-                                    + " go on after a dot. Nobody can check it without the rest: name a node that you"
-                                    + " trust with --gateway.")
+                            description =
+                                    "Fetch only this tensor of a safetensors model, or all tensors under this dotted "
+                                            + "prefix. A partial download cannot be verified, so use a --gateway that you trust.")
                     @Nullable
                     String layer,
             @Option(
@@ -295,7 +296,7 @@ public final class BlobCommands implements Runnable {
                         EncryptedFiles.open(session, key, file, equipment.compression());
                     }
                 } else if (layer == null && EncryptedFiles.isSealed(file)) {
-                    fetched.with("encrypted", "--open-as NAME decrypts it for whom it is written to");
+                    fetched.with("encrypted", "--open-as NAME decrypts it for a recipient");
                 }
                 return fetched;
             });
@@ -318,8 +319,7 @@ public final class BlobCommands implements Runnable {
             @Mixin OutputOptions output,
             @Mixin GatewayOptions gateway,
             @Parameters(paramLabel = "ID", description = "The blob.") String blob,
-            @Option(names = "--car", required = true, paramLabel = "FILE", description = "Where to write it.")
-                    Path car) {
+            @Option(names = "--car", required = true, paramLabel = "FILE", description = "Output folder.") Path car) {
         BlobId id = Parse.blob(blob);
         try {
             Report exported = OutputFile.write(car, file -> {
@@ -340,7 +340,7 @@ public final class BlobCommands implements Runnable {
     @Command(
             name = "stat",
             mixinStandardHelpOptions = true,
-            description = "Show who keeps which shard of a blob, for whom and until when.",
+            description = "Show a blob's fragment locations, owners and expiry.",
             footer = "Example: autonet blob stat HEX")
     int stat(
             @Mixin OutputOptions output,
@@ -365,7 +365,7 @@ public final class BlobCommands implements Runnable {
             throw CliException.users(
                     "NO_SUCH_BLOB",
                     "no node keeps blob " + id + " as shards",
-                    "check the id; what rounds store is kept whole, and only blob get finds it");
+                    "check the id; blobs of training rounds are not erasure-coded, and only blob get finds them");
         }
         return forms;
     }
@@ -389,7 +389,7 @@ public final class BlobCommands implements Runnable {
     @Command(
             name = "list",
             mixinStandardHelpOptions = true,
-            description = "List what an identity has had spread over nodes.",
+            description = "List the blobs that an identity has stored.",
             footer = "Example: autonet blob list --as alice")
     int list(@Mixin OutputOptions output, @Mixin GatewayOptions gateway, @Mixin SignerOptions signer) {
         Identity owner = signer.key(equipment.keyFiles()).identity();
@@ -412,8 +412,8 @@ public final class BlobCommands implements Runnable {
             name = "pin",
             mixinStandardHelpOptions = true,
             description = {
-                "Have a blob kept for so long from now on.",
-                "That of somebody else is then kept for you, too."
+                "Keep a blob for the given duration from now.",
+                "You can also pin a blob that another identity stored."
             },
             footer = "Example: autonet blob pin HEX --as alice --keep 1y")
     int pin(
@@ -446,8 +446,8 @@ public final class BlobCommands implements Runnable {
             name = "delete",
             mixinStandardHelpOptions = true,
             description = {
-                "Say that you do not need a blob any more.",
-                "Nodes delete it when nobody else wants it kept; one that is away does so when it is back."
+                "Unpin a blob.",
+                "Nodes delete it once no pins remain; an offline node does so when it returns."
             },
             footer = "Example: autonet blob delete HEX --as alice")
     int delete(
@@ -474,10 +474,7 @@ public final class BlobCommands implements Runnable {
     @Command(
             name = "repair",
             mixinStandardHelpOptions = true,
-            description = {
-                "Have the lost shards of a blob made anew.",
-                "Nodes do so by themselves; this does not wait for them."
-            },
+            description = {"Rebuild a blob's lost fragments now.", "Nodes also repair blobs automatically."},
             footer = "Example: autonet blob repair HEX")
     int repair(
             @Mixin OutputOptions output,

@@ -91,7 +91,7 @@ public final class FileTransfer {
                 if (e instanceof CliException no && !no.isUnanswered() || !gateway.gateway.next()) {
                     throw e;
                 }
-                output.progress(gone + " does not answer any more; going on at " + gateway.gateway.address());
+                output.progress(gone + " stopped responding; continuing at " + gateway.gateway.address());
             }
         }
     }
@@ -101,14 +101,14 @@ public final class FileTransfer {
         var question = StatBlobRequest.newBuilder().setId(Ids.bytes(id.hash())).build();
         long there = session.await(session.gateway().statBlob(question)).getReceived();
         if (there > 0) {
-            output.progress("going on after " + mebi(there) + " MiB that the node has");
+            output.progress("resuming after " + mebi(there) + " MiB that the node has");
             try {
                 return put(file, there, size, keep);
             } catch (RefusedException e) {
                 if (!e.code().equals("NO_SUCH_BLOB")) {
                     throw e;
                 }
-                output.progress("the node has forgotten them; sending all of it");
+                output.progress("the node discarded the partial upload; sending the whole file");
             }
         }
         return put(file, 0, size, keep);
@@ -161,7 +161,7 @@ public final class FileTransfer {
         Path part = OutputFile.resumable(file);
         boolean resumes = Files.exists(part) && Files.size(part) > 0;
         if (resumes) {
-            output.progress("going on after " + mebi(Files.size(part)) + " MiB in " + part);
+            output.progress("resuming after " + mebi(Files.size(part)) + " MiB in " + part);
         }
         boolean intact = complete(id, part);
         if (!intact && resumes) {
@@ -170,7 +170,9 @@ public final class FileTransfer {
         }
         if (!intact) {
             throw CliException.ours(
-                    "BLOB_DAMAGED", "what came is not blob " + id, "get it again; nothing of it was kept");
+                    "BLOB_DAMAGED",
+                    "the downloaded data does not match blob " + id,
+                    "download it again; the data was discarded");
         }
         long size = Files.size(part);
         Files.move(part, file, StandardCopyOption.REPLACE_EXISTING);
@@ -335,7 +337,7 @@ public final class FileTransfer {
             }
         }
         if (!FileIds.of(part).equals(id)) {
-            output.progress("the parts do not give the blob; fetching all of it");
+            output.progress("the assembled parts do not match the blob; fetching all of it");
             Files.delete(part);
             return get(id, file);
         }
@@ -382,7 +384,7 @@ public final class FileTransfer {
                 } else if (now - lastMoved > patience.toNanos()) {
                     throw CliException.unanswered(
                             "TIMED_OUT",
-                            "nothing has moved for " + patience.toSeconds() + " s",
+                            "the transfer has stalled for " + patience.toSeconds() + " s",
                             "repeat the command, or wait longer with --timeout");
                 }
             } catch (ExecutionException e) {

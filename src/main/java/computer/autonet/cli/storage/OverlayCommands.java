@@ -33,7 +33,7 @@ import picocli.CommandLine.TypeConversionException;
         name = "overlay",
         addMethodSubcommands = false,
         mixinStandardHelpOptions = true,
-        description = "Show and measure the overlay through which nodes find who keeps what.")
+        description = "Inspect and simulate the overlay network that locates stored data.")
 public final class OverlayCommands implements Runnable {
     private static final int MOST_NODES = 1_000_000;
     private static final int MOST_ROUTES = 10_000_000;
@@ -63,8 +63,8 @@ public final class OverlayCommands implements Runnable {
             name = "show",
             mixinStandardHelpOptions = true,
             description = {
-                "Show which nodes a node knows, the nearest on the ring first, and whether they answer.",
-                "The table counts them by how many first digits of their ids are those of the node's own."
+                "List a node's peers, nearest on the ring first, and whether they respond.",
+                "The table counts peers by the length of the id prefix that they share with the node."
             },
             footer = "Example: autonet overlay show")
     int show(@Mixin OutputOptions output, @Mixin GatewayOptions gateway) {
@@ -116,12 +116,12 @@ public final class OverlayCommands implements Runnable {
     @Command(
             name = "route",
             mixinStandardHelpOptions = true,
-            description = "Show the way of a message to the node that is nearest to a key.",
+            description = "Show the route to the node nearest to a key.",
             footer = "Example: autonet overlay route HEX")
     int route(
             @Mixin OutputOptions output,
             @Mixin GatewayOptions gateway,
-            @Parameters(paramLabel = "KEY", description = "32 hexadecimal digits, or the 64 of a blob.") String key) {
+            @Parameters(paramLabel = "KEY", description = "32 hex digits, or a 64-digit blob id.") String key) {
         try (Session session = gateway.open(equipment.connector())) {
             var way = session.await(session.gateway()
                             .routeKey(RouteKeyRequest.newBuilder().setKey(key).build()))
@@ -137,9 +137,9 @@ public final class OverlayCommands implements Runnable {
             name = "simulate",
             mixinStandardHelpOptions = true,
             description = {
-                "Send messages between many nodes in the memory of this program, and count their steps.",
-                "With --kill also after some nodes have ended, before and after others have noticed.",
-                "With --malicious also where some drop what they should pass on."
+                "Simulate routing between many nodes in memory, and count the hops.",
+                "With --kill, also measure after node failures, before and after they are detected.",
+                "With --malicious, also measure with nodes that drop messages."
             },
             footer = "Example: autonet overlay simulate --nodes 100000 --kill 10 --malicious 20")
     int simulate(
@@ -148,39 +148,39 @@ public final class OverlayCommands implements Runnable {
                             names = "--nodes",
                             paramLabel = "N",
                             defaultValue = "10000",
-                            description = "How many there are (default: ${DEFAULT-VALUE}).")
+                            description = "Number of nodes (default: ${DEFAULT-VALUE}).")
                     int nodes,
             @Option(
                             names = "--routes",
                             paramLabel = "N",
                             defaultValue = "20000",
-                            description = "Messages of each measurement (default: ${DEFAULT-VALUE}).")
+                            description = "Messages per measurement (default: ${DEFAULT-VALUE}).")
                     int routes,
             @Option(
                             names = "--kill",
                             converter = Percent.class,
                             paramLabel = "PERCENT",
                             defaultValue = "0",
-                            description = "Of all nodes so many end at once.")
+                            description = "Percentage of nodes that fail simultaneously.")
                     int kill,
             @Option(
                             names = "--malicious",
                             converter = Percent.class,
                             paramLabel = "PERCENT",
                             defaultValue = "0",
-                            description = "Of all nodes so many drop messages of others.")
+                            description = "Percentage of nodes that drop messages instead of forwarding them.")
                     int malicious,
             @Option(
                             names = "--seed",
                             paramLabel = "N",
                             defaultValue = "1",
-                            description = "Everything follows from it (default: ${DEFAULT-VALUE}).")
+                            description = "Random seed (default: ${DEFAULT-VALUE}).")
                     long seed) {
         require(nodes >= 2 && nodes <= MOST_NODES, "--nodes " + nodes, "ask for 2 to " + MOST_NODES);
         require(routes >= 1 && routes <= MOST_ROUTES, "--routes " + routes, "ask for 1 to " + MOST_ROUTES);
         require(kill >= 0 && kill <= 90, "--kill " + kill, "ask for 0 to 90 percent");
         require(malicious >= 0 && malicious <= 90, "--malicious " + malicious, "ask for 0 to 90 percent");
-        require(seed >= 0, "--seed " + seed, "take 0 or more");
+        require(seed >= 0, "--seed " + seed, "use 0 or more");
         var overlay = new SimulatedOverlay(seed, nodes);
         SimulatedOverlay.Routes healthy = overlay.send(routes, false);
         Report report = new Report()

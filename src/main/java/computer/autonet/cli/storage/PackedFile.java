@@ -98,7 +98,7 @@ final class PackedFile {
                         "TOO_LARGE",
                         "unpacked it would have " + Long.toUnsignedString(left) + " bytes, and the disk has room for "
                                 + room,
-                        "name an --out on a larger disk, if you trust whoever made it");
+                        "choose an --out on a larger disk, if you trust the file's author");
             }
             try (OutputStream out = new BufferedOutputStream(Files.newOutputStream(plain))) {
                 while (left > 0) {
@@ -122,7 +122,6 @@ final class PackedFile {
     }
 
     private static CliException damaged(String why) {
-        return CliException.users(
-                "FILE_DAMAGED", "it cannot be unpacked: " + why, "ask whoever encrypted it to put it again");
+        return CliException.users("FILE_DAMAGED", "it cannot be unpacked: " + why, "ask the sender to upload it again");
     }
 }

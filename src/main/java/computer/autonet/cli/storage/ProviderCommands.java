@@ -55,8 +55,8 @@ import picocli.CommandLine.Spec;
         addMethodSubcommands = false,
         mixinStandardHelpOptions = true,
         description = {
-            "Keep blobs of others for pay, and see what that earns.",
-            "Every node of a cluster does so: it offers what autonet.overlay.capacity leaves, for",
+            "Provide paid storage and show its earnings.",
+            "Every cluster node offers its free space, up to autonet.overlay.capacity, for",
             "autonet.overlay.least-pay or more. Other machines enrol first."
         })
 public final class ProviderCommands implements Runnable {
@@ -80,8 +80,8 @@ public final class ProviderCommands implements Runnable {
             name = "enrol",
             mixinStandardHelpOptions = true,
             description = {
-                "Lock what a node that is not of the cluster has to lock, and write the settings of provider run.",
-                "What is locked is free again when the time is over."
+                "Lock the stake for a provider outside the cluster, and write the configuration for provider run.",
+                "The stake is released when its lock expires."
             },
             footer = "Example: autonet provider enrol --as storer --capacity 50GiB --price 0.5")
     int enrol(
@@ -92,19 +92,18 @@ public final class ProviderCommands implements Runnable {
                             names = "--capacity",
                             required = true,
                             paramLabel = "SIZE",
-                            description = "For shards of others' blobs, such as 50GiB.")
+                            description = "Storage capacity to offer, such as 50GiB.")
                     String capacity,
             @Option(
                             names = "--price",
                             paramLabel = "ATN",
                             defaultValue = "0",
-                            description =
-                                    "The least that keeping a GiB for a day has to earn (default: ${DEFAULT-VALUE}).")
+                            description = "Minimum price per GiB and day (default: ${DEFAULT-VALUE}).")
                     String price,
             @Option(
                             names = "--stake",
                             paramLabel = "ATN",
-                            description = "What to lock; default: the least that the law asks for.")
+                            description = "Stake to lock; default: the protocol minimum.")
                     @Nullable
                     String stake,
             @Option(
@@ -135,7 +134,7 @@ public final class ProviderCommands implements Runnable {
         Amount least = Parse.amount(price);
         Duration time = Parse.time("--keep", keep);
         if (Files.exists(out)) {
-            throw CliException.users("FILE_EXISTS", out + " is there already", "name a new file with --out");
+            throw CliException.users("FILE_EXISTS", out + " already exists", "name a new file with --out");
         }
         SigningKey key = signer.key(equipment.keyFiles());
         try (Session session = gateway.open(equipment.connector())) {
@@ -186,7 +185,7 @@ public final class ProviderCommands implements Runnable {
     @Command(
             name = "list",
             mixinStandardHelpOptions = true,
-            description = "List the nodes that a node knows, with what is free there and what a GiB costs for a day.",
+            description = "List the providers known to a node, with free space and price per GiB and day.",
             footer = "Example: autonet provider list")
     int list(@Mixin OutputOptions output, @Mixin GatewayOptions gateway) {
         try (Session session = gateway.open(equipment.connector())) {
@@ -226,8 +225,7 @@ public final class ProviderCommands implements Runnable {
     @Command(
             name = "show",
             mixinStandardHelpOptions = true,
-            description =
-                    "Show what a node keeps for pay, what it has earned by that, and how often it could not show it.",
+            description = "Show a provider's paid storage, earnings and failed storage proofs.",
             footer = "Example: autonet provider show")
     int show(
             @Mixin OutputOptions output,
@@ -236,8 +234,7 @@ public final class ProviderCommands implements Runnable {
             @Parameters(
                             paramLabel = "OWNER",
                             arity = "0..1",
-                            description = "A name in the keystore, or the address that earns; default: the node that"
-                                    + " answers.")
+                            description = "A name in the keystore, or the payee's address; default: the queried node.")
                     @Nullable
                     String owner) {
         try (Session session = gateway.open(equipment.connector())) {

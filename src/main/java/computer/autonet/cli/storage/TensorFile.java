@@ -47,8 +47,8 @@ final class TensorFile {
     private static CliException notOne(String why) {
         return CliException.users(
                 "FORMAT_UNKNOWN",
-                "it is no safetensors file: " + why,
-                "get all of it, without --layer; of an encrypted file no layer can be had alone");
+                "it is not a safetensors file: " + why,
+                "download it without --layer; single layers of an encrypted file cannot be fetched");
     }
 
     /** How long the JSON is. */
@@ -59,7 +59,7 @@ final class TensorFile {
         if (size < 2 || size > MOST_HEADER) {
             throw notOne(FileFormat.of(first)
                     .map(format -> "it is " + format.description())
-                    .orElse("its first bytes are no length of a header"));
+                    .orElse("its header length is invalid"));
         }
         if (size > MAX_PARSED_HEADER) {
             throw CliException.users(
@@ -76,7 +76,7 @@ final class TensorFile {
         try {
             all = new ObjectMapper().readTree(header);
         } catch (IOException e) {
-            throw notOne("its header is no JSON");
+            throw notOne("its header is not JSON");
         }
         List<Tensor> tensors = new ArrayList<>();
         for (Map.Entry<String, JsonNode> entry : all.properties()) {

@@ -48,7 +48,7 @@ public final class InferCommand implements Callable<Integer> {
             names = "--round",
             paramLabel = "N",
             defaultValue = "0",
-            description = "Of the model; 0, the default, is the latest.")
+            description = "The model's round; 0, the default, is the latest.")
     int round;
 
     @Option(

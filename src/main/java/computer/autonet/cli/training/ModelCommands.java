@@ -100,7 +100,7 @@ public final class ModelCommands implements Runnable {
             mixinStandardHelpOptions = true,
             description = {
                 "Fetch a published model's parameters; its hash is checked.",
-                "A file named *.safetensors gets named tensors; any other gets the canonical form of docs/spec/learning.md."
+                "A *.safetensors file gets named tensors; others get the canonical form of docs/spec/learning.md."
             },
             footer = {
                 "Example: autonet model get HEX --round 3 --out model.bin",
@@ -121,9 +121,10 @@ public final class ModelCommands implements Runnable {
             @Option(
                             names = "--layer",
                             paramLabel = "NAME",
-                            description = "Fetch only this layer, in the same form: hidden, output, or of a cnn also"
-                                    + " filters-1 and filters-2. Nobody can check it without the rest: name a node that"
-                                    + " you trust with --gateway.")
+                            description =
+                                    "Fetch only this layer, in the same format: hidden, output, or for a cnn also "
+                                            + "filters-1 and filters-2. A partial download cannot be verified, so use a --gateway "
+                                            + "that you trust.")
                     @Nullable
                     String layer,
             @Option(
@@ -133,8 +134,7 @@ public final class ModelCommands implements Runnable {
                                     "An earlier model of the project: only parts of 256 KiB that differ are fetched.")
                     @Nullable
                     Path base,
-            @Option(names = "--out", required = true, paramLabel = "FILE", description = "Where to write it.")
-                    Path out) {
+            @Option(names = "--out", required = true, paramLabel = "FILE", description = "Output folder.") Path out) {
         if (layer != null && base != null) {
             throw new ParameterException(spec.commandLine(), "give --layer or --base");
         }

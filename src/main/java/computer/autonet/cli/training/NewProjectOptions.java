@@ -88,7 +88,7 @@ final class NewProjectOptions {
             names = "--reward",
             paramLabel = "ATN",
             defaultValue = "100",
-            description = "What each round pays; default: ${DEFAULT-VALUE}.")
+            description = "Reward per round; default: ${DEFAULT-VALUE}.")
     String reward = "100";
 
     @Option(
@@ -109,17 +109,16 @@ final class NewProjectOptions {
             names = "--truths",
             paramLabel = "1|3|5",
             defaultValue = "3",
-            description =
-                    "Proposers of different owners whose held-out sets judge each round. With 1, one party's truth "
-                            + "judges: yours, or that of a --proposer; default: ${DEFAULT-VALUE}.")
+            description = "Number of held-out sets that evaluate each round, from proposers with different "
+                    + "owners. With 1, a single party supplies it: you or a --proposer; default: "
+                    + "${DEFAULT-VALUE}.")
     int truths;
 
     @Option(
             names = "--proposer",
             paramLabel = "OWNER",
-            description =
-                    "Who alone may propose, by address or name in the keystore; repeatable. Default: with several "
-                            + "truths anybody, with one you.")
+            description = "An allowed proposer, by address or name in the keystore; repeatable. Default: anyone"
+                    + " if --truths is above 1; otherwise only you.")
     List<String> proposers = List.of();
 
     @Option(
@@ -134,21 +133,18 @@ final class NewProjectOptions {
             converter = TimeConverters.FractionalSeconds.class,
             paramLabel = "SECONDS",
             defaultValue = "60",
-            description = "How long each phase stays open at most; default: ${DEFAULT-VALUE}.")
+            description = "Maximum duration of each phase; default: ${DEFAULT-VALUE}.")
     double phaseSeconds;
 
-    @Option(
-            names = "--private-data",
-            description = "Solvers show their data to nobody, so that nobody can check how they trained.")
+    @Option(names = "--private-data", description = "Keep solvers' data private. Their training cannot be verified.")
     boolean privateData;
 
     @Option(
             names = "--work-pay",
             paramLabel = "PERCENT",
             converter = Share.class,
-            description =
-                    "Of the solvers' pay, the part for work that a committee has repeated; the rest is for usefulness. "
-                            + "25%% to 100%%, not with --private-data; default: 50%%.")
+            description = "Share of the solvers' reward paid for training verified by replay; the rest is for "
+                    + "usefulness. 25%% to 100%%, not with --private-data; default: 50%%.")
     @Nullable
     Long workPay;
 
@@ -156,8 +152,8 @@ final class NewProjectOptions {
             names = "--private-weight",
             paramLabel = "PERCENT",
             converter = Share.class,
-            description = "With --private-data: what an update keeps of its step in the average, and of its pay. "
-                    + "25%% to 100%%; default: 50%%.")
+            description = "With --private-data: factor applied to an update's step in the average and to its "
+                    + "reward. 25%% to 100%%; default: 50%%.")
     @Nullable
     Long privateWeight;
 
@@ -165,16 +161,15 @@ final class NewProjectOptions {
             names = "--samples",
             paramLabel = "N",
             defaultValue = "0",
-            description =
-                    "Committees repeat only N segments of each training, of 32 steps each, drawn after its solver has "
-                            + "committed to it; default: the whole.")
+            description = "Replay only N segments of 32 steps from each training run, sampled after the solver "
+                    + "commits; default: the full run.")
     int samples;
 
     @Option(
             names = "--seed",
             paramLabel = "N",
             defaultValue = "1",
-            description = "Of the initial model; default: ${DEFAULT-VALUE}.")
+            description = "Seed of the initial model; default: ${DEFAULT-VALUE}.")
     long seed;
 
     @Option(
@@ -195,7 +190,7 @@ final class NewProjectOptions {
     @Nullable
     Integer learningRateMicros;
 
-    @Option(names = "--fund", paramLabel = "ATN", description = "Also send this to the escrow.")
+    @Option(names = "--fund", paramLabel = "ATN", description = "Amount to send to the project's escrow.")
     @Nullable
     String fund;
 

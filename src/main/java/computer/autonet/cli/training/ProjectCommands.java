@@ -49,7 +49,7 @@ import picocli.CommandLine.Spec;
         name = "project",
         addMethodSubcommands = false,
         mixinStandardHelpOptions = true,
-        description = "Found, fund, show and watch AI projects.")
+        description = "Create, fund, show and watch AI projects.")
 public final class ProjectCommands implements Runnable {
     private final CliContext equipment;
 
@@ -70,7 +70,7 @@ public final class ProjectCommands implements Runnable {
     @Command(
             name = "create",
             mixinStandardHelpOptions = true,
-            description = "Found a project that trains a model in rounds.",
+            description = "Create a project that trains a model in rounds.",
             footer = {
                 "Example: autonet project create --as alice --name digits --dataset digits --rounds 5 --fund 500",
                 "The project starts when enough participants have staked: one aggregator, and as many proposers,",
@@ -138,7 +138,7 @@ public final class ProjectCommands implements Runnable {
             throw CliException.users(
                     "INSUFFICIENT_FUNDS",
                     "balance " + balance + " ATN, --fund " + funds,
-                    "fund it with less, or receive " + funds.minus(balance) + " ATN first; nothing was founded");
+                    "fund it with less, or receive " + funds.minus(balance) + " ATN first; no project was created");
         }
     }
 
@@ -151,7 +151,7 @@ public final class ProjectCommands implements Runnable {
                 .findFirst()
                 .orElseThrow(() -> CliException.ours(
                         "NODE_WRONG",
-                        "entry " + receipt.slot() + " of " + receipt.process() + " founds no project",
+                        "entry " + receipt.slot() + " of " + receipt.process() + " does not create a project",
                         "ask another node with --gateway"));
     }
 
@@ -167,7 +167,8 @@ public final class ProjectCommands implements Runnable {
                             names = "--limit",
                             paramLabel = "N",
                             defaultValue = "100",
-                            description = "How many at most; each takes one query (default: ${DEFAULT-VALUE}).")
+                            description =
+                                    "Maximum number of projects; each takes one query (default: ${DEFAULT-VALUE}).")
                     int limit) {
         if (limit < 1) {
             throw CliException.users("LIMIT_INVALID", "--limit is " + limit, "give 1 or more");
@@ -210,8 +211,8 @@ public final class ProjectCommands implements Runnable {
                     && founded.stage() instanceof Stage.Complete) {
                 throw CliException.users(
                         "PROJECT_COMPLETE",
-                        "the project has ended and pays nobody any more",
-                        "fund one that has rounds left; project close brings back what lies in its escrow");
+                        "the project has ended and makes no more payments",
+                        "fund a project with rounds left; project close refunds the remaining escrow");
             }
             Receipt receipt = session.submit(key, new AccountCommand.Transfer(id.hash(), sum));
             output.print(Reports.applied(receipt).with("project", id).with("funded", sum));
@@ -263,7 +264,7 @@ public final class ProjectCommands implements Runnable {
             @Mixin GatewayOptions gateway,
             @Option(names = "--from", paramLabel = "SLOT", defaultValue = "0", description = "The first slot.")
                     long from,
-            @Option(names = "--no-follow", description = "Print the existing entries, and end.") boolean once,
+            @Option(names = "--no-follow", description = "Print the existing entries and exit.") boolean once,
             @Parameters(paramLabel = "ID", description = "The project.") String project) {
         try (Session session = gateway.open(equipment.connector())) {
             ProcessId id = session.process(Kind.PROJECT, project);

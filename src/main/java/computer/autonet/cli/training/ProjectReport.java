@@ -189,8 +189,8 @@ public final class ProjectReport {
         }
         if (stage instanceof Stage.Paused paused) {
             return "paused: " + paused.reason()
-                    + "; when that is fixed, its owner continues with project resume, or ends it"
-                    + " with project close";
+                    + "; once that is fixed, the owner continues it with project resume, or ends it with "
+                    + "project close";
         }
         if (stage instanceof Stage.Gathering gathering) {
             return gathering.turns().isPresent()

@@ -77,7 +77,7 @@ record Samples(List<float[]> values, List<Integer> labels) {
         for (String part : chosen.split(",", -1)) {
             Matcher range = RANGE.matcher(part);
             if (!range.matches()) {
-                throw CliException.users("INPUT_INVALID", "'" + part + "' is no index", REMEDY);
+                throw CliException.users("INPUT_INVALID", "'" + part + "' is not an index", REMEDY);
             }
             int first = Integer.parseInt(range.group(1));
             int last = range.group(2) == null ? first : Integer.parseInt(range.group(2));

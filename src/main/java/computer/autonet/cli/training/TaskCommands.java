@@ -37,7 +37,7 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "task",
         mixinStandardHelpOptions = true,
-        description = "Show one round of a project, or repeat a training of it.")
+        description = "Show a project's round, or replay a solver's training.")
 public final class TaskCommands implements Runnable {
     private final CliContext equipment;
 

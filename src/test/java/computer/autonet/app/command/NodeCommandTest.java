@@ -263,7 +263,7 @@ class NodeCommandTest {
             awaitPattern(
                     node,
                     "WARN +this node is not in its cluster yet: it waits for one of \\[127.0.0.1:" + nobody
-                            + "\\] to let it in; it ends if that does not come within 120 s");
+                            + "\\] to admit it; it exits if it has not joined within 120 s");
         }
     }
 
@@ -277,9 +277,9 @@ class NodeCommandTest {
         var other = new Address("pekko", Node.SYSTEM, "b", 2);
         assertThat(JoinNotice.sentence(config, List.of(self, other), self))
                 .isEqualTo(
-                        "this node is not in its cluster yet: it waits for one of [b:2] to let it in, or, as the first"
-                                + " seed, for the leases of all others to end, at most 10 s after their last sign of life, to"
-                                + " found the cluster; it ends if that does not come within 120 s");
+                        "this node is not in its cluster yet: it waits for one of [b:2] to admit it, or, as the first"
+                                + " seed, for all other leases to expire, at most 10 s after their last renewal, to"
+                                + " form the cluster; it exits if it has not joined within 120 s");
     }
 
     /** A second node of the first one's network, which tells in JSON. */

@@ -39,7 +39,7 @@ class WorkerFindingsTest {
                 .asString()
                 .contains(
                         "unchecked",
-                        "127.0.0.1:9 has shown since 1970-01-01T00:01:00Z may be invented: no certificate came",
+                        "127.0.0.1:9 has shown since 1970-01-01T00:01:00Z may be forged: no certificate came",
                         "pass --certificate");
 
         findings.confirmed();
@@ -48,7 +48,7 @@ class WorkerFindingsTest {
                 .last()
                 .asString()
                 .startsWith("checked")
-                .contains("certificates confirm again");
+                .contains("checkpoints confirm the node's data again");
         assertThat(over).isNotDone();
     }
 }

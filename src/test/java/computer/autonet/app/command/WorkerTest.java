@@ -130,7 +130,8 @@ class WorkerTest {
                 try {
                     worker.terminate();
                     assertThat(worker.await("stopping", START_SECONDS))
-                            .contains("what it owes (solver " + laptop.brief() + ": an answer of the network)");
+                            .contains(
+                                    "to finish pending work (solver " + laptop.brief() + ": an answer of the network)");
                 } finally {
                     node.resume();
                 }

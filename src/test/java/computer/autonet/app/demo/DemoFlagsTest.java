@@ -40,7 +40,7 @@ class DemoFlagsTest {
             value = {
                 "--rounds;11;ask for 1 to 10 rounds",
                 "--rounds;0;ask for at least 1",
-                "--rounds;many;'many' is no whole number",
+                "--rounds;many;'many' is not a whole number",
                 "--solvers;1;ask for 2 to 32",
                 "--coordinators;2;ask for 3 to 32",
                 "--adversary;solver:liar;'solver:liar' does not fit: liar is a kind of coordinator",

@@ -77,7 +77,7 @@ class ClusterDecisionTest {
         assertThat(next(3, old(0), old(1), good(2)).step()).contains(new Replace(old(1)));
         ReconcileDecision unknown = next(3, old(0), old(1), node(2, Health.READY, true, Optional.empty()));
         assertThat(unknown.step()).isEmpty();
-        assertThat(unknown.why()).startsWith("autonet-2 does not tell yet");
+        assertThat(unknown.why()).startsWith("autonet-2 has not yet reported");
         ReconcileDecision lacking = next(3, old(0), old(1), node(2, Health.READY, true, LACKS_A_LAW));
         assertThat(lacking.phase()).isEqualTo(Phase.HELD);
         assertThat(lacking.step()).isEmpty();

@@ -68,7 +68,7 @@ class NodeRefusedTest {
             String port = other.getLocalPort() + "";
             assertThat(SingleNode.refused("node", "--config", config, flag, port))
                     .isEqualToIgnoringNewLines("PORT_IN_USE: the " + topic + " cannot listen at 127.0.0.1:" + port
-                            + ", where another program does; choose another port, or 0 for any free one, with autonet."
+                            + ", which is already in use; choose another port, or 0 for any free one, with autonet."
                             + topic + ".port, " + flag + " or AUTONET_" + topic.toUpperCase(Locale.ROOT) + "_PORT");
         }
         assertThat(SingleNode.refused("node", "--config", config, flag, "99999"))

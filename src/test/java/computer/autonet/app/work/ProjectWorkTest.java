@@ -190,7 +190,7 @@ class ProjectWorkTest {
     void aProjectThatNobodyFoundedIsWaitedForAndThatIsTold() throws Exception {
         ProcessId nobodys = new ProcessId(Kind.PROJECT, Hash.digest("nobody's"));
         work.project(nobodys);
-        await("waits for " + nobodys + ": nobody has founded it");
+        await("waits for " + nobodys + ": it has not been created");
     }
 
     @Test

@@ -63,9 +63,9 @@ class WorkReporterTest {
                 .asString()
                 .contains(
                         "halted",
-                        "solver " + WHO.brief() + " takes no turn",
+                        "solver " + WHO.brief() + " is paused",
                         "since 1970-01-01T00:01:00Z",
-                        "goes on by itself");
+                        "resumes automatically");
 
         reporter.on(WHO, Role.SOLVER, new WorkEvent.Committed(1));
         assertThat(text.toString().lines())

@@ -53,7 +53,7 @@ class AccountCommandsTest extends AtAShell {
 
         Shell.Ran other = shell.run("verify-proof", "--root", "0".repeat(64), proof.toString());
         assertThat(other.exit()).isEqualTo(1);
-        assertThat(other.err()).startsWith("DOES_NOT_HOLD: it is of a state with the root " + root);
+        assertThat(other.err()).startsWith("DOES_NOT_HOLD: the proof is for state root " + root);
         byte[] bytes = Files.readAllBytes(proof);
         bytes[bytes.length / 2] ^= 1;
         Files.write(proof, bytes);
@@ -93,10 +93,10 @@ class AccountCommandsTest extends AtAShell {
                         + "; add 1 of asset " + gold);
         assertThat(shell.run("account", "transfer", "--as", "bob", "--to", "alice", "--asset", gold, "1.5")
                         .err())
-                .startsWith("AMOUNT_INVALID: '1.5' is no amount of asset " + gold);
+                .startsWith("AMOUNT_INVALID: '1.5' is not an amount of asset " + gold);
         Shell.Ran unheard = shell.run("account", "transfer", "--as", "bob", "--to", "alice", "--asset", "gold", "1");
         assertThat(unheard.exit()).isEqualTo(2);
-        assertThat(unheard.err()).startsWith("ASSET_INVALID: 'gold' names no asset; write ATN");
+        assertThat(unheard.err()).startsWith("ASSET_INVALID: 'gold' is not an asset; write ATN");
 
         ok("account", "transfer", "--as", "bob", "--to", "alice", "--asset", gold, "400");
         assertThat(assetsOf("bob")).isEmpty();

@@ -26,7 +26,7 @@ class GatewayAddressTest {
         TlsAuthority.create(folder, "clients")
                 .issue(folder.resolve("alice"), "alice", List.of("alice"), Duration.ofDays(1));
         place.certificate = folder.resolve("alice").toString();
-        assertThatThrownBy(place::tls).hasMessageStartingWith("CA_MISSING: --client-certificate is given and --ca");
+        assertThatThrownBy(place::tls).hasMessageStartingWith("CA_MISSING: --client-certificate requires --ca");
         place.authority = folder.resolve("ca.key").toString();
         assertThatThrownBy(place::tls).hasMessageStartingWith("CA_UNREADABLE: --ca " + place.authority);
         place.authority = folder.resolve("ca.crt").toString();
@@ -45,7 +45,7 @@ class GatewayAddressTest {
         "Cannot verify hostname: node,host name",
         "PKIX path validation failed: validity check failed,renewed",
         "Received fatal alert: bad_certificate,--client-certificate",
-        "PKIX path building failed,name the authority"
+        "PKIX path building failed,pass its CA certificate"
     })
     void cli11EachHandshakeFailureHasItsOwnRemedy(String failure, String remedy) {
         assertThat(GatewayAddress.tlsRemedy(failure)).contains(remedy);

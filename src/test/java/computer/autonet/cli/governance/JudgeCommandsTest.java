@@ -71,7 +71,7 @@ class JudgeCommandsTest extends AtAShell {
     void aTextComesWithNoChange() {
         assertThat(shell.run("law", "propose", "--as", "alice", "--title", "t", "--text", "t", "solver-stake=60")
                         .err())
-                .contains("--text stands alone");
+                .contains("--text cannot be combined");
         assertThat(shell.run("law", "propose", "--as", "alice", "--title", "t").err())
                 .contains("give NAME=VALUE or --text");
     }

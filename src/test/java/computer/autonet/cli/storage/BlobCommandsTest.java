@@ -95,7 +95,7 @@ class BlobCommandsTest extends AtAShell {
             assertThat(ok(node, "blob", "put", file.toString(), "--as", "alice", "--policy", "4+1")
                             .err())
                     .as("STOR-17")
-                    .contains("going on after 1.9 MiB");
+                    .contains("resuming after 1.9 MiB");
 
             var put = ok(node, "blob", "put", file.toString(), "--as", "alice", "--policy", "4+1", "--json")
                     .json();
@@ -112,7 +112,7 @@ class BlobCommandsTest extends AtAShell {
             Path back = temp.resolve("back.bin");
             assertThat(ok(node, "blob", "get", put.get("cid").asText(), "--out", back.toString())
                             .err())
-                    .contains("going on after 1.2 MiB");
+                    .contains("resuming after 1.2 MiB");
             assertThat(back).hasBinaryContent(content);
             assertThat(part).doesNotExist();
 

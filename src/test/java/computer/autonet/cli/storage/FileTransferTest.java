@@ -151,7 +151,7 @@ class FileTransferTest extends AtAShell {
                 });
         assertThat(file).hasBinaryContent(content);
         assertThat(moved).as("no byte came twice").isEqualTo(content.length);
-        assertThat(said.toString()).contains("first:1 does not answer any more; going on at second:2");
+        assertThat(said.toString()).contains("first:1 stopped responding; continuing at second:2");
     }
 
     @Test
@@ -167,6 +167,6 @@ class FileTransferTest extends AtAShell {
                         : real.call(),
                 (session, transfer) -> transfer.put(id, file, content.length, Bytes.EMPTY));
         assertThat(shell.network.blob(id.hash())).isEqualTo(content);
-        assertThat(said.toString()).contains("first:1 does not answer any more; going on at second:2");
+        assertThat(said.toString()).contains("first:1 stopped responding; continuing at second:2");
     }
 }

@@ -122,7 +122,7 @@ class ProjectCommandsTest extends AtAShell {
     void cli02AProjectWhoseFundsAreNotThereIsNotFounded() {
         Shell.Ran ran = shell.run("project", "create", "--as", "alice", "--name", "rich", "--fund", "99999");
         assertThat(ran.exit()).isEqualTo(2);
-        assertThat(ran.err()).contains("INSUFFICIENT_FUNDS: ", "nothing was founded");
+        assertThat(ran.err()).contains("INSUFFICIENT_FUNDS: ", "no project was created");
         assertThat(ok("account", "show", "alice", "--json")
                         .json()
                         .get("balance")
