@@ -37,7 +37,7 @@ public final class BertFamily extends CpuFamily {
                         Reason.RECIPE_INVALID,
                         "text needs a pretrained encoder",
                         "name one with --model, such as sentence-transformers/all-MiniLM-L6-v2")));
-        return design(request, pretrained.shape(), penalty(request, 0.1, 0.01), pretrained::read);
+        return design(request, pretrained.shape(), penalty(request, 0.3, 0.01), pretrained::read);
     }
 
     private Design design(
