@@ -1,6 +1,6 @@
 package computer.autonet.adapter.model;
 
-import computer.autonet.adapter.tensor.Matrix;
+import computer.autonet.adapter.tensor.FloatMatrix;
 import computer.autonet.adapter.tensor.Ops;
 import java.util.Arrays;
 import java.util.List;
@@ -48,11 +48,11 @@ record BertEncoder(EncoderShape shape, FrozenWeights frozen, int loraRank) {
         return ops.meanPool(x, lengths);
     }
 
-    private Matrix embed(List<int[]> sequences, int tokens) {
+    private FloatMatrix embed(List<int[]> sequences, int tokens) {
         int width = shape.width();
         float[] positions = frozen.get(EncoderShape.POSITIONS).values();
         float[] type = frozen.get(EncoderShape.TOKEN_TYPE).values();
-        Matrix rows = Matrix.zeros(tokens, width);
+        FloatMatrix rows = FloatMatrix.zeros(tokens, width);
         int next = 0;
         for (int[] ids : sequences) {
             for (int position = 0; position < ids.length; position++) {

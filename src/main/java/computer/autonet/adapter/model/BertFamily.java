@@ -1,6 +1,6 @@
 package computer.autonet.adapter.model;
 
-import computer.autonet.adapter.tensor.Matrix;
+import computer.autonet.adapter.tensor.FloatMatrix;
 import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.ExampleSchema;
 import computer.autonet.port.training.ModelManifest;
@@ -67,7 +67,7 @@ public final class BertFamily extends CpuFamily {
         return design(RandomExamples.request(sample, loraRank), shape, 0.01, (name, dimensions) -> {
             int columns = dimensions[dimensions.length - 1];
             double bound = name.endsWith("LayerNorm.weight") ? 1.5 : Math.sqrt(3.0 / columns);
-            return Matrix.uniform(dimensions.length == 1 ? 1 : dimensions[0], columns, bound, random)
+            return FloatMatrix.uniform(dimensions.length == 1 ? 1 : dimensions[0], columns, bound, random)
                     .values();
         });
     }

@@ -1,6 +1,6 @@
 package computer.autonet.adapter.model;
 
-import computer.autonet.adapter.tensor.Matrix;
+import computer.autonet.adapter.tensor.FloatMatrix;
 import computer.autonet.adapter.tensor.Ops;
 import computer.autonet.adapter.weights.NamedTensor;
 import computer.autonet.port.training.EncodedExamples;
@@ -63,9 +63,9 @@ final class BertNetwork implements NeuralNetwork {
         return NeuralNetwork.linear(ops, parameters, "head", pooled);
     }
 
-    private Matrix cached(List<int[]> sequences, Function<List<int[]>, float[]> compute) {
+    private FloatMatrix cached(List<int[]> sequences, Function<List<int[]>, float[]> compute) {
         int width = encoder.shape().width();
-        Matrix rows = Matrix.zeros(sequences.size(), width);
+        FloatMatrix rows = FloatMatrix.zeros(sequences.size(), width);
         List<Integer> missing = new ArrayList<>();
         for (int i = 0; i < sequences.size(); i++) {
             float[] known = embeddings.get(IntBuffer.wrap(sequences.get(i)));

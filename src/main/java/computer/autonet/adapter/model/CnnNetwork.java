@@ -1,6 +1,6 @@
 package computer.autonet.adapter.model;
 
-import computer.autonet.adapter.tensor.Matrix;
+import computer.autonet.adapter.tensor.FloatMatrix;
 import computer.autonet.adapter.tensor.Ops;
 import computer.autonet.adapter.weights.NamedTensor;
 import computer.autonet.adapter.weights.OnnxWriter;
@@ -80,9 +80,9 @@ final class CnnNetwork implements NeuralNetwork {
         return NeuralNetwork.linear(ops, parameters, "head", x);
     }
 
-    private Matrix centredPixels(EncodedExamples examples, int[] indices) {
+    private FloatMatrix centredPixels(EncodedExamples examples, int[] indices) {
         int area = pixels(0);
-        Matrix rows = Matrix.zeros(indices.length * area, image.channels());
+        FloatMatrix rows = FloatMatrix.zeros(indices.length * area, image.channels());
         float[] planes = new float[area * image.channels()];
         for (int i = 0; i < indices.length; i++) {
             examples.copyImage(indices[i], planes, 0);

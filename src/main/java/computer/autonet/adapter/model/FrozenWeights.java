@@ -1,6 +1,6 @@
 package computer.autonet.adapter.model;
 
-import computer.autonet.adapter.tensor.Matrix;
+import computer.autonet.adapter.tensor.FloatMatrix;
 import computer.autonet.adapter.weights.NamedTensor;
 import computer.autonet.adapter.weights.Safetensors;
 import java.nio.ByteBuffer;
@@ -20,7 +20,7 @@ final class FrozenWeights {
     static final int VALUES_PER_BLOB = 8_000_000;
 
     private final Map<String, int[]> shapes = new LinkedHashMap<>();
-    private final Map<String, Matrix> loaded = new HashMap<>();
+    private final Map<String, FloatMatrix> loaded = new HashMap<>();
 
     /** Declares tensors that {@link #load} must find. */
     void declare(Map<String, int[]> tensors) {
@@ -37,7 +37,7 @@ final class FrozenWeights {
                 }
                 float[] values = file.tensor(name, shape).values();
                 int columns = shape[shape.length - 1];
-                loaded.put(name, new Matrix(values.length / columns, columns, values));
+                loaded.put(name, new FloatMatrix(values.length / columns, columns, values));
             }
         }
         for (String name : shapes.keySet()) {
@@ -47,7 +47,7 @@ final class FrozenWeights {
         }
     }
 
-    Matrix get(String name) {
+    FloatMatrix get(String name) {
         return Objects.requireNonNull(loaded.get(name), name);
     }
 

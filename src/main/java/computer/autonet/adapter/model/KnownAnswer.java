@@ -1,7 +1,7 @@
 package computer.autonet.adapter.model;
 
 import computer.autonet.adapter.tensor.CpuFeatures;
-import computer.autonet.adapter.tensor.Matrix;
+import computer.autonet.adapter.tensor.FloatMatrix;
 import computer.autonet.base.Hash;
 import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.ModelFamily;
@@ -54,7 +54,7 @@ record KnownAnswer(ModelFamily.Design design, EncodedExamples examples, String e
     String compute(CpuFamily family, int threads) {
         CpuModel model = family.build(design.manifest(), design.frozen(), threads);
         // Not the usual initialization, whose zeros would leave some gradients untested.
-        float[] start = Matrix.uniform(1, design.manifest().parameterCount(), 0.3, new SplittableRandom(1))
+        float[] start = FloatMatrix.uniform(1, design.manifest().parameterCount(), 0.3, new SplittableRandom(1))
                 .values();
         var plan = new TrainingPlan(design.manifest(), 2, 2, examples.count(), 10_000, 2);
         TrainedSegment segment = model.advance(plan, TrainingPoint.start(start), examples);

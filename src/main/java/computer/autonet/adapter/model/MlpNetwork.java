@@ -1,6 +1,6 @@
 package computer.autonet.adapter.model;
 
-import computer.autonet.adapter.tensor.Matrix;
+import computer.autonet.adapter.tensor.FloatMatrix;
 import computer.autonet.adapter.tensor.Ops;
 import computer.autonet.adapter.weights.NamedTensor;
 import computer.autonet.adapter.weights.OnnxWriter;
@@ -73,8 +73,8 @@ final class MlpNetwork implements NeuralNetwork {
     }
 
     /** The numeric features, then each categorical column one-hot. */
-    Matrix encode(EncodedExamples examples, int[] indices) {
-        Matrix rows = Matrix.zeros(indices.length, inputs);
+    FloatMatrix encode(EncodedExamples examples, int[] indices) {
+        FloatMatrix rows = FloatMatrix.zeros(indices.length, inputs);
         int position = 0;
         for (int index : indices) {
             for (int feature = 0; feature < features.numeric(); feature++) {

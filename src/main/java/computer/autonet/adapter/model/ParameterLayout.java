@@ -1,6 +1,6 @@
 package computer.autonet.adapter.model;
 
-import computer.autonet.adapter.tensor.Matrix;
+import computer.autonet.adapter.tensor.FloatMatrix;
 import computer.autonet.port.training.TrainableModel.TensorShape;
 import computer.autonet.port.training.TrainingException;
 import computer.autonet.port.training.TrainingException.Reason;
@@ -30,8 +30,8 @@ final class ParameterLayout {
             return shape.length == 1 ? 1 : shape[0];
         }
 
-        Matrix read(float[] parameters) {
-            return new Matrix(rows(), size / rows(), Arrays.copyOfRange(parameters, offset, offset + size));
+        FloatMatrix read(float[] parameters) {
+            return new FloatMatrix(rows(), size / rows(), Arrays.copyOfRange(parameters, offset, offset + size));
         }
     }
 
@@ -81,7 +81,7 @@ final class ParameterLayout {
         for (Slot slot : slots) {
             if (slot.gain > 0) {
                 int fanIn = slot.size / slot.rows();
-                Matrix values = Matrix.uniform(slot.rows(), fanIn, Math.sqrt(3 * slot.gain / fanIn), random);
+                FloatMatrix values = FloatMatrix.uniform(slot.rows(), fanIn, Math.sqrt(3 * slot.gain / fanIn), random);
                 System.arraycopy(values.values(), 0, parameters, slot.offset, slot.size);
             }
         }

@@ -1,6 +1,6 @@
 package computer.autonet.adapter.model;
 
-import computer.autonet.adapter.tensor.Matrix;
+import computer.autonet.adapter.tensor.FloatMatrix;
 import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.ExampleSchema;
 import computer.autonet.port.training.ModelFamily;
@@ -24,7 +24,7 @@ public final class RandomExamples {
             if (schema.input() instanceof ExampleSchema.Features features) {
                 float[] numbers = features.numeric() == 0
                         ? new float[0]
-                        : Matrix.uniform(1, features.numeric(), 2, random).values();
+                        : FloatMatrix.uniform(1, features.numeric(), 2, random).values();
                 examples.addFeatures(
                         numbers,
                         features.categories().stream().mapToInt(random::nextInt).toArray(),

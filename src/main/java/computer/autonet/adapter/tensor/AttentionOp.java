@@ -35,13 +35,13 @@ final class AttentionOp {
     }
 
     CpuTensor apply() {
-        Matrix y = Matrix.zeros(queries.rows(), queries.columns());
-        var weights = new Matrix[tasks.size()];
+        FloatMatrix y = FloatMatrix.zeros(queries.rows(), queries.columns());
+        var weights = new FloatMatrix[tasks.size()];
         forEachTask(i -> weights[i] = forward(tasks.get(i), y));
         return tape.record(y, List.of(queries, keys, values), dy -> {
-            Matrix dq = queries.gradient();
-            Matrix dk = keys.gradient();
-            Matrix dv = values.gradient();
+            FloatMatrix dq = queries.gradient();
+            FloatMatrix dk = keys.gradient();
+            FloatMatrix dv = values.gradient();
             forEachTask(i -> {
                 Head head = tasks.get(i);
                 MatrixView scores = scoreGradient(head, weights[i].values(), dy);
@@ -53,8 +53,8 @@ final class AttentionOp {
     }
 
     /** Writes the head's output, and returns its attention weights. */
-    private Matrix forward(Head head, Matrix y) {
-        Matrix weights = Matrix.zeros(head.length, head.length);
+    private FloatMatrix forward(Head head, FloatMatrix y) {
+        FloatMatrix weights = FloatMatrix.zeros(head.length, head.length);
         multiplyAdd(part(queries.matrix(), head), part(keys.matrix(), head).transpose(), weights.view());
         Reductions.subtractRowMaximum(weights.values(), head.length, scale);
         tape.kernels().exp(weights.values(), 0, weights.values().length);
@@ -63,8 +63,8 @@ final class AttentionOp {
         return weights;
     }
 
-    private MatrixView scoreGradient(Head head, float[] weights, Matrix dy) {
-        Matrix scores = Matrix.zeros(head.length, head.length);
+    private MatrixView scoreGradient(Head head, float[] weights, FloatMatrix dy) {
+        FloatMatrix scores = FloatMatrix.zeros(head.length, head.length);
         multiplyAdd(part(dy, head), part(values.matrix(), head).transpose(), scores.view());
         float[] gradient = scores.values();
         ElementwiseOps.multiply(gradient, weights, gradient, 0, gradient.length);
@@ -85,7 +85,7 @@ final class AttentionOp {
                 .run(tasks.size(), cost, (from, to) -> IntStream.range(from, to).forEach(task));
     }
 
-    private MatrixView part(Matrix matrix, Head head) {
+    private MatrixView part(FloatMatrix matrix, Head head) {
         return matrix.view().block(head.firstRow, head.firstColumn, head.length, headSize);
     }
 

@@ -19,7 +19,7 @@ final class ConvolutionOp {
     }
 
     private static CpuTensor patches(Tape tape, CpuTensor images, int height, int width) {
-        Matrix patches = Matrix.zeros(images.rows(), TAPS * images.columns());
+        FloatMatrix patches = FloatMatrix.zeros(images.rows(), TAPS * images.columns());
         forEachSpan(
                 tape,
                 images,
@@ -61,7 +61,8 @@ final class ConvolutionOp {
 
     private static CpuTensor channelsLast(Tape tape, CpuTensor weight) {
         int channels = weight.columns() / TAPS;
-        var reordered = new Matrix(weight.rows(), weight.columns(), transposeEach(weight.values(), channels, TAPS));
+        var reordered =
+                new FloatMatrix(weight.rows(), weight.columns(), transposeEach(weight.values(), channels, TAPS));
         return tape.record(
                 reordered, List.of(weight), dy -> weight.accumulate(transposeEach(dy.values(), TAPS, channels)));
     }

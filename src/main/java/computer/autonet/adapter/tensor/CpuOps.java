@@ -16,12 +16,12 @@ public final class CpuOps implements Ops<CpuTensor> {
     }
 
     @Override
-    public CpuTensor constant(Matrix values) {
+    public CpuTensor constant(FloatMatrix values) {
         return new CpuTensor(values, false);
     }
 
     @Override
-    public CpuTensor parameter(Matrix values) {
+    public CpuTensor parameter(FloatMatrix values) {
         return new CpuTensor(values, true);
     }
 
@@ -72,7 +72,7 @@ public final class CpuOps implements Ops<CpuTensor> {
 
     @Override
     public CpuTensor reshape(CpuTensor x, int columns) {
-        var y = new Matrix(x.values().length / columns, columns, x.values());
+        var y = new FloatMatrix(x.values().length / columns, columns, x.values());
         return tape.record(y, List.of(x), dy -> x.accumulate(dy.values()));
     }
 

@@ -4,16 +4,16 @@ import org.jspecify.annotations.Nullable;
 
 /** A value in a pass of {@link CpuOps}, with its gradient. */
 public final class CpuTensor {
-    private final Matrix matrix;
+    private final FloatMatrix matrix;
     private final boolean needsGradient;
-    private @Nullable Matrix gradient;
+    private @Nullable FloatMatrix gradient;
 
-    CpuTensor(Matrix matrix, boolean needsGradient) {
+    CpuTensor(FloatMatrix matrix, boolean needsGradient) {
         this.matrix = matrix;
         this.needsGradient = needsGradient;
     }
 
-    Matrix matrix() {
+    FloatMatrix matrix() {
         return matrix;
     }
 
@@ -34,9 +34,9 @@ public final class CpuTensor {
     }
 
     /** The accumulator of the gradient, zero at first. */
-    Matrix gradient() {
+    FloatMatrix gradient() {
         if (gradient == null) {
-            gradient = Matrix.zeros(rows(), columns());
+            gradient = FloatMatrix.zeros(rows(), columns());
         }
         return gradient;
     }
@@ -47,7 +47,7 @@ public final class CpuTensor {
             return;
         }
         if (gradient == null) {
-            gradient = new Matrix(rows(), columns(), addend);
+            gradient = new FloatMatrix(rows(), columns(), addend);
             return;
         }
         float[] sum = gradient.values();

@@ -10,7 +10,7 @@ final class ElementwiseOps {
         if (a.rows() != b.rows() || a.columns() != b.columns()) {
             throw new IllegalArgumentException("cannot add matrices of different shapes");
         }
-        Matrix y = Matrix.zeros(a.rows(), a.columns());
+        FloatMatrix y = FloatMatrix.zeros(a.rows(), a.columns());
         addScaled(a.values(), b.values(), factor, y.values());
         return tape.record(y, List.of(a, b), dy -> {
             if (b.needsGradient()) {
@@ -32,7 +32,7 @@ final class ElementwiseOps {
         for (int i = 0; i < y.length; i++) {
             y[i] = Math.max(y[i], 0f);
         }
-        return tape.record(new Matrix(x.rows(), x.columns(), y), List.of(x), dy -> {
+        return tape.record(new FloatMatrix(x.rows(), x.columns(), y), List.of(x), dy -> {
             float[] gradient = dy.values();
             for (int i = 0; i < y.length; i++) {
                 // The factor is 1 where y is positive and 0 where it is zero; a branch would be unpredictable.
@@ -44,7 +44,7 @@ final class ElementwiseOps {
 
     static CpuTensor gelu(Tape tape, CpuTensor x) {
         int size = x.values().length;
-        Matrix y = Matrix.zeros(x.rows(), x.columns());
+        FloatMatrix y = FloatMatrix.zeros(x.rows(), x.columns());
         float[] slope = x.needsGradient() ? new float[size] : y.values();
         tape.loop().run(size, 4L * size, (from, to) -> tape.kernels().gelu(x.values(), y.values(), slope, from, to));
         return tape.record(y, List.of(x), dy -> {

@@ -26,7 +26,7 @@ final class LayerNormOp {
     static CpuTensor apply(Tape tape, CpuTensor x, CpuTensor gain, CpuTensor bias, float epsilon) {
         var op = new LayerNormOp(x, gain.values());
         long cost = COST_PER_VALUE * x.values().length;
-        Matrix y = Matrix.zeros(x.rows(), x.columns());
+        FloatMatrix y = FloatMatrix.zeros(x.rows(), x.columns());
         tape.loop().run(x.rows(), cost, (from, to) -> op.forward(bias.values(), epsilon, y.values(), from, to));
         return tape.record(y, List.of(x, gain, bias), dy -> {
             if (bias.needsGradient()) {

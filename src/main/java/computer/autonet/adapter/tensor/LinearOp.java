@@ -10,7 +10,7 @@ final class LinearOp {
     static CpuTensor apply(Tape tape, CpuTensor x, CpuTensor weight, @Nullable CpuTensor bias) {
         Kernels kernels = tape.kernels();
         int outputs = weight.rows();
-        Matrix y = Matrix.zeros(x.rows(), outputs);
+        FloatMatrix y = FloatMatrix.zeros(x.rows(), outputs);
         if (bias != null) {
             for (int i = 0; i < x.rows(); i++) {
                 System.arraycopy(bias.values(), 0, y.values(), i * outputs, outputs);

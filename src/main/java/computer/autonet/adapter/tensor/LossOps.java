@@ -14,7 +14,7 @@ final class LossOps {
         float[] probabilities = shifted.clone();
         tape.kernels().exp(probabilities, 0, probabilities.length);
         float[] sums = Reductions.normalizeRows(probabilities, classes);
-        Matrix losses = Matrix.zeros(logits.rows(), 1);
+        FloatMatrix losses = FloatMatrix.zeros(logits.rows(), 1);
         for (int i = 0; i < sums.length; i++) {
             losses.values()[i] =
                     (float) StrictMath.log(sums[i]) - shifted[i * classes + Objects.checkIndex(labels[i], classes)];
@@ -32,7 +32,7 @@ final class LossOps {
 
     static CpuTensor squaredError(Tape tape, CpuTensor predictions, float[] targets) {
         float[] errors = new float[targets.length];
-        Matrix losses = Matrix.zeros(targets.length, 1);
+        FloatMatrix losses = FloatMatrix.zeros(targets.length, 1);
         for (int i = 0; i < errors.length; i++) {
             errors[i] = predictions.values()[i] - targets[i];
             losses.values()[i] = errors[i] * errors[i];

@@ -12,10 +12,10 @@ import org.jspecify.annotations.Nullable;
  */
 public interface Ops<T> {
     /** An input or frozen weight, which gets no gradient. */
-    T constant(Matrix values);
+    T constant(FloatMatrix values);
 
     /** A trainable weight. */
-    T parameter(Matrix values);
+    T parameter(FloatMatrix values);
 
     /** {@code x weightᵀ + bias} for x [n, in], weight [out, in] and bias [1, out]. */
     T linear(T x, T weight, @Nullable T bias);

@@ -12,7 +12,7 @@ final class PoolingOps {
         int[] sequenceOf = IntStream.range(0, lengths.length)
                 .flatMap(sequence -> IntStream.range(0, lengths[sequence]).map(token -> sequence))
                 .toArray();
-        Matrix y = Matrix.zeros(lengths.length, columns);
+        FloatMatrix y = FloatMatrix.zeros(lengths.length, columns);
         for (int row = 0; row < sequenceOf.length; row++) {
             addRow(x.matrix(), row, 1f / lengths[sequenceOf[row]], y, sequenceOf[row]);
         }
@@ -23,7 +23,7 @@ final class PoolingOps {
         });
     }
 
-    private static void addRow(Matrix source, int sourceRow, float factor, Matrix target, int targetRow) {
+    private static void addRow(FloatMatrix source, int sourceRow, float factor, FloatMatrix target, int targetRow) {
         int columns = source.columns();
         for (int j = 0; j < columns; j++) {
             target.values()[targetRow * columns + j] += factor * source.values()[sourceRow * columns + j];
@@ -36,7 +36,7 @@ final class PoolingOps {
         int pooledHeight = height / 2;
         int pooledWidth = width / 2;
         float[] x = images.values();
-        Matrix y = Matrix.zeros(images.rows() / (height * width) * pooledHeight * pooledWidth, channels);
+        FloatMatrix y = FloatMatrix.zeros(images.rows() / (height * width) * pooledHeight * pooledWidth, channels);
         int[] sources = new int[y.values().length];
         tape.loop().run(y.rows(), 4L * x.length, (from, to) -> {
             for (int pixel = from; pixel < to; pixel++) {

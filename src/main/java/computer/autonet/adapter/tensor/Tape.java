@@ -25,7 +25,7 @@ final class Tape {
     }
 
     /** Records an operator. {@code backward} gets the gradient of the result, and may overwrite it or pass it on. */
-    CpuTensor record(Matrix result, List<CpuTensor> operands, Consumer<Matrix> backward) {
+    CpuTensor record(FloatMatrix result, List<CpuTensor> operands, Consumer<FloatMatrix> backward) {
         var tensor = new CpuTensor(result, operands.stream().anyMatch(CpuTensor::needsGradient));
         if (tensor.needsGradient()) {
             steps.push(() -> backward.accept(tensor.gradient()));

@@ -3,7 +3,7 @@ package computer.autonet.app.bench;
 import computer.autonet.adapter.model.BertFamily;
 import computer.autonet.adapter.model.EncoderShape;
 import computer.autonet.adapter.tensor.CpuOps;
-import computer.autonet.adapter.tensor.Matrix;
+import computer.autonet.adapter.tensor.FloatMatrix;
 import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.ExampleSchema;
 import computer.autonet.port.training.ModelFamily;
@@ -31,8 +31,8 @@ final class TrainingWorkloads {
     /** A trainable weight is packed in every call, as PyTorch does; a frozen one only once. */
     static Runnable matmul(boolean frozen) {
         var random = new SplittableRandom(1);
-        Matrix inputs = Matrix.uniform(ROWS, INPUTS, 1, random);
-        Matrix weight = Matrix.uniform(OUTPUTS, INPUTS, 1, random);
+        FloatMatrix inputs = FloatMatrix.uniform(ROWS, INPUTS, 1, random);
+        FloatMatrix weight = FloatMatrix.uniform(OUTPUTS, INPUTS, 1, random);
         return () -> {
             for (int i = 0; i < PRODUCTS; i++) {
                 var ops = new CpuOps(1);

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
 
 import computer.autonet.adapter.tensor.CpuOps;
-import computer.autonet.adapter.tensor.Matrix;
+import computer.autonet.adapter.tensor.FloatMatrix;
 import computer.autonet.adapter.training.DjlOps;
 import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.ModelFamily;
@@ -108,7 +108,7 @@ class ModelFamiliesTest {
     @ParameterizedTest
     @EnumSource
     void overflowingParametersGiveFiniteMeasurements(SampleModel sample) {
-        float[] parameters = Matrix.uniform(
+        float[] parameters = FloatMatrix.uniform(
                         1, sample.randomParameters().length, Float.MAX_VALUE, new SplittableRandom(1))
                 .values();
         CpuModel model = sample.open();

@@ -3,7 +3,7 @@ package computer.autonet.adapter.model;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import computer.autonet.adapter.tensor.Matrix;
+import computer.autonet.adapter.tensor.FloatMatrix;
 import computer.autonet.adapter.weights.NamedTensor;
 import computer.autonet.adapter.weights.Safetensors;
 import computer.autonet.port.training.ModelFamily;
@@ -51,7 +51,7 @@ class PretrainedEncoderTest {
                 .forEach((name, shape) -> tensors.add(new NamedTensor(
                         rename.apply(name.replace("weight.0", "weight")),
                         shape,
-                        Matrix.uniform(1, Arrays.stream(shape).reduce(1, Math::multiplyExact), 1, random)
+                        FloatMatrix.uniform(1, Arrays.stream(shape).reduce(1, Math::multiplyExact), 1, random)
                                 .values())));
         Files.write(folder.resolve("model.safetensors"), Safetensors.write(tensors, Map.of()));
     }

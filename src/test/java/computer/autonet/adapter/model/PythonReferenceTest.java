@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.within;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import computer.autonet.adapter.data.hub.PretrainedModel;
 import computer.autonet.adapter.tensor.CpuOps;
-import computer.autonet.adapter.tensor.Matrix;
+import computer.autonet.adapter.tensor.FloatMatrix;
 import computer.autonet.adapter.weights.NamedTensor;
 import computer.autonet.adapter.weights.Safetensors;
 import computer.autonet.port.training.EncodedExamples;
@@ -102,7 +102,7 @@ class PythonReferenceTest {
             IntStream.range(0, 3).forEach(i -> examples.copyImage(i, pixels, i * image.maxBytes()));
             return new NamedTensor("input", new int[] {3, image.channels(), image.height(), image.width()}, pixels);
         }
-        Matrix rows = ((MlpNetwork) model.network()).encode(examples, new int[] {0, 1, 2});
+        FloatMatrix rows = ((MlpNetwork) model.network()).encode(examples, new int[] {0, 1, 2});
         return new NamedTensor("input", new int[] {3, rows.columns()}, rows.values());
     }
 }

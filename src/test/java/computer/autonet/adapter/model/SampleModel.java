@@ -1,6 +1,6 @@
 package computer.autonet.adapter.model;
 
-import computer.autonet.adapter.tensor.Matrix;
+import computer.autonet.adapter.tensor.FloatMatrix;
 import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.ExampleSchema;
 import computer.autonet.port.training.ExampleSchema.Classes;
@@ -58,7 +58,7 @@ enum SampleModel {
     }
 
     float[] randomParameters() {
-        return Matrix.uniform(1, design().manifest().parameterCount(), 0.2, new SplittableRandom(2))
+        return FloatMatrix.uniform(1, design().manifest().parameterCount(), 0.2, new SplittableRandom(2))
                 .values();
     }
 }

@@ -54,7 +54,7 @@ class CpuOpsTest {
                 yield ops.add(ops.linear(x, x, null), ops.add(x, x, 2), 1);
             }
             case "ties" -> {
-                T uniform = ops.constant(new Matrix(4, 2, new float[] {1e9f, 0, 1e9f, 0, 1e9f, 0, 1e9f, 0}));
+                T uniform = ops.constant(new FloatMatrix(4, 2, new float[] {1e9f, 0, 1e9f, 0, 1e9f, 0, 1e9f, 0}));
                 yield ops.maxPool(ops.add(uniform, random.apply(4, 2), 1), 2, 2);
             }
             default -> throw new AssertionError("add a case for operator " + name);
@@ -66,11 +66,11 @@ class CpuOpsTest {
         var random = new SplittableRandom(1);
         List<T> operands = new ArrayList<>();
         T y = apply(name, ops, (rows, columns) -> {
-            T operand = ops.parameter(Matrix.uniform(rows, columns, 4, random));
+            T operand = ops.parameter(FloatMatrix.uniform(rows, columns, 4, random));
             operands.add(operand);
             return operand;
         });
-        ops.backward(y, Matrix.uniform(1, ops.values(y).length, 1, random).values());
+        ops.backward(y, FloatMatrix.uniform(1, ops.values(y).length, 1, random).values());
         return Stream.concat(Stream.of(ops.values(y)), operands.stream().map(ops::gradient))
                 .toList();
     }

@@ -24,10 +24,12 @@ class KernelsTest {
         var random = new SplittableRandom(1);
         for (int[] size :
                 new int[][] {{1, 1, 1}, {12, 192, 48}, {5, 400, 49}, {530, 7, 25}, {2, 193, 100}, {19, 30, 8}}) {
-            MatrixView a = Matrix.uniform(size[1], size[0], 1, random).view().transpose();
-            MatrixView b = Matrix.uniform(size[1], size[2], 1, random).view();
-            MatrixView c =
-                    Matrix.uniform(size[0] + 2, size[2] + 2, 1, random).view().block(1, 1, size[0], size[2]);
+            MatrixView a =
+                    FloatMatrix.uniform(size[1], size[0], 1, random).view().transpose();
+            MatrixView b = FloatMatrix.uniform(size[1], size[2], 1, random).view();
+            MatrixView c = FloatMatrix.uniform(size[0] + 2, size[2] + 2, 1, random)
+                    .view()
+                    .block(1, 1, size[0], size[2]);
             float[] expected = c.values().clone();
             for (int i = 0; i < c.rows(); i++) {
                 for (int j = 0; j < c.columns(); j++) {
@@ -46,7 +48,7 @@ class KernelsTest {
     @ParameterizedTest
     @MethodSource("kernels")
     void theExponentialIsAccurateOverItsRange(Kernels kernels) {
-        float[] x = Matrix.uniform(1, 5_001, 50, new SplittableRandom(1)).values();
+        float[] x = FloatMatrix.uniform(1, 5_001, 50, new SplittableRandom(1)).values();
         float[] y = x.clone();
         kernels.exp(y, 0, y.length);
         assertThat(IntStream.range(0, x.length)

@@ -13,7 +13,7 @@ import ai.djl.nn.convolutional.Conv2d;
 import ai.djl.nn.norm.LayerNorm;
 import ai.djl.nn.pooling.Pool;
 import ai.djl.training.GradientCollector;
-import computer.autonet.adapter.tensor.Matrix;
+import computer.autonet.adapter.tensor.FloatMatrix;
 import computer.autonet.adapter.tensor.Ops;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
@@ -48,12 +48,12 @@ public final class DjlOps implements Ops<NDArray>, AutoCloseable {
     }
 
     @Override
-    public NDArray constant(Matrix values) {
+    public NDArray constant(FloatMatrix values) {
         return manager.create(values.values(), new Shape(values.rows(), values.columns()));
     }
 
     @Override
-    public NDArray parameter(Matrix values) {
+    public NDArray parameter(FloatMatrix values) {
         NDArray array = constant(values);
         array.setRequiresGradient(true);
         return array;

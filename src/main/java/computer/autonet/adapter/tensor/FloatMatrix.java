@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
  * A row-major matrix whose values do not change once an operator has read them. It caches its packed forms, so a
  * frozen weight is packed for multiplication only once.
  */
-public final class Matrix {
+public final class FloatMatrix {
     private final int rows;
     private final int columns;
     private final float[] values;
@@ -15,7 +15,7 @@ public final class Matrix {
     private @Nullable Panels packedTranspose;
 
     /** Wraps {@code values} without copying. */
-    public Matrix(int rows, int columns, float[] values) {
+    public FloatMatrix(int rows, int columns, float[] values) {
         if (rows < 1 || columns < 1 || (long) rows * columns != values.length) {
             throw new IllegalArgumentException(values.length + " values for shape " + rows + " x " + columns);
         }
@@ -24,13 +24,13 @@ public final class Matrix {
         this.values = values;
     }
 
-    public static Matrix zeros(int rows, int columns) {
-        return new Matrix(rows, columns, new float[Math.multiplyExact(rows, columns)]);
+    public static FloatMatrix zeros(int rows, int columns) {
+        return new FloatMatrix(rows, columns, new float[Math.multiplyExact(rows, columns)]);
     }
 
     /** Values drawn uniformly from [-bound, bound), row by row. */
-    public static Matrix uniform(int rows, int columns, double bound, SplittableRandom random) {
-        Matrix matrix = zeros(rows, columns);
+    public static FloatMatrix uniform(int rows, int columns, double bound, SplittableRandom random) {
+        FloatMatrix matrix = zeros(rows, columns);
         for (int i = 0; i < matrix.values.length; i++) {
             matrix.values[i] = (float) ((2 * random.nextDouble() - 1) * bound);
         }
