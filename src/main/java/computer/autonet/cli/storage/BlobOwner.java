@@ -1,5 +1,6 @@
 package computer.autonet.cli.storage;
 
+import java.util.stream.Stream;
 import computer.autonet.base.BlobId;
 import computer.autonet.base.Bytes;
 import computer.autonet.base.ProcessId;
@@ -26,9 +27,10 @@ record BlobOwner(Session session, SigningKey key, NetworkInfo network) {
         return new BlobOwner(session, key, session.await(session.client().network()));
     }
 
-    /** The signed wish that a blob be kept until this time. */
-    Bytes keep(BlobId blob, long size, Policy policy, long untilMillis) {
-        return sign(Wish.spread(blob, size, policy, untilMillis));
+    /** Signs a claim. It replaces the owner's claim in {@code forms}, so it names the same agreement (CLI-13). */
+    Bytes keep(BlobId blob, long size, Policy policy, long untilMillis, List<SpreadBlob> forms) {
+Wish wish = Wish.spread(blob, size, policy, untilMillis);
+return sign(forms.stream().filter(form -> AgreementGroup.policy(form).equals(policy)).flatMap(this::ownClaims).filter(claim -> !claim.getAgreement().isEmpty()).findFirst().map(claim -> wish.paidBy(Ids.hash(claim.getAgreement()))).orElse(wish));
     }
 
     private Bytes sign(Wish wish) {
@@ -71,13 +73,13 @@ record BlobOwner(Session session, SigningKey key, NetworkInfo network) {
 
     /** When this owner's claim ends; 0 without one. */
     long claimedUntil(SpreadBlob blob) {
-        return blob.getClaimsList().stream()
-                .filter(claim ->
-                        Ids.hash(claim.getOwner()).equals(key.identity().address()))
+        return ownClaims(blob)
                 .mapToLong(SpreadBlob.Claim::getUntilMillis)
                 .max()
                 .orElse(0);
     }
+
+private Stream<SpreadBlob.Claim> ownClaims(SpreadBlob blob) { return blob.getClaimsList().stream() .filter(claim -> Ids.hash(claim.getOwner()).equals(key.identity().address())); }
 
     /** The form of a blob that this owner claims, or else the first. */
     SpreadBlob preferred(List<SpreadBlob> forms) {

@@ -92,7 +92,7 @@ class PaidKeepingTest {
     }
 
     /** A blob of three shards, and an agreement that pays for them. */
-    private record Paid(ProcessId agreement, AgreementTerms terms, Hash firstShard) {
+    private record Paid(ProcessId agreement, AgreementTerms terms, Hash firstShard, Wish unpaid) {
         static Paid found(LiveNode node, NetworkClient client) {
             for (SigningKey member : List.of(ADA, EVE)) {
                 for (KeyUse use : List.of(KeyUse.VRF, KeyUse.CHAIN)) {
@@ -135,7 +135,7 @@ class PaidKeepingTest {
                     .created()
                     .get(0);
             get(node.storage.access().storage().prolong(claim(wish.paidBy(agreement.hash()))));
-            return new Paid(agreement, terms, stored.manifest().shards().get(0));
+            return new Paid(agreement, terms, stored.manifest().shards().get(0), wish);
         }
 
         /** Who has the first place now; on a machine that is too slow for its audits nobody may. */
@@ -220,7 +220,11 @@ class PaidKeepingTest {
             byte[] right = Files.readAllBytes(shard);
             var disk = new FailingDisk(node.storage.shards(), shard, new AtomicBoolean());
             try (var keeping = new PaidKeeping(client, KEEPER, disk, Amount.ZERO, () -> true)) {
-                await(client, paid, () -> hasEarned(client, 3));
+                await(client, paid, () -> hasEarned(client, 3)); }
+// Audits are still answered after a claim without the agreement and a restart.
+get(node.storage.access().storage().prolong(claim(paid.unpaid())));
+assertThat(disk.agreements()).isEmpty();
+try (var keeping = new PaidKeeping(client, KEEPER, disk, Amount.ZERO, () -> true)) {
                 disk.fails().set(true);
                 await(
                         client,
