@@ -15,6 +15,9 @@ public final class Backlog {
     /** Over an hour of seconds. In a longer halt, the newest bucket takes all further messages. */
     private static final int MAX_BUCKETS = 4_096;
 
+/** Validators that are catching up may need this many times their lag for the next checkpoint. */
+private static final int CATCH_UP_FACTOR = 10;
+
     private record Bucket(long newestMillis, long messages) {
         Bucket plus(Bucket other) {
             return new Bucket(Math.max(newestMillis, other.newestMillis), messages + other.messages);
@@ -25,6 +28,7 @@ public final class Backlog {
     private final TreeMap<Long, Bucket> buckets = new TreeMap<>();
     private long size;
     private long certifiedMillis;
+private long nextCheckpointDueMillis;
     private boolean certifying;
     private Law law = Law.FIRST;
 
@@ -49,13 +53,15 @@ public final class Backlog {
      */
     public synchronized void observe(long checkpointMillis, int validators, Law inForce) {
         law = inForce;
-        certifiedMillis = checkpointMillis;
+        boolean advanced = checkpointMillis > certifiedMillis;
+certifiedMillis = checkpointMillis;
         certifying = validators >= law.get(Parameter.BEACON_MEMBERS);
         // A network that has never had validators owes no checkpoint.
         long covered = certifying || checkpointMillis > 0 ? checkpointMillis : Long.MAX_VALUE;
         while (!buckets.isEmpty() && buckets.firstEntry().getValue().newestMillis() <= covered) {
             size -= buckets.pollFirstEntry().getValue().messages();
         }
+if (advanced) { nextCheckpointDueMillis = clock.millis() + CATCH_UP_FACTOR * lagMillis(); }
     }
 
     public synchronized long size() {
@@ -78,6 +84,9 @@ public final class Backlog {
     synchronized double pressure() {
         double allowed = law.get(Parameter.CERTIFICATE_TIME);
         double overdue = lagMillis() - law.get(Parameter.CERTIFICATE_PAUSE) - allowed / 4;
-        return certifying && overdue > 0 ? Math.min(1, overdue / allowed) * Math.min(1, size / LARGE) : 0;
+        return certifying && !validatorsAreDown() && overdue > 0 ? Math.min(1, overdue / allowed) * Math.min(1, size / LARGE) : 0;
     }
+
+/** Crashed validators still count as active, and slowing senders does not bring them back. */
+private boolean validatorsAreDown() { return Math.min(lagMillis(), clock.millis() - nextCheckpointDueMillis) > limitMillis(); }
 }
