@@ -4,6 +4,7 @@
 -->
 <configuration>
   <conversionRule conversionWord="msg" class="computer.autonet.app.log.EscapedMessage"/>
+  <conversionRule conversionWord="ex" class="computer.autonet.app.log.EscapedStackTrace"/>
   <appender name="ours" class="ch.qos.logback.core.ConsoleAppender">
     <target>System.err</target>
     <filter class="ch.qos.logback.classic.filter.ThresholdFilter">
@@ -11,7 +12,7 @@
     </filter>
     <filter class="computer.autonet.app.log.StalledJournalFilter"/>
     <encoder>
-      <pattern>%d{HH:mm:ss} %-5level %msg%n</pattern>
+      <pattern>%d{HH:mm:ss} %-5level %msg%n%ex</pattern>
     </encoder>
   </appender>
   <appender name="others" class="ch.qos.logback.core.ConsoleAppender">
@@ -22,7 +23,7 @@
     <filter class="computer.autonet.app.log.StalledJournalFilter"/>
     <filter class="computer.autonet.app.log.JoinAdviceFilter"/>
     <encoder>
-      <pattern>%d{HH:mm:ss.SSS} %-5level %logger{24} %msg%n</pattern>
+      <pattern>%d{HH:mm:ss.SSS} %-5level %logger{24} %msg%n%ex</pattern>
     </encoder>
   </appender>
   <appender name="consequences" class="ch.qos.logback.core.ConsoleAppender">
@@ -31,7 +32,7 @@
       <level>${AUTONET_LOG:-OFF}</level>
     </filter>
     <encoder>
-      <pattern>%d{HH:mm:ss.SSS} %-5level %logger{24} %msg%n</pattern>
+      <pattern>%d{HH:mm:ss.SSS} %-5level %logger{24} %msg%n%ex</pattern>
     </encoder>
   </appender>
   <!-- pekko-discovery has no release that matches the rest (pom.xml); the check names it at every start. -->

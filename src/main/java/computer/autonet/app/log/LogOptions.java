@@ -20,7 +20,7 @@ import org.slf4j.LoggerFactory;
  * @param messages whether the way of each message is told
  */
 public record LogOptions(String node, boolean json, boolean messages) {
-    private static final String TEXT = "%d{yyyy-MM-dd HH:mm:ss.SSS} %-5level [%thread] %logger{36} %msg%n";
+    private static final String TEXT = "%d{yyyy-MM-dd HH:mm:ss.SSS} %-5level [%thread] %logger{36} %msg%n%ex";
 
     /** @throws UserError if there is no such form */
     public static LogOptions of(Config config) {

@@ -46,7 +46,7 @@ public final class Screen {
         }
         quietSeconds = 0;
         clear();
-        out.println(String.format(Locale.ROOT, format, values));
+        out.println(escaped(format, values));
         redraw();
         if (out.checkError()) {
             closed = true;
@@ -54,23 +54,23 @@ public final class Screen {
         }
     }
 
-    /** A line that may contain text from users' files. */
+    /** A line without format specifiers. */
     public void note(String text) {
-        line("%s", TerminalText.escape(text));
+        line("%s", text);
     }
 
     /** A line that stays, on a terminal only: what would be too much in a file. */
     public synchronized void detail(String format, Object... values) {
         if (live && !closed) {
             clear();
-            out.println(DIM + String.format(Locale.ROOT, format, values) + PLAIN);
+            out.println(DIM + escaped(format, values) + PLAIN);
             redraw();
         }
     }
 
     /** The current activity; replaces the previous one. Prints nothing without a terminal. */
     public synchronized void status(String format, Object... values) {
-        activity = String.format(Locale.ROOT, format, values);
+        activity = escaped(format, values);
         if (live && !closed) {
             clear();
             long seconds = (System.nanoTime() - startedNanos) / 1_000_000_000;
@@ -118,4 +118,7 @@ public final class Screen {
         }
         out.flush();
     }
+
+/** CLI-09: values may come from users' files or from a stranger's project. */
+private static String escaped(String format, Object... values) { return TerminalText.escape(String.format(Locale.ROOT, format, values)); }
 }

@@ -1,5 +1,6 @@
 package computer.autonet.app.log;
 
+import ch.qos.logback.classic.spi.ThrowableProxy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ch.qos.logback.classic.LoggerContext;
@@ -17,10 +18,12 @@ class EscapedMessageTest {
         configurator.doConfigure(getClass().getResource("/logback.xml"));
         var layout = new PatternLayout();
         layout.setContext(context);
-        layout.setPattern("%msg");
+        layout.setPattern("%msg%ex");
         layout.start();
         var event = new LoggingEvent();
         event.setMessage("a\033[2J\nforged");
         assertThat(layout.doLayout(event)).isEqualTo("a\\u001b[2J\\nforged");
+event.setThrowableProxy(new ThrowableProxy(new IllegalStateException("b\033[2J\nforged")));
+assertThat(layout.doLayout(event)).contains("\n  forged", "\n\tat ").doesNotContain("\033");
     }
 }
