@@ -15,8 +15,8 @@ public final class Backlog {
     /** Over an hour of seconds. In a longer halt, the newest bucket takes all further messages. */
     private static final int MAX_BUCKETS = 4_096;
 
-/** Validators that are catching up may need this many times their lag for the next checkpoint. */
-private static final int CATCH_UP_FACTOR = 10;
+    /** Validators that are catching up may need this many times their lag for the next checkpoint. */
+    private static final int CATCH_UP_FACTOR = 10;
 
     private record Bucket(long newestMillis, long messages) {
         Bucket plus(Bucket other) {
@@ -28,7 +28,7 @@ private static final int CATCH_UP_FACTOR = 10;
     private final TreeMap<Long, Bucket> buckets = new TreeMap<>();
     private long size;
     private long certifiedMillis;
-private long nextCheckpointDueMillis;
+    private long nextCheckpointDueMillis;
     private boolean certifying;
     private Law law = Law.FIRST;
 
@@ -54,14 +54,16 @@ private long nextCheckpointDueMillis;
     public synchronized void observe(long checkpointMillis, int validators, Law inForce) {
         law = inForce;
         boolean advanced = checkpointMillis > certifiedMillis;
-certifiedMillis = checkpointMillis;
+        certifiedMillis = checkpointMillis;
         certifying = validators >= law.get(Parameter.BEACON_MEMBERS);
         // A network that has never had validators owes no checkpoint.
         long covered = certifying || checkpointMillis > 0 ? checkpointMillis : Long.MAX_VALUE;
         while (!buckets.isEmpty() && buckets.firstEntry().getValue().newestMillis() <= covered) {
             size -= buckets.pollFirstEntry().getValue().messages();
         }
-if (advanced) { nextCheckpointDueMillis = clock.millis() + CATCH_UP_FACTOR * lagMillis(); }
+        if (advanced) {
+            nextCheckpointDueMillis = clock.millis() + CATCH_UP_FACTOR * lagMillis();
+        }
     }
 
     public synchronized long size() {
@@ -84,9 +86,13 @@ if (advanced) { nextCheckpointDueMillis = clock.millis() + CATCH_UP_FACTOR * lag
     synchronized double pressure() {
         double allowed = law.get(Parameter.CERTIFICATE_TIME);
         double overdue = lagMillis() - law.get(Parameter.CERTIFICATE_PAUSE) - allowed / 4;
-        return certifying && !validatorsAreDown() && overdue > 0 ? Math.min(1, overdue / allowed) * Math.min(1, size / LARGE) : 0;
+        return certifying && !validatorsAreDown() && overdue > 0
+                ? Math.min(1, overdue / allowed) * Math.min(1, size / LARGE)
+                : 0;
     }
 
-/** Crashed validators still count as active, and slowing senders does not bring them back. */
-private boolean validatorsAreDown() { return Math.min(lagMillis(), clock.millis() - nextCheckpointDueMillis) > limitMillis(); }
+    /** Crashed validators still count as active, and slowing senders does not bring them back. */
+    private boolean validatorsAreDown() {
+        return Math.min(lagMillis(), clock.millis() - nextCheckpointDueMillis) > limitMillis();
+    }
 }

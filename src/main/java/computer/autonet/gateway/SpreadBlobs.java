@@ -123,7 +123,8 @@ final class SpreadBlobs {
                 .setRoot(Ids.bytes(stored.manifest().root()));
         stored.claims()
                 .forEach(claim -> blob.addClaims(SpreadBlob.Claim.newBuilder()
-                        .setOwner(Ids.bytes(claim.owner().address())).setAgreement(claim.agreement().map(Ids::bytes).orElse(ByteString.EMPTY))
+                        .setOwner(Ids.bytes(claim.owner().address()))
+                        .setAgreement(claim.agreement().map(Ids::bytes).orElse(ByteString.EMPTY))
                         .setUntilMillis(claim.untilMillis())));
         stored.keepers()
                 .forEach(keeper -> blob.addKeepers(SpreadBlob.Keeper.newBuilder()

@@ -160,17 +160,17 @@ class BackpressureTest {
         assertThat(backlog.lagMillis()).isZero();
     }
 
-@Test
-void gate28PacingEndsWhileValidatorsAreDownAndLetsThemCatchUpAfterwards() {
-overdue(3);
-assertThat(backlog.pressure()).isOne();
-pass(backlog.limitMillis());
-keepSending(OUTSIDER);
-pass(10 * MINUTE);
-assertThat(recorded).isEqualTo(10 * MINUTE / WRITE_MILLIS);
+    @Test
+    void gate28PacingEndsWhileValidatorsAreDownAndLetsThemCatchUpAfterwards() {
+        overdue(3);
+        assertThat(backlog.pressure()).isOne();
+        pass(backlog.limitMillis());
+        keepSending(OUTSIDER);
+        pass(10 * MINUTE);
+        assertThat(recorded).isEqualTo(10 * MINUTE / WRITE_MILLIS);
 
-keepCertifying(0, 100);
-pass(90 * MINUTE);
-assertThat(backlog.lagMillis()).isLessThan(MINUTE);
-}
+        keepCertifying(0, 100);
+        pass(90 * MINUTE);
+        assertThat(backlog.lagMillis()).isLessThan(MINUTE);
+    }
 }

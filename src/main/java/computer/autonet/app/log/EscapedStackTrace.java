@@ -7,8 +7,11 @@ import java.util.stream.Collectors;
 
 /** Logback's {@code %ex}, escaped and indented so that an exception's message cannot pass for a log entry (CLI-09). */
 public final class EscapedStackTrace extends ThrowableProxyConverter {
-@Override
-protected String throwableProxyToString(IThrowableProxy failure) {
-return super.throwableProxyToString(failure).lines().map(line -> (line.startsWith("\t") ? "" : "  ") + TerminalText.escape(line) + System.lineSeparator()).collect(Collectors.joining());
-}
+    @Override
+    protected String throwableProxyToString(IThrowableProxy failure) {
+        return super.throwableProxyToString(failure)
+                .lines()
+                .map(line -> (line.startsWith("\t") ? "" : "  ") + TerminalText.escape(line) + System.lineSeparator())
+                .collect(Collectors.joining());
+    }
 }

@@ -119,6 +119,8 @@ public final class Screen {
         out.flush();
     }
 
-/** CLI-09: values may come from users' files or from a stranger's project. */
-private static String escaped(String format, Object... values) { return TerminalText.escape(String.format(Locale.ROOT, format, values)); }
+    /** CLI-09: values may come from users' files or from a stranger's project. */
+    private static String escaped(String format, Object... values) {
+        return TerminalText.escape(String.format(Locale.ROOT, format, values));
+    }
 }

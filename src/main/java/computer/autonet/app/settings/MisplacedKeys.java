@@ -1,6 +1,5 @@
 package computer.autonet.app.settings;
 
-import java.util.Locale;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigObject;
@@ -10,6 +9,7 @@ import com.typesafe.config.ConfigValue;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -38,18 +38,25 @@ final class MisplacedKeys {
                 .collect(Collectors.toSet());
         ConfigObject libraries = ConfigFactory.parseResources("reference.conf").root();
         Set<String> settings = Setting.all().stream().map(Setting::key).collect(Collectors.toSet());
-        boolean definesVariables = variables.stream().map(name -> name.split("\\.", 2)[0]).anyMatch(root -> !root.equals("autonet") && !libraries.containsKey(root) && written.root().containsKey(root));
-List<String> misplaced = new ArrayList<>();
+        boolean definesVariables = variables.stream()
+                .map(name -> name.split("\\.", 2)[0])
+                .anyMatch(root -> !root.equals("autonet")
+                        && !libraries.containsKey(root)
+                        && written.root().containsKey(root));
+        List<String> misplaced = new ArrayList<>();
         for (Map.Entry<String, ConfigValue> entry : resolved.entrySet()) {
             String key = entry.getKey();
             List<String> path = ConfigUtil.splitPath(key);
             String root = path.get(0);
-            if (root.equals("autonet") || variables.stream().anyMatch(name -> (String.join(".", path) + ".").startsWith(name + "."))) {
+            if (root.equals("autonet")
+                    || variables.stream().anyMatch(name -> (String.join(".", path) + ".").startsWith(name + "."))) {
                 continue;
             }
             boolean unread = libraries.containsKey(root)
                     ? path.contains("autonet") || settings.contains(String.join(".", path.subList(1, path.size())))
-                    : settings.contains(key) || !(isNamedByLibrary(written, root) || (definesVariables && !resemblesSetting(path, settings)));
+                    : settings.contains(key)
+                            || !(isNamedByLibrary(written, root)
+                                    || (definesVariables && !resemblesSetting(path, settings)));
             if (unread) {
                 misplaced.add(key + " (" + entry.getValue().origin().description() + ")");
             }
@@ -65,14 +72,20 @@ List<String> misplaced = new ArrayList<>();
 
     private static boolean isNamedByLibrary(Config written, String block) {
         String text = written.root().withoutKey("autonet").render(ConfigRenderOptions.concise());
-return text.contains(":\"" + block + "\"") || text.contains(":\"" + block + ".");
+        return text.contains(":\"" + block + "\"") || text.contains(":\"" + block + ".");
     }
 
-/** Whether the key is in a group of settings, ends with a setting's name, or is the end of one. */
-private static boolean resemblesSetting(List<String> path, Set<String> settings) {
-String key = words(String.join(".", path));
-return key.startsWith(".autonet") || settings.stream().anyMatch(setting -> setting.startsWith(path.get(0) + ".") || (setting.contains(".") && key.endsWith(words(setting))) || words(setting).endsWith(key));
-}
+    /** Whether the key is in a group of settings, ends with a setting's name, or is the end of one. */
+    private static boolean resemblesSetting(List<String> path, Set<String> settings) {
+        String key = words(String.join(".", path));
+        return key.startsWith(".autonet")
+                || settings.stream()
+                        .anyMatch(setting -> setting.startsWith(path.get(0) + ".")
+                                || (setting.contains(".") && key.endsWith(words(setting)))
+                                || words(setting).endsWith(key));
+    }
 
-private static String words(String key) { return "." + key.toLowerCase(Locale.ROOT).replaceAll("[-_]", "."); }
+    private static String words(String key) {
+        return "." + key.toLowerCase(Locale.ROOT).replaceAll("[-_]", ".");
+    }
 }

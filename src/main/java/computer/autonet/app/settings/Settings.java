@@ -162,9 +162,9 @@ public final class Settings {
             // A file without a folder in its name would find none of those that it includes.
             Config written = ConfigFactory.parseFile(file.toAbsolutePath().toFile());
             // Variables of the environment; what it refers to of the defaults is known later.
-Config resolved = written.resolve(ConfigResolveOptions.defaults().setAllowUnresolved(true));
-MisplacedKeys.refuse(written, resolved);
-return resolved;
+            Config resolved = written.resolve(ConfigResolveOptions.defaults().setAllowUnresolved(true));
+            MisplacedKeys.refuse(written, resolved);
+            return resolved;
         } catch (TextFile.NoTextException e) {
             throw new UserError("CONFIG_INVALID", e.found(), e.remedy(), e);
         } catch (IOException e) {

@@ -22,8 +22,8 @@ public final class SettingsCheck {
     /** A smaller size without a unit is hardly meant in bytes. */
     private static final int SMALLEST_BARE_SIZE = 1_024;
 
-/** HOCON reads a bare duration as milliseconds, which is what whole thousands mean. */
-private static final Pattern MILLISECONDS = Pattern.compile("\\d+000");
+    /** HOCON reads a bare duration as milliseconds, which is what whole thousands mean. */
+    private static final Pattern MILLISECONDS = Pattern.compile("\\d+000");
 
     /** What a provider reads of a node's settings. */
     private static final Pattern OF_PROVIDERS = Pattern.compile(
@@ -107,7 +107,8 @@ private static final Pattern MILLISECONDS = Pattern.compile("\\d+000");
             return Optional.of("write a value that is not negative, such as " + standard);
         }
         double number = NUMBER.matcher(text).matches() ? Double.parseDouble(text) : 0;
-        if (number > 0 && ((duration && !MILLISECONDS.matcher(text).matches()) || (size && number < SMALLEST_BARE_SIZE))) {
+        if (number > 0
+                && ((duration && !MILLISECONDS.matcher(text).matches()) || (size && number < SMALLEST_BARE_SIZE))) {
             return Optional.of("add a unit, as in " + standard);
         }
         return count && number != Math.rint(number) ? Optional.of("write a whole number") : Optional.empty();
@@ -122,7 +123,8 @@ private static final Pattern MILLISECONDS = Pattern.compile("\\d+000");
         Predicate<String> empty = path -> config.getString(path).isEmpty();
         return switch (setting.key()) {
             case "http.host", "http.origins", "metrics.host" ->
-                Optional.of("autonet." + setting.topic() + ".port").filter(port -> config.getInt(port) < 0 && isDefault(config.getValue(port)));
+                Optional.of("autonet." + setting.topic() + ".port")
+                        .filter(port -> config.getInt(port) < 0 && isDefault(config.getValue(port)));
             case "chain.id" -> Optional.of("autonet.chain.rpc").filter(empty);
             case "cassandra.password-file" ->
                 Optional.of("autonet.cassandra.username").filter(empty);

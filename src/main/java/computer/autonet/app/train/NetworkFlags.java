@@ -3,6 +3,7 @@ package computer.autonet.app.train;
 import computer.autonet.app.settings.UserError;
 import computer.autonet.base.Amount;
 import computer.autonet.cli.common.Parse;
+import computer.autonet.cli.common.TimeConverters;
 import computer.autonet.cli.common.Topic;
 import java.util.ArrayList;
 import java.util.List;
@@ -41,9 +42,10 @@ final class NetworkFlags {
     @Option(
             names = "--phase-seconds",
             paramLabel = "SECONDS",
+            converter = TimeConverters.Seconds.class,
             description = "The deadline of each phase of a round. Default: from this machine's speed, at least 60.")
     @Nullable
-    Integer phaseSeconds;
+    Long phaseSeconds;
 
     @Option(names = "--detach", description = "Exit once the project is funded; the network continues without you.")
     boolean detach;

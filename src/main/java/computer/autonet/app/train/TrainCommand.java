@@ -232,6 +232,12 @@ public final class TrainCommand implements Callable<Integer> {
         } else if (isRemote()) {
             network.checkNewProject();
         }
+        if (network.publishData && !isRemote()) {
+            throw new UserError(
+                    "FLAG_INVALID",
+                    "--publish-data has no effect on a local run",
+                    "add --gateway HOST:PORT, or remove it");
+        }
         recipe.check();
         RecipeFlags.requireRange("--threads", threads, 1, MAX_THREADS);
         if (!network.detach) {

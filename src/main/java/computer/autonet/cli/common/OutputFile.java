@@ -1,5 +1,6 @@
 package computer.autonet.cli.common;
 
+import computer.autonet.port.file.FileAccess;
 import computer.autonet.port.file.IoFailure;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -11,11 +12,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFileAttributeView;
-import java.nio.file.attribute.PosixFileAttributes;
-import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.util.HashSet;
-import java.util.Set;
 
 /** Writes a command's output file so that a failure leaves the old file untouched (CLI-08). */
 public final class OutputFile {
@@ -88,7 +85,7 @@ public final class OutputFile {
         try (FileChannel content = FileChannel.open(draft, StandardOpenOption.WRITE)) {
             content.force(true);
         }
-        copyAccess(target, draft);
+        FileAccess.copy(target, draft);
         try {
             Files.move(draft, target, StandardCopyOption.ATOMIC_MOVE);
         } catch (FileSystemException e) {
@@ -96,27 +93,6 @@ public final class OutputFile {
                 throw e;
             }
             copy(draft, target, StandardOpenOption.TRUNCATE_EXISTING);
-        }
-    }
-
-    private static void copyAccess(Path target, Path draft) throws IOException {
-        var view = Files.getFileAttributeView(draft, PosixFileAttributeView.class);
-        if (view == null || !Files.exists(target)) {
-            return;
-        }
-        PosixFileAttributes old = Files.readAttributes(target, PosixFileAttributes.class);
-        Set<PosixFilePermission> mode = new HashSet<>(old.permissions());
-        try {
-            view.setGroup(old.group());
-            view.setOwner(old.owner());
-        } catch (FileSystemException e) {
-            // Only root can give a file away. The old group's rights must not pass to another group.
-            if (!view.readAttributes().group().equals(old.group())) {
-                mode.removeAll(PosixFilePermissions.fromString("---rwx---"));
-            }
-        }
-        if (!view.readAttributes().permissions().equals(mode)) {
-            view.setPermissions(mode);
         }
     }
 

@@ -227,7 +227,7 @@ public final class BlobCommands implements Runnable {
         return FileTransfer.run(gateway, equipment.connector(), output, (session, transfer) -> {
             BlobOwner who = BlobOwner.of(session, key);
             List<SpreadBlob> forms = forms(session, id);
-long until = keepUntil(output, who, forms, time, false);
+            long until = keepUntil(output, who, forms, time, false);
             Bytes signed = who.keep(id, size, spread.apply(session, size), until, forms);
             return BlobReport.of(transfer.put(id, file, size, signed).getSpread());
         });
@@ -437,7 +437,8 @@ long until = keepUntil(output, who, forms, time, false);
             List<SpreadBlob> own = forms.stream().filter(who::claims).toList();
             output.print(BlobReport.of((own.isEmpty() ? forms.subList(0, 1) : own)
                     .stream()
-                            .map(form -> who.prolong(who.keep(id, form.getSize(), AgreementGroup.policy(form), until, forms)))
+                            .map(form -> who.prolong(
+                                    who.keep(id, form.getSize(), AgreementGroup.policy(form), until, forms)))
                             .toList()));
         }
         return 0;

@@ -1,6 +1,5 @@
 package computer.autonet.cli.storage;
 
-import java.util.stream.Stream;
 import computer.autonet.base.BlobId;
 import computer.autonet.base.Bytes;
 import computer.autonet.base.ProcessId;
@@ -16,6 +15,7 @@ import computer.autonet.v1.ProlongBlobRequest;
 import computer.autonet.v1.ReleaseBlobRequest;
 import computer.autonet.v1.SpreadBlob;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Signs an owner's requests to store or release blobs.
@@ -29,8 +29,14 @@ record BlobOwner(Session session, SigningKey key, NetworkInfo network) {
 
     /** Signs a claim. It replaces the owner's claim in {@code forms}, so it names the same agreement (CLI-13). */
     Bytes keep(BlobId blob, long size, Policy policy, long untilMillis, List<SpreadBlob> forms) {
-Wish wish = Wish.spread(blob, size, policy, untilMillis);
-return sign(forms.stream().filter(form -> AgreementGroup.policy(form).equals(policy)).flatMap(this::ownClaims).filter(claim -> !claim.getAgreement().isEmpty()).findFirst().map(claim -> wish.paidBy(Ids.hash(claim.getAgreement()))).orElse(wish));
+        Wish wish = Wish.spread(blob, size, policy, untilMillis);
+        return sign(forms.stream()
+                .filter(form -> AgreementGroup.policy(form).equals(policy))
+                .flatMap(this::ownClaims)
+                .filter(claim -> !claim.getAgreement().isEmpty())
+                .findFirst()
+                .map(claim -> wish.paidBy(Ids.hash(claim.getAgreement())))
+                .orElse(wish));
     }
 
     private Bytes sign(Wish wish) {
@@ -73,13 +79,14 @@ return sign(forms.stream().filter(form -> AgreementGroup.policy(form).equals(pol
 
     /** When this owner's claim ends; 0 without one. */
     long claimedUntil(SpreadBlob blob) {
-        return ownClaims(blob)
-                .mapToLong(SpreadBlob.Claim::getUntilMillis)
-                .max()
-                .orElse(0);
+        return ownClaims(blob).mapToLong(SpreadBlob.Claim::getUntilMillis).max().orElse(0);
     }
 
-private Stream<SpreadBlob.Claim> ownClaims(SpreadBlob blob) { return blob.getClaimsList().stream() .filter(claim -> Ids.hash(claim.getOwner()).equals(key.identity().address())); }
+    private Stream<SpreadBlob.Claim> ownClaims(SpreadBlob blob) {
+        return blob.getClaimsList().stream()
+                .filter(claim ->
+                        Ids.hash(claim.getOwner()).equals(key.identity().address()));
+    }
 
     /** The form of a blob that this owner claims, or else the first. */
     SpreadBlob preferred(List<SpreadBlob> forms) {

@@ -62,10 +62,10 @@ public final class PaidKeeping implements AutoCloseable {
     private final Set<Hash> over = new HashSet<>();
     private final Set<String> told = new HashSet<>();
 
-/** Agreements that hold a bond of this node. Their audits go on when an owner's newer claim no longer names them. */
-private final Set<Hash> bonded = new HashSet<>();
+    /** Agreements that hold a bond of this node. Their audits go on when an owner's newer claim no longer names them. */
+    private final Set<Hash> bonded = new HashSet<>();
 
-private boolean bondsLoaded;
+    private boolean bondsLoaded;
 
     /**
      * Looks repeatedly until it is closed.
@@ -95,8 +95,8 @@ private boolean bondsLoaded;
         }
         long now = System.currentTimeMillis();
         Set<Hash> agreements = new HashSet<>(shards.agreements());
-agreements.addAll(bonded);
-for (Hash agreement : agreements) {
+        agreements.addAll(bonded);
+        for (Hash agreement : agreements) {
             if (over.contains(agreement) || lookAgainMillis.getOrDefault(agreement, 0L) > now) {
                 continue;
             }
@@ -104,18 +104,25 @@ for (Hash agreement : agreements) {
                 look(agreement, now);
             } catch (RuntimeException e) {
                 lookAgainMillis.put(agreement, now + SOON_MILLIS);
-                tell(agreement, e); } }
-if (!bondsLoaded) { loadBonds(); } }
+                tell(agreement, e);
+            }
+        }
+        if (!bondsLoaded) {
+            loadBonds();
+        }
+    }
 
-/** Finds the bonds that were locked before this start. */
-private void loadBonds() {
-try {
-await(network.account(key.identity().address())).state().locks().values().stream()
-.filter(lock -> !lock.released() && lock.holder().kind().equals(AgreementRules.KIND))
-.forEach(lock -> bonded.add(lock.holder().hash()));
-bondsLoaded = true;
-} catch (RuntimeException e) { LOG.debug("cannot read this node's bonds yet", e); }
-}
+    /** Finds the bonds that were locked before this start. */
+    private void loadBonds() {
+        try {
+            await(network.account(key.identity().address())).state().locks().values().stream()
+                    .filter(lock -> !lock.released() && lock.holder().kind().equals(AgreementRules.KIND))
+                    .forEach(lock -> bonded.add(lock.holder().hash()));
+            bondsLoaded = true;
+        } catch (RuntimeException e) {
+            LOG.debug("cannot read this node's bonds yet", e);
+        }
+    }
 
     /** Each reason once: an account without ATN stays so until somebody looks. */
     private void tell(Hash agreement, RuntimeException failure) {
@@ -148,7 +155,7 @@ bondsLoaded = true;
         }
         if (standing.over()) {
             over.add(agreement);
-bonded.remove(agreement);
+            bonded.remove(agreement);
             offers.forget(agreement);
             return;
         }
@@ -172,7 +179,7 @@ bonded.remove(agreement);
         Keeper keeper = standing.keepers().get(place);
         if (keeper == null && offers.include(agreement.hash(), place, standing)) {
             bonded.add(agreement.hash());
-take(agreement, standing, place, now);
+            take(agreement, standing, place, now);
             offers.take(agreement.hash(), place);
         } else if (keeper != null && keeper.identity().equals(key.identity())) {
             offers.take(agreement.hash(), place);

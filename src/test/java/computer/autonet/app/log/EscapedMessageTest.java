@@ -1,12 +1,12 @@
 package computer.autonet.app.log;
 
-import ch.qos.logback.classic.spi.ThrowableProxy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.PatternLayout;
 import ch.qos.logback.classic.joran.JoranConfigurator;
 import ch.qos.logback.classic.spi.LoggingEvent;
+import ch.qos.logback.classic.spi.ThrowableProxy;
 import org.junit.jupiter.api.Test;
 
 class EscapedMessageTest {
@@ -23,7 +23,7 @@ class EscapedMessageTest {
         var event = new LoggingEvent();
         event.setMessage("a\033[2J\nforged");
         assertThat(layout.doLayout(event)).isEqualTo("a\\u001b[2J\\nforged");
-event.setThrowableProxy(new ThrowableProxy(new IllegalStateException("b\033[2J\nforged")));
-assertThat(layout.doLayout(event)).contains("\n  forged", "\n\tat ").doesNotContain("\033");
+        event.setThrowableProxy(new ThrowableProxy(new IllegalStateException("b\033[2J\nforged")));
+        assertThat(layout.doLayout(event)).contains("\n  forged", "\n\tat ").doesNotContain("\033");
     }
 }

@@ -43,13 +43,15 @@ class ScreenTest {
                 .containsExactly("... waiting for 2 solvers", "... waiting for 2 solvers");
     }
 
-@Test
-void cli09ValuesCannotControlTheTerminal() {
-var drawn = new ByteArrayOutputStream();
-var screen = new Screen(new PrintStream(drawn, true, StandardCharsets.UTF_8), true, () -> {}, COLUMNS);
-screen.line("%s", "a\033[2J\nforged");
-screen.detail("%s", "b\033[2J");
-screen.status("%s", "c\033[2J");
-assertThat(drawn.toString(StandardCharsets.UTF_8)).contains("[2J\\nforged").doesNotContain("\033[2J");
-}
+    @Test
+    void cli09ValuesCannotControlTheTerminal() {
+        var drawn = new ByteArrayOutputStream();
+        var screen = new Screen(new PrintStream(drawn, true, StandardCharsets.UTF_8), true, () -> {}, COLUMNS);
+        screen.line("%s", "a\033[2J\nforged");
+        screen.detail("%s", "b\033[2J");
+        screen.status("%s", "c\033[2J");
+        assertThat(drawn.toString(StandardCharsets.UTF_8))
+                .contains("[2J\\nforged")
+                .doesNotContain("\033[2J");
+    }
 }

@@ -41,7 +41,8 @@ class SettingsCheckTest {
         assertThatThrownBy(() -> load("autonet { name = gateway }\n" + line))
                 .hasMessageStartingWith("CONFIG_INVALID: nothing reads")
                 .hasMessageContainingAll("tls", "node.conf: 2");
-assertThatThrownBy(() -> load("me = a, autonet.name = ${me}\n" + line)).hasMessageContainingAll("nothing reads", "tls");
+        assertThatThrownBy(() -> load("me = a, autonet.name = ${me}\n" + line))
+                .hasMessageContainingAll("nothing reads", "tls");
     }
 
     @Test
@@ -124,18 +125,20 @@ assertThatThrownBy(() -> load("me = a, autonet.name = ${me}\n" + line)).hasMessa
         assertThat(SettingsCheck.ofNode(cluster, Map.of())).isEmpty();
     }
 
-@ParameterizedTest
-@ValueSource(strings = {
-"edge { port = 1 }, autonet.gateway = ${edge}, autonet.gateway.host = localhost",
-"edge { port = 1 }, autonet.gateway = ${edge} { host = localhost }",
-"hosts { a = one, b = two }, autonet.name = ${hosts.a}",
-"host-a = one, host-b = two, autonet.name = ${host-a}",
-"autonet.gateway.port = 1, autonet.gateway.port = ${?UNSET}",
-"autonet.data-dir = \"/srv/${a:-b}\"",
-"pekko.cluster.use-dispatcher = pools.mine, pools.mine.type = Dispatcher",
-"autonet.overlay.sweep-every = 600000",
-"autonet.http { host = 0.0.0.0, port = -1 }"})
-void node07AFileThatMeansWhatItSaysLoadsWithoutAWarning(String text) throws IOException {
-assertThat(SettingsCheck.ofNode(load(text), Map.of())).isEmpty();
-}
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "edge { port = 1 }, autonet.gateway = ${edge}, autonet.gateway.host = localhost",
+                "edge { port = 1 }, autonet.gateway = ${edge} { host = localhost }",
+                "hosts { a = one, b = two }, autonet.name = ${hosts.a}",
+                "host-a = one, host-b = two, autonet.name = ${host-a}",
+                "autonet.gateway.port = 1, autonet.gateway.port = ${?UNSET}",
+                "autonet.data-dir = \"/srv/${a:-b}\"",
+                "pekko.cluster.use-dispatcher = pools.mine, pools.mine.type = Dispatcher",
+                "autonet.overlay.sweep-every = 600000",
+                "autonet.http { host = 0.0.0.0, port = -1 }"
+            })
+    void node07AFileThatMeansWhatItSaysLoadsWithoutAWarning(String text) throws IOException {
+        assertThat(SettingsCheck.ofNode(load(text), Map.of())).isEmpty();
+    }
 }

@@ -56,6 +56,8 @@ class TrainCommandTest {
         "--gateway 127.0.0.1:1 --as a --budget 5, CONSENT_MISSING",
         "--gateway 127.0.0.1:1 --publish-data, FLAG_MISSING",
         "--detach, FLAG_INVALID",
+        "--publish-data, FLAG_INVALID",
+        "--gateway 127.0.0.1:1 --phase-seconds 2m, CONSENT_MISSING",
         "--rounds 0, FLAG_INVALID",
         "--coordinators 2, FLAG_INVALID",
         "--learning-rate NaN, FLAG_INVALID",

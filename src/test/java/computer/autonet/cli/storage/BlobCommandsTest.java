@@ -417,9 +417,11 @@ class BlobCommandsTest extends AtAShell {
                     .contains("stays until " + until);
             ok(node, "blob", "pin", id, "--as", "alice");
             ok(node, "blob", "pay", id, "--as", "alice", "--price", "0.01");
-ok(node, "blob", "put", file, "--as", "alice");
-ok(node, "blob", "pin", id, "--as", "alice");
-assertThat(node.storage.shards().agreements()).as("the claim still names its agreement").hasSize(1);
+            ok(node, "blob", "put", file, "--as", "alice");
+            ok(node, "blob", "pin", id, "--as", "alice");
+            assertThat(node.storage.shards().agreements())
+                    .as("the claim still names its agreement")
+                    .hasSize(1);
             assertThat(ok(node, "blob", "stat", id).out()).contains(until);
             ok(node, "blob", "put", file, "--as", "alice", "--policy", "2+1");
             assertThat(ok(node, "blob", "stat", id).out()).contains("1+1", "2+1");

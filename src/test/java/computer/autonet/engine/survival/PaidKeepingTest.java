@@ -220,11 +220,12 @@ class PaidKeepingTest {
             byte[] right = Files.readAllBytes(shard);
             var disk = new FailingDisk(node.storage.shards(), shard, new AtomicBoolean());
             try (var keeping = new PaidKeeping(client, KEEPER, disk, Amount.ZERO, () -> true)) {
-                await(client, paid, () -> hasEarned(client, 3)); }
-// Audits are still answered after a claim without the agreement and a restart.
-get(node.storage.access().storage().prolong(claim(paid.unpaid())));
-assertThat(disk.agreements()).isEmpty();
-try (var keeping = new PaidKeeping(client, KEEPER, disk, Amount.ZERO, () -> true)) {
+                await(client, paid, () -> hasEarned(client, 3));
+            }
+            // Audits are still answered after a claim without the agreement and a restart.
+            get(node.storage.access().storage().prolong(claim(paid.unpaid())));
+            assertThat(disk.agreements()).isEmpty();
+            try (var keeping = new PaidKeeping(client, KEEPER, disk, Amount.ZERO, () -> true)) {
                 disk.fails().set(true);
                 await(
                         client,

@@ -8,6 +8,7 @@ import computer.autonet.adapter.data.hub.ModelHub;
 import computer.autonet.adapter.disk.WholeFile;
 import computer.autonet.base.BlobId;
 import computer.autonet.port.file.BoundedInput;
+import computer.autonet.port.file.FileAccess;
 import computer.autonet.port.file.FileFormat;
 import computer.autonet.port.file.FileTooLargeException;
 import computer.autonet.port.file.IoFailure;
@@ -117,6 +118,7 @@ public final class ModelFolder {
                         earlier -> earlier.manifest().frozen().keySet().forEach(name -> stale.add(BASE + "/" + name)));
         stale.removeAll(names);
         for (String name : names) {
+            FileAccess.copy(folder.resolve(name), draft.resolve(name));
             Files.move(draft.resolve(name), withParent(folder.resolve(name)), StandardCopyOption.ATOMIC_MOVE);
         }
         for (String name : stale) {
