@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.function.BiFunction;
+import java.util.function.IntToLongFunction;
 import java.util.stream.IntStream;
 
 /** The family {@code bert}: a pretrained text encoder with a trained head, frozen or adapted by LoRA. */
@@ -77,6 +78,12 @@ public final class BertFamily extends CpuFamily {
         return "0".equals(manifest.settings().get(LORA_RANK))
                 ? schedule(5, 3 * exampleCount / solvers, 32, 50, 2_000, 20_000)
                 : schedule(3, exampleCount / solvers, 16, 12, 500, 5_000);
+    }
+
+    @Override
+    public IntToLongFunction costByLength(ModelManifest manifest) {
+        EncoderShape shape = EncoderShape.read(new ModelSettings(manifest.settings()));
+        return tokens -> shape.cost(tokens) + manifest.parameterCount();
     }
 
     @Override

@@ -3,6 +3,8 @@ package computer.autonet.adapter.training;
 import computer.autonet.base.Hash;
 import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.ExampleSchema;
+import computer.autonet.port.training.ModelFamily;
+import computer.autonet.port.training.ModelManifest;
 import computer.autonet.port.training.Trace;
 import computer.autonet.port.training.TrainableModel;
 import computer.autonet.port.training.TrainedSegment;
@@ -15,6 +17,8 @@ import java.lang.management.ThreadMXBean;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.IntToLongFunction;
+import java.util.stream.IntStream;
 
 /** Trains a manifest's model segment by segment, records the trace and detects divergence (SEAM-04). */
 record TracedTraining(TrainableModel model, TrainingPlan plan, EncodedExamples examples) {
@@ -76,7 +80,15 @@ record TracedTraining(TrainableModel model, TrainingPlan plan, EncodedExamples e
         return Duration.ofNanos(fastest);
     }
 
-    /** Texts have a quarter of the maximum length: most real ones are far shorter than the limit. */
+    /** A quarter of the maximum length, or the length that the manifest's cost stands for if that is more. */
+    private static int timedLength(ModelManifest manifest, int maxLength) {
+        IntToLongFunction cost = ModelFamily.named(manifest.family()).costByLength(manifest);
+        return IntStream.range(Math.max(1, maxLength / 4), maxLength)
+                .filter(length -> cost.applyAsLong(length) >= manifest.costPerExample())
+                .findFirst()
+                .orElse(maxLength);
+    }
+
     private static EncodedExamples batch(TrainingPlan plan) {
         ExampleSchema schema = plan.model().schema();
         EncodedExamples.Builder batch = EncodedExamples.builder(schema);
@@ -84,7 +96,7 @@ record TracedTraining(TrainableModel model, TrainingPlan plan, EncodedExamples e
             batch.addFeatures(
                     new float[features.numeric()], new int[features.categories().size()], 0);
         } else if (schema.input() instanceof ExampleSchema.Tokens tokens) {
-            batch.addTokens(new int[Math.max(1, tokens.maxLength() / 4)], 0);
+            batch.addTokens(new int[timedLength((ModelManifest) plan.model(), tokens.maxLength())], 0);
         } else {
             batch.addImage(new byte[schema.input().maxBytes()], 0);
         }

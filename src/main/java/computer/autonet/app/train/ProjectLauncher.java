@@ -16,6 +16,7 @@ import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.protocol.account.AccountCommand;
 import computer.autonet.protocol.account.AccountEvent;
 import computer.autonet.protocol.crypto.SigningKey;
+import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.process.Input;
 import computer.autonet.protocol.project.NamedMembers;
 import computer.autonet.protocol.project.OwnerData;
@@ -23,6 +24,7 @@ import computer.autonet.protocol.project.PhaseTimes;
 import computer.autonet.protocol.project.ProjectCommand;
 import computer.autonet.protocol.project.ProjectState;
 import computer.autonet.protocol.project.ProjectTerms;
+import computer.autonet.protocol.project.SamplingBond;
 import computer.autonet.protocol.project.Stage;
 import java.util.Collections;
 import java.util.List;
@@ -60,8 +62,13 @@ record ProjectLauncher(Session session, SigningKey owner, Screen screen) {
             screen.line("resuming   the project with the same data and options; nothing is paid twice");
             return existing.get();
         }
-        requireAcceptable(name, job, offer);
-        var founding = new ProjectCommand.Found(owner.identity(), terms(name, job, offer, upload(job, offer)));
+        int samples = acceptableSamples(name, job, offer);
+        if (samples != job.samples()) {
+            screen.line(
+                    "samples    raised to %s: with fewer, forging would pay at this budget",
+                    samples == 0 ? "all segments" : samples);
+        }
+        var founding = new ProjectCommand.Found(owner.identity(), terms(name, job, offer, samples, upload(job, offer)));
         screen.status("creating and funding the project");
         ProcessId project = session.submit(owner, new AccountCommand.Create(founding, offer.budget(), Asset.ATN))
                 .created()
@@ -101,8 +108,12 @@ record ProjectLauncher(Session session, SigningKey owner, Screen screen) {
                 });
     }
 
-    /** Checks terms and balance before any data leaves the machine. The rules do not look at the placeholder ids. */
-    private void requireAcceptable(String name, TrainingJob job, Offer offer) {
+    /**
+     * Checks terms and balance before any data leaves the machine. The rules do not look at the placeholder ids.
+     *
+     * @return the job's number of samples, or more if the budget needs more (OWNED-19)
+     */
+    private int acceptableSamples(String name, TrainingJob job, Offer offer) {
         BlobId placeholder = job.initial().id();
         var data = new OwnerData(
                 Collections.nCopies(job.data().shards().size(), placeholder),
@@ -112,11 +123,11 @@ record ProjectLauncher(Session session, SigningKey owner, Screen screen) {
                         : Optional.of(new NamedMembers(offer.members(), placeholder)),
                 false,
                 false);
-        terms(name, job, offer, data)
-                .unfit(session.await(session.client().law()))
-                .ifPresent(refusal -> {
-                    throw new UserError(refusal.code().name(), refusal.detail(), refusal.remedy());
-                });
+        Law law = session.await(session.client().law());
+        int samples = new SamplingBond(terms(name, job, offer, job.samples(), data), law).sufficientSamples();
+        terms(name, job, offer, samples, data).unfit(law).ifPresent(refusal -> {
+            throw new UserError(refusal.code().name(), refusal.detail(), refusal.remedy());
+        });
         Amount balance = session.await(session.client().account(owner.identity().address()))
                 .state()
                 .balance();
@@ -126,6 +137,7 @@ record ProjectLauncher(Session session, SigningKey owner, Screen screen) {
                     "balance " + balance + " ATN, --budget " + offer.budget(),
                     "lower the budget, or receive " + offer.budget().minus(balance) + " ATN first");
         }
+        return samples;
     }
 
     private OwnerData upload(TrainingJob job, Offer offer) {
@@ -148,7 +160,7 @@ record ProjectLauncher(Session session, SigningKey owner, Screen screen) {
         return data;
     }
 
-    private static ProjectTerms terms(String name, TrainingJob job, Offer offer, OwnerData data) {
+    private static ProjectTerms terms(String name, TrainingJob job, Offer offer, int samples, OwnerData data) {
         return ProjectTerms.withOwnerData(
                 name,
                 job.plan().toRecipe(),
@@ -159,7 +171,7 @@ record ProjectLauncher(Session session, SigningKey owner, Screen screen) {
                 job.coordinators(),
                 ATTEMPTS,
                 offer.phases(),
-                job.samples(),
+                samples,
                 data.withSchedule(offer.reproducible(), true));
     }
 }

@@ -11,6 +11,7 @@ import computer.autonet.client.NetworkInfo;
 import computer.autonet.client.RefusedException;
 import computer.autonet.engine.stake.ProjectPosition;
 import computer.autonet.engine.stake.StakeRenewal;
+import computer.autonet.engine.work.training.DatasetSize;
 import computer.autonet.engine.work.training.Duty;
 import computer.autonet.engine.work.training.OpenedTrace;
 import computer.autonet.engine.work.training.OwnerDataset;
@@ -55,6 +56,9 @@ import java.util.concurrent.atomic.AtomicBoolean;
 final class Enrolment {
     /** What a node takes unless it is set up otherwise. */
     private static final long LARGEST_BLOB = 256L << 20;
+
+    private static final long MIN_SHARE_MILLIS = 10_000;
+    private static final long UPLOAD_BYTES_PER_MILLI = 6_000;
 
     private final ParticipantContext context;
     private final Duty duty;
@@ -294,18 +298,16 @@ final class Enrolment {
             refuseUnless(
                     context.role() != Role.SOLVER || data.isPresent(),
                     "this project's solvers bring their own data, and this one has none");
-            return able(project, 0);
+            return able(project, DatasetSize.NONE);
         }
         if (!terms.admits(context.role(), context.me())) {
             Refusal refusal = OwnerData.notAdmitted(new MemberKey(context.role(), context.me()));
             throw new RefusedException(refusal.code().name(), refusal.detail(), refusal.remedy());
         }
-        return new OwnerDataset(context)
-                .prefetch(project)
-                .thenCompose(size -> able(project, size.forwardMillis(terms, context.role())));
+        return new OwnerDataset(context).prefetch(project).thenCompose(size -> able(project, size));
     }
 
-    private CompletionStage<Void> able(ProjectState.Founded project, long forwardMillis) {
+    private CompletionStage<Void> able(ProjectState.Founded project, DatasetSize size) {
         Recipe recipe = project.terms().recipe();
         return context.model(project.base(), recipe).thenCompose(base -> {
             int expected = context.trainer().parameterCount(Recipes.model(recipe));
@@ -317,39 +319,48 @@ final class Enrolment {
                     base.isTrainable(),
                     "the project's model " + project.base() + " has parameters so large that a training may overflow");
             refuseUnlessShowable(project.terms(), expected);
-            return fastEnough(project.terms(), forwardMillis);
+            return fastEnough(project.terms(), size);
         });
     }
 
     /** WORK-25: the law refuses only terms that no machine meets. */
-    private CompletionStage<Void> fastEnough(ProjectTerms terms, long forwardMillis) {
+    private CompletionStage<Void> fastEnough(ProjectTerms terms, DatasetSize size) {
         return switch (context.role()) {
             case SOLVER ->
-                fastEnough(
-                        terms.recipe(),
-                        terms.recipe().steps(),
-                        forwardMillis,
-                        terms.phases().commitMillis(),
-                        "commit");
+                fastEnough(terms, terms.recipe().steps(), size, terms.phases().commitMillis(), "commit")
+                        .thenCompose(able -> canShowRun(terms, size));
             case COORDINATOR ->
-                fastEnough(
-                        terms.recipe(),
-                        terms.repeatedSteps(),
-                        forwardMillis,
-                        terms.phases().sealMillis(),
-                        "seal a vote");
+                fastEnough(terms, terms.repeatedSteps(), size, terms.phases().sealMillis(), "seal a vote");
             case PROPOSER, AGGREGATOR -> Duty.NOTHING;
         };
     }
 
+    /** OWNED-20: a late run costs the bond, so there must be time to upload it, and to compute it again after a restart. */
+    private CompletionStage<Void> canShowRun(ProjectTerms terms, DatasetSize size) {
+        if (terms.ownerData().isEmpty() || terms.escapeProbability() == 0) {
+            return Duty.NOTHING;
+        }
+        Recipe recipe = terms.recipe();
+        long bytes = OpenedTrace.size(
+                recipe.segments(), terms.samples(), context.trainer().parameterCount(Recipes.model(recipe)));
+        long needed = MIN_SHARE_MILLIS + bytes / UPLOAD_BYTES_PER_MILLI;
+        long given = terms.phases().revealMillis();
+        refuseUnless(
+                needed <= given,
+                "the project gives " + given + " ms to show sampled segments, and a solver needs " + needed
+                        + " ms to be safe from losing its bond");
+        return fastEnough(terms, recipe.steps(), size, given, "show sampled segments");
+    }
+
     /** The other half of the time is for fetching, measuring, and whatever else the machine does. */
     private CompletionStage<Void> fastEnough(
-            Recipe recipe, long steps, long forwardMillis, long phaseMillis, String act) {
+            ProjectTerms terms, long steps, DatasetSize size, long phaseMillis, String act) {
         if (steps == 0) {
             return Duty.NOTHING;
         }
-        return context.trainer().stepTime(Recipes.toTrainer(recipe)).thenAccept(step -> {
-            long millis = step.multipliedBy(steps).toMillis() + forwardMillis;
+        return context.trainer().stepTime(Recipes.toTrainer(terms.recipe())).thenAccept(step -> {
+            long millis = (long) (step.multipliedBy(steps).toMillis() * size.stepFactor())
+                    + size.forwardMillis(terms, context.role());
             refuseUnless(
                     2 * millis <= phaseMillis,
                     "this machine needs " + millis + " ms for the " + steps

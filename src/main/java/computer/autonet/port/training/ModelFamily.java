@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.ServiceLoader;
+import java.util.function.IntToLongFunction;
 
 /** A kind of model, such as an MLP or a BERT encoder. Implementations are found by {@link ServiceLoader} and are cheap to create. */
 public interface ModelFamily {
@@ -55,6 +56,11 @@ public interface ModelFamily {
      *     the known-answer test
      */
     TrainableModel open(ModelManifest manifest, Map<String, byte[]> frozen, int threads);
+
+    /** Multiply-adds of one forward pass over a text, by its number of tokens. */
+    default IntToLongFunction costByLength(ModelManifest manifest) {
+        return tokens -> manifest.costPerExample();
+    }
 
     /** All families on the class path. */
     static List<ModelFamily> installed() {

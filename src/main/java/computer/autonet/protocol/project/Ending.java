@@ -336,6 +336,7 @@ final class Ending {
     /** PROJ-23, STAKE-04: what a truth unlike the others' costs does not depend on the stake. */
     private void slash(Law law, List<MemberKey> wrong, Optional<Identity> appellant) {
         Amount bond = progress.state().terms().truthBond(law);
+        Amount samplingBond = new SamplingBond(progress.state().terms(), law).amount();
         for (MemberKey member : wrong) {
             UnaryOperator<Amount> part = stake -> member.role() != Role.PROPOSER
                     ? law.share(Parameter.FORGERY_SLASH, stake)
@@ -344,8 +345,13 @@ final class Ending {
                 // TASK-19: who had another committee come for nothing.
                 charge(member, part, List.of()).ifPresent(pay -> progress.send(account(member), pay));
             }
+            // OWNED-19: a solver loses at least its bond, once.
+            UnaryOperator<Amount> atLeastBond =
+                    stake -> member.role() != Role.SOLVER || part.apply(stake).covers(samplingBond)
+                            ? part.apply(stake)
+                            : stake.min(samplingBond);
             // PROJ-31: an account takes messages in order, so it confirms the last one for all.
-            charge(member, part, List.of()).ifPresent(pay -> {
+            charge(member, atLeastBond, List.of()).ifPresent(pay -> {
                 int before = Tables.at(progress.state().roster(), member).unconfirmed();
                 progress.record(new ProjectEvent.Owing(member, before + 1));
                 progress.ask(account(member), pay);

@@ -69,7 +69,11 @@ record ProjectHandler(ProjectState.Founded state, Context context)
         if (!state.terms().admits(role, key.identity())) {
             return new Decision.Refused<>(OwnerData.notAdmitted(key));
         }
-        Optional<Refusal> unwanted = role == Role.PROPOSER ? againstProposer(key.identity(), stake) : Optional.empty();
+        Optional<Refusal> unwanted = switch (role) {
+            case PROPOSER -> againstProposer(key.identity(), stake);
+            case SOLVER -> state.terms().ownerData().flatMap(data -> againstStake(role, stake));
+            case COORDINATOR, AGGREGATOR -> Optional.empty();
+        };
         if (unwanted.isPresent()) {
             return new Decision.Refused<>(unwanted.get());
         }
@@ -122,12 +126,17 @@ record ProjectHandler(ProjectState.Founded state, Context context)
                     "the project's owner alone says who proposes here, and did not name " + proposer.brief(),
                     "join in another role, or a project that several proposers judge"));
         }
-        Amount least = state.terms().minimumStake(Role.PROPOSER, context.law());
+        return againstStake(Role.PROPOSER, stake);
+    }
+
+    /** STAKE-04, OWNED-19: the terms can ask for more than the law. */
+    private Optional<Refusal> againstStake(Role role, Backing stake) {
+        Amount least = state.terms().minimumStake(role, context.law());
         return stake.amount().covers(least)
                 ? Optional.empty()
                 : Optional.of(new Refusal(
                         Code.STAKE_TOO_LOW,
-                        "stake " + stake.amount() + " ATN, minimum for a proposer here " + least,
+                        "stake " + stake.amount() + " ATN, minimum for a " + role.label() + " here " + least,
                         "lock " + least.minus(stake.amount()) + " ATN more and retry"));
     }
 

@@ -220,10 +220,15 @@ public record ProjectTerms(
         return law.share(Parameter.TRUTH_BOND, reward);
     }
 
-    /** STAKE-01, STAKE-04. */
+    /** STAKE-01, STAKE-04, OWNED-19. */
     public Amount minimumStake(Role role, Law law) {
         Amount least = law.minimumStake(role);
-        return role == Role.PROPOSER && !least.covers(truthBond(law)) ? truthBond(law) : least;
+        Amount bond = switch (role) {
+            case PROPOSER -> truthBond(law);
+            case SOLVER -> new SamplingBond(this, law).stake();
+            case COORDINATOR, AGGREGATOR -> Amount.ZERO;
+        };
+        return least.covers(bond) ? least : bond;
     }
 
     /** Why no project can run on these terms under this law, if so. */
@@ -273,7 +278,7 @@ public record ProjectTerms(
         if (samples > 0 && privateData) {
             return no("segments to repeat of a training on private data", "make data public, or ask for no samples");
         }
-        return unfair(law);
+        return unfair(law).or(new SamplingBond(this, law)::unfit);
     }
 
     /** PROJ-32: what solvers do not earn returns to the owner, who has their updates all the same. */

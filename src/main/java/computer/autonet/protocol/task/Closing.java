@@ -128,7 +128,7 @@ final class Closing {
 
     /** TASK-15: what cannot be checked is out, and its solver silent. */
     void shares(TaskState.Sharing s) {
-        TaskState.Evidence left = s.seating().evidence().checkable();
+        TaskState.Evidence left = s.seating().afterSharing();
         if (left.solutions().isEmpty() && s.seating().contested().isPresent()) {
             // TASK-19: also who appealed has shown nothing.
             Conviction first = s.seating().contested().get();

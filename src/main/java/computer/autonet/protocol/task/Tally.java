@@ -162,14 +162,16 @@ sealed interface Tally {
                 .filter(solver -> !agreed.unreadable().contains(solver)
                         && !agreed.forged().contains(solver))
                 .toList();
+        List<MemberKey> unreadable = MemberKey.all(Role.SOLVER, agreed.unreadable());
+        boolean convicts = opening.seating().convictsUnreadable();
         List<MemberKey> silent = MemberKey.together(
                 evidence.silent(),
                 MemberKey.together(
-                        MemberKey.all(Role.PROPOSER, agreed.unreadableTruths()),
-                        MemberKey.all(Role.SOLVER, agreed.unreadable())));
+                        MemberKey.all(Role.PROPOSER, agreed.unreadableTruths()), convicts ? List.of() : unreadable));
         // TASK-16, TASK-17.
         List<MemberKey> wrong = MemberKey.together(
-                MemberKey.all(Role.PROPOSER, agreed.oddTruths()), MemberKey.all(Role.SOLVER, agreed.forged()));
+                MemberKey.all(Role.PROPOSER, agreed.oddTruths()),
+                MemberKey.together(MemberKey.all(Role.SOLVER, agreed.forged()), convicts ? unreadable : List.of()));
         if (solvers.isEmpty()) {
             return new NothingReadable(silent, wrong);
         }

@@ -160,7 +160,7 @@ public sealed interface TaskEvent extends Event {
         @Override
         public TaskState evolve(TaskState state) {
             if (state instanceof TaskState.Sharing s) {
-                var seating = s.seating().with(s.seating().evidence().checkable());
+                var seating = s.seating().with(s.seating().afterSharing());
                 return new TaskState.Sealing(seating, s.seats(), Tables.empty(), deadlineMillis);
             }
             throw impossible(state, this);

@@ -278,6 +278,16 @@ public sealed interface TaskState {
             return new Seating(value, committee, silentCoordinators, contested);
         }
 
+        /** OWNED-20: a forger knows its sample before it shares, so showing nothing must cost as much as being exposed. */
+        boolean convictsUnreadable() {
+            return evidence.terms().hasOwnerData() && evidence.terms().isSampled() && contested.isEmpty();
+        }
+
+        /** What the committee votes on once the time for sharing is over. */
+        Evidence afterSharing() {
+            return convictsUnreadable() ? evidence : evidence.checkable();
+        }
+
         /** Everybody who was silent so far. */
         List<MemberKey> silent() {
             return MemberKey.together(evidence.silent(), MemberKey.all(Role.COORDINATOR, silentCoordinators));

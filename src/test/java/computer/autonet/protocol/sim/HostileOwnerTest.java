@@ -17,11 +17,15 @@ import computer.autonet.protocol.project.Stage;
 import computer.autonet.protocol.role.Role;
 import computer.autonet.protocol.task.TaskState;
 import computer.autonet.protocol.task.VoidReason;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** An owner whose data is missing, malformed or makes training diverge. */
@@ -67,8 +71,9 @@ class HostileOwnerTest {
     }
 
     @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void owned09IfAllCopiesAreLostTheOwnerPaysForWhatWasRevealedAndTheProjectPauses(boolean revealed) {
+    @CsvSource({"false,0", "true,0", "true,2"})
+    void owned09IfAllCopiesAreLostTheOwnerPaysForWhatWasRevealedAndTheProjectPauses(boolean revealed, int samples) {
+        workshop.samples = samples;
         workshop.start().untilTaskIs(revealed ? TaskState.Seating.class : TaskState.Committing.class);
         Map<Hash, byte[]> uploaded = new HashMap<>(workshop.blobs);
         workshop.withhold();
@@ -120,5 +125,55 @@ class HostileOwnerTest {
         workshop.shards.add(Town.stripes(4, 60_000));
         workshop.start();
         assertNobodyWorks("more than half of the 500 ms");
+    }
+
+    @Test
+    void owned20NoSolverStakesWithoutTimeToShowItsRun() {
+        workshop.samples = 2;
+        workshop.phases = new PhaseTimes(60_000, 60_000, 1_000, 60_000, 60_000, 60_000);
+        workshop.start().pass(30_000);
+
+        assertThat(workshop.state().roster().keySet()).noneMatch(member -> member.role() == Role.SOLVER);
+        assertThat(workshop.troubles()).anyMatch(trouble -> trouble.contains("1000 ms to show sampled segments"));
+    }
+
+    @Test
+    void owned13NobodyStakesUntilTheFrozenWeightsAreThere() {
+        TinyEncoder.install(workshop);
+        Hash id = Collections.min(workshop.blobs.keySet());
+        byte[] weights = Objects.requireNonNull(workshop.blobs.remove(id));
+        workshop.start();
+        assertNobodyWorks("is missing");
+
+        workshop.blobs.put(id, weights);
+        assertThat(workshop.finish().state().models()).hasSize(1);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false,false,7", "true,false,7", "false,true,0", "true,true,7"})
+    void owned09WithholdingFrozenWeightsGetsNoFreeUpdateAndCostsNoStake(
+            boolean revealed, boolean copiesLost, double pay) {
+        TinyEncoder.install(workshop);
+        Set<Hash> frozen = Set.copyOf(workshop.blobs.keySet());
+        workshop.samples = 2;
+        workshop.start().untilTaskIs(revealed ? TaskState.Seating.class : TaskState.Committing.class);
+        workshop.blobs.keySet().removeAll(frozen);
+        if (copiesLost) {
+            workshop.loseCopies();
+        } else {
+            workshop.machines.forEach(machine -> machine.crash(1_000));
+        }
+        workshop.finish().assertChargedOnly();
+
+        assertThat(workshop.state().models()).hasSize(copiesLost ? 0 : 1);
+        assertThat(SOLVERS).map(workshop::profit).containsOnly(pay);
+    }
+
+    @Test
+    void owned13NobodyStakesIfTextsAreTooLongForTheDeadlines() {
+        TinyEncoder.install(workshop);
+        workshop.shards.add(TinyEncoder.texts(TinyEncoder.MAX_LENGTH));
+        workshop.start();
+        assertNobodyWorks("more than half of the 300000 ms");
     }
 }

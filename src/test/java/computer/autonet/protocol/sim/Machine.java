@@ -9,10 +9,12 @@ import computer.autonet.engine.work.SoftmaxTrainer;
 import computer.autonet.engine.work.Town;
 import computer.autonet.engine.work.WorkEngine;
 import computer.autonet.engine.work.training.WorkListener;
+import computer.autonet.port.training.Trainer;
 import computer.autonet.testkit.MemorySnapshot;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
@@ -36,6 +38,9 @@ final class Machine {
 
     /** Whether it certifies logs for those of its participants who are on the committee. */
     boolean certifies;
+
+    /** Replaces the softmax trainer from the next start on. */
+    Optional<Trainer> otherTrainer = Optional.empty();
 
     /** How often it has crashed. */
     int crashes;
@@ -81,7 +86,8 @@ final class Machine {
     final class Run implements Timer {
         private final NetworkClient client = new NetworkClient(Doorway.of(world, blobs, this), Witness.NONE, this);
         private final SoftmaxTrainer trainer = new SoftmaxTrainer(after(trainingMillis));
-        private final WorkEngine engine = new WorkEngine(client, trainer, folder, after(0), () -> true, listener);
+        private final WorkEngine engine =
+                new WorkEngine(client, otherTrainer.orElse(trainer), folder, after(0), () -> true, listener);
         private final Certifier certifier = new Certifier(client, engine::members, () -> true, snapshot);
         private boolean up = true;
         private long entries;

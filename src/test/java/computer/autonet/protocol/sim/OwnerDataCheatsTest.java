@@ -2,17 +2,19 @@ package computer.autonet.protocol.sim;
 
 import static computer.autonet.protocol.sim.OwnerDataWorkshop.COORDINATORS;
 import static computer.autonet.protocol.sim.OwnerDataWorkshop.OUTSIDERS;
-import static computer.autonet.protocol.sim.OwnerDataWorkshop.SEGMENTS;
 import static computer.autonet.protocol.sim.OwnerDataWorkshop.SOLVERS;
 import static computer.autonet.protocol.sim.OwnerDataWorkshop.identity;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import computer.autonet.base.Amount;
 import computer.autonet.base.ProcessId;
 import computer.autonet.base.Tables;
+import computer.autonet.engine.work.Stake;
 import computer.autonet.engine.work.training.CoordinatorDuty;
 import computer.autonet.engine.work.training.Duties;
 import computer.autonet.engine.work.training.Duty;
 import computer.autonet.engine.work.training.ParticipantContext;
+import computer.autonet.engine.work.training.SolverDuty;
 import computer.autonet.protocol.project.MemberKey;
 import computer.autonet.protocol.project.RoundSummary;
 import computer.autonet.protocol.role.Role;
@@ -20,6 +22,7 @@ import computer.autonet.protocol.task.Sample;
 import computer.autonet.protocol.task.TaskState;
 import computer.autonet.protocol.task.Vote;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
@@ -44,20 +47,22 @@ class OwnerDataCheatsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"RANDOM,-1", "LAZY,-10", "WRONG_SHARD,-10", "FALSE_DIVERGENCE,-10"})
-    void owned14UnderSamplingCheatsThatSkipTheWorkLoseMoney(ShardCheat cheat, double profit) {
+    @CsvSource({"RANDOM", "LAZY", "WRONG_SHARD", "FALSE_DIVERGENCE"})
+    void owned19UnderSamplingCheatsThatSkipTheWorkLoseTheBond(ShardCheat cheat) {
         workshop.samples = 2;
         workshop.duties.put(1, cheat);
         workshop.start().finish().assertChargedOnly(1);
 
-        assertThat(SOLVERS).map(workshop::profit).containsExactly(profit, 7.0, 7.0);
+        assertThat(SOLVERS).map(workshop::profit).containsExactly(-42.0, 7.0, 7.0);
     }
 
-    @Test
-    void owned12AForgedSegmentIsSlashedExactlyWhenSampledAndCostsMoreThanItSaves() {
+    @ParameterizedTest
+    @CsvSource({"FORGED_SEGMENT", "HIDDEN_SEGMENT"})
+    void owned19ForgingOneSegmentLosesMoneyOnAverage(ShardCheat cheat) {
         workshop.samples = 2;
         workshop.rounds = 18;
-        workshop.duties.put(1, ShardCheat.FORGED_SEGMENT);
+        workshop.solverStake = Stake.fixed(Amount.ofTokens(400));
+        workshop.duties.put(1, cheat);
         workshop.start().finish().assertChargedOnly(1);
 
         for (RoundSummary round : workshop.state().summaries()) {
@@ -69,10 +74,58 @@ class OwnerDataCheatsTest {
                     .orElseThrow();
             assertThat(round.wrong()).hasSize(sample.segments().contains(1) ? 1 : 0);
         }
-        System.out.println("forger " + workshop.profit(1) + " ATN, honest " + workshop.profit(2) + " ATN");
-        // Computation is valued at the whole pay, the most at which anybody would work.
-        double cost = workshop.profit(2) * (SEGMENTS - 1) / SEGMENTS;
-        assertThat(workshop.profit(1) - cost).isNegative();
+        // The expectation follows from the ledger's two outcomes, whatever the luck of these rounds.
+        long caught = workshop.state().summaries().stream()
+                .filter(round -> !round.wrong().isEmpty())
+                .count();
+        double pay = workshop.profit(2) / workshop.rounds;
+        double loss = (pay * (workshop.rounds - caught) - workshop.profit(1)) / caught;
+        double escapes = workshop.state().terms().escapeProbability();
+        System.out.println(cheat + ": caught " + caught + " times, " + workshop.profit(1) + " ATN");
+        assertThat(loss).isEqualTo(42.0);
+        assertThat(escapes * pay - (1 - escapes) * loss).isNegative();
+    }
+
+    @Test
+    void owned19ASolverMustStakeEnoughForTheBond() {
+        workshop.samples = 1;
+        workshop.solverStake = Stake.fixed(Amount.ofTokens(90));
+        workshop.start().pass(30_000);
+
+        assertThat(workshop.state().roster().keySet())
+                .extracting(MemberKey::role)
+                .containsOnly(Role.COORDINATOR, Role.AGGREGATOR);
+    }
+
+    @Test
+    void owned20ASolverThatMissedTheFirstCommitteeIsAcquittedOnAppealAndNoSeatIsSlashed() {
+        workshop.duties.put(1, new Duties() {
+            @Override
+            public Duty solver(ParticipantContext context) {
+                return new SolverDuty(context, Optional.empty()) {
+                    private boolean appealed;
+
+                    @Override
+                    protected boolean appeals() {
+                        appealed = true;
+                        return true;
+                    }
+
+                    @Override
+                    protected CompletionStage<Void> share(ProcessId task, TaskState.Evidence evidence) {
+                        return evidence.terms().round() == 1 || appealed ? super.share(task, evidence) : NOTHING;
+                    }
+                };
+            }
+        });
+        workshop.rounds = 2;
+        workshop.samples = 2;
+        workshop.start();
+        OUTSIDERS.forEach(workshop::employ);
+        workshop.untilTaskIs(TaskState.Pleading.class);
+
+        assertThat(workshop.finish().attempt(1).wrong()).isEmpty();
+        assertThat(SOLVERS).map(workshop::profit).containsOnly(14.0);
     }
 
     @ParameterizedTest

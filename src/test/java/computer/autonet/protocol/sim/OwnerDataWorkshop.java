@@ -18,6 +18,8 @@ import computer.autonet.engine.work.training.Duties;
 import computer.autonet.engine.work.training.WorkEvent;
 import computer.autonet.engine.work.training.WorkListener;
 import computer.autonet.port.training.Examples;
+import computer.autonet.port.training.ModelDefinition;
+import computer.autonet.port.training.ModelManifest;
 import computer.autonet.port.training.TrainingPlan;
 import computer.autonet.protocol.account.AccountCommand;
 import computer.autonet.protocol.account.AccountState;
@@ -78,6 +80,9 @@ final class OwnerDataWorkshop {
     final List<Examples> shards =
             new ArrayList<>(List.of(Town.stripes(1, 60), Town.stripes(2, 60), Town.stripes(3, 60)));
     PhaseTimes phases = PhaseTimes.each(PHASE_MILLIS);
+    Examples validation = VALIDATION;
+    ModelDefinition model = Town.MODEL;
+    Stake solverStake = Stake.USUAL;
     int rounds = 1;
     int samples;
     boolean reproducible;
@@ -136,14 +141,17 @@ final class OwnerDataWorkshop {
     /** Uploads the data, creates the project and starts the workers. The owner does nothing afterwards. */
     OwnerDataWorkshop start() {
         OwnerData data = await(new DatasetUpload(client(), key(OWNER), Runnable::run)
-                .upload(shards.size(), shards::get, VALIDATION, identities(members)));
+                .upload(shards.size(), shards::get, validation, identities(members)));
         BlobId initial = await(client().putBlob(
                         key(OWNER),
-                        Parameters.of(ownersMachine.trainer().initial(Town.MODEL, 0))
+                        Parameters.of(
+                                        model instanceof ModelManifest manifest
+                                                ? new float[manifest.parameterCount()]
+                                                : ownersMachine.trainer().initial(model, 0))
                                 .encode()));
         ProjectTerms terms = ProjectTerms.withOwnerData(
                 "stripes",
-                new TrainingPlan(Town.MODEL, 7, 2 * SEGMENTS, 16, 500_000, 2).toRecipe(),
+                new TrainingPlan(model, 7, 2 * SEGMENTS, 16, 500_000, 2).toRecipe(),
                 initial,
                 rounds,
                 REWARD,
@@ -167,7 +175,7 @@ final class OwnerDataWorkshop {
         Duties own = duties.getOrDefault(person, Duties.OWED);
         machine(person).employ(engine -> {
             if (SOLVERS.contains(person)) {
-                engine.solver(key(person), project(), Stake.USUAL, own);
+                engine.solver(key(person), project(), solverStake, own);
             } else if (person == AGGREGATOR) {
                 engine.aggregator(key(person), project(), Stake.USUAL, own);
             } else {
@@ -255,6 +263,10 @@ final class OwnerDataWorkshop {
     void withhold() {
         data().blobs().forEach(id -> blobs.remove(id.hash()));
         blobs.remove(state().terms().initialModel().hash());
+        state().terms()
+                .recipe()
+                .manifest()
+                .ifPresent(manifest -> manifest.blobs().forEach(id -> blobs.remove(id.hash())));
     }
 
     /** Restarts every machine without its copies of the owner's blobs. */

@@ -14,6 +14,7 @@ import computer.autonet.port.training.Examples;
 import computer.autonet.port.training.Trainer;
 import computer.autonet.port.training.TrainingPoint;
 import computer.autonet.protocol.learning.Parameters;
+import computer.autonet.protocol.task.TaskState;
 import computer.autonet.protocol.task.TaskTerms;
 import java.util.List;
 import java.util.Optional;
@@ -28,6 +29,8 @@ enum ShardCheat implements Duties {
     LAZY,
     /** Skips one segment, and trains honestly from there. */
     FORGED_SEGMENT,
+    /** Skips one segment, and shows no run when that segment is sampled. */
+    HIDDEN_SEGMENT,
     /** Trains on another solver's shard. */
     WRONG_SHARD,
     /** Claims that its training diverged. */
@@ -39,6 +42,18 @@ enum ShardCheat implements Duties {
             case RANDOM -> Behaviour.RANDOM.solver(context);
             case LAZY -> Behaviour.LAZY.solver(context);
             case FORGED_SEGMENT -> new SkipsASegment(context);
+            case HIDDEN_SEGMENT ->
+                new SkipsASegment(context) {
+                    @Override
+                    protected CompletionStage<Void> share(ProcessId task, TaskState.Evidence evidence) {
+                        return evidence.sample(context.me())
+                                        .orElseThrow()
+                                        .segments()
+                                        .contains(1)
+                                ? NOTHING
+                                : super.share(task, evidence);
+                    }
+                };
             case WRONG_SHARD ->
                 new Conceding(context) {
                     @Override
@@ -68,7 +83,7 @@ enum ShardCheat implements Duties {
         }
     }
 
-    private static final class SkipsASegment extends Conceding {
+    private static class SkipsASegment extends Conceding {
         SkipsASegment(ParticipantContext context) {
             super(context);
         }

@@ -19,7 +19,7 @@ import computer.autonet.protocol.project.Recipe;
 import computer.autonet.protocol.role.Role;
 import computer.autonet.protocol.task.TaskState;
 import computer.autonet.protocol.task.TaskTerms;
-import java.util.Collections;
+import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -61,16 +61,16 @@ public final class OwnerDataset {
         return open(recipe)
                 .thenCompose(opened -> keepFrozenWeights(recipe))
                 .thenCompose(kept -> Sequentially.each(data.shards(), id -> keep(id, data, recipe)))
-                .thenCompose(counts -> keep(data.validation(), data, recipe)
-                        .thenApply(validation -> new DatasetSize(Collections.max(counts), validation)));
+                .thenCompose(shards -> keep(data.validation(), data, recipe)
+                        .thenApply(validation -> DatasetSize.of(shards, validation, data.reproducible())));
     }
 
-    /** Checks one shard and returns its number of examples. A decoded shard in memory is no substitute for the copy on disk. */
-    private CompletionStage<Integer> keep(BlobId id, OwnerData data, Recipe recipe) {
+    /** Checks one shard and returns its examples' costs. A decoded shard in memory is no substitute for the copy on disk. */
+    private CompletionStage<DoubleSummaryStatistics> keep(BlobId id, OwnerData data, Recipe recipe) {
         copies.requireRoom();
         return codec(data.keys())
                 .thenCompose(codec -> decode(id, codec, Recipes.model(recipe)))
-                .thenApply(Examples::count);
+                .thenApply(examples -> DatasetSize.costs(Recipes.model(recipe), examples));
     }
 
     private CompletionStage<Void> keepFrozenWeights(Recipe recipe) {

@@ -95,6 +95,9 @@ record ShardReplay(
 
     private CompletionStage<Replayed> sampled(TrainingReplay.Claim claim, Examples shard, List<Integer> segments) {
         Identity solver = claim.update().solver();
+        if (!evidence.data().containsKey(solver)) {
+            return CompletableFuture.completedFuture(Replayed.UNREADABLE);
+        }
         TrainingPlan plan = Recipes.toTrainer(evidence.terms(), solver);
         BlobId shared = Tables.at(evidence.data(), solver).run().orElseThrow();
         long size = OpenedTrace.size(evidence.terms().recipe().segments(), segments.size(), base.count());
