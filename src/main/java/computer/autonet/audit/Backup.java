@@ -47,8 +47,7 @@ public final class Backup {
         requireVerified(folder);
         if (!folder.manifest().getComplete()) {
             throw new ExportException(
-                    root + " has only some of the network's processes: what these have sent to the others,"
-                            + " and received from them, would be lost or count twice; take a backup of the whole network");
+                    root + " has only some of the network's processes, so messages exchanged with the others" + " would be lost or counted twice; take a backup of the whole network");
         }
         return read(folder);
     }
@@ -71,7 +70,7 @@ public final class Backup {
                         folder, genesis, entries.containsKey(ProcessId.committee(genesis.networkId())))
                 .missing(entries);
         if (missing.isPresent()) {
-            throw new ExportException(root + " is too little for a network to go on from: " + missing.get()
+            throw new ExportException(root + " is not enough to restore a network: " + missing.get()
                     + "; write it with 'autonet program export'");
         }
         return backup;
@@ -80,7 +79,7 @@ public final class Backup {
     private static void requireVerified(ExportFolder folder) {
         Optional<Finding> problem = new Verifier(folder).verify().problem();
         if (problem.isPresent()) {
-            throw new ExportException(folder.root() + " does not hold: " + problem.get() + "; "
+            throw new ExportException(folder.root() + " fails verification: " + problem.get() + "; "
                     + problem.get().remedy("take another backup"));
         }
     }

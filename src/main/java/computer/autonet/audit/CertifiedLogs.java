@@ -604,8 +604,8 @@ public final class CertifiedLogs {
         take(
                 batch,
                 checked.part()
-                        .orElseThrow(() -> new ExportException("the node does not give the log of "
+                        .orElseThrow(() -> new ExportException("the node does not return the log of "
                                 + checked.broken().map(ProcessId::toString).orElse("every process")
-                                + " that certificate " + batch.number() + " names; ask another node")));
+                                + " that checkpoint " + batch.number() + " names; ask another node")));
     }
 }

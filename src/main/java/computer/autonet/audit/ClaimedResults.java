@@ -60,7 +60,7 @@ public final class ClaimedResults {
             constitution = readOn(constitution, LawSchedule.unchanged(genesis.law()));
             log = readOn(log, ((ConstitutionState) constitution.state().domain()).laws());
         } catch (Replay.Broken e) {
-            throw new ExportException("the node shows a log that does not hold: " + e.problem(), e);
+            throw new ExportException("the node returned a log that fails verification: " + e.problem(), e);
         }
         var state = (ProgramState) log.state().domain();
         return Optional.of(state)

@@ -159,7 +159,7 @@ public final class ExportFolder {
                             ? -1
                             : ByteBuffer.wrap(prefix).getInt();
                     if (length < 1 || length > MAX_ENTRY) {
-                        damage = Optional.of("the log file holds no length of an entry here");
+                        damage = Optional.of("the log file has no valid entry length here");
                         return part;
                     }
                     byte[] entry = in.readNBytes(length);
@@ -270,7 +270,7 @@ public final class ExportFolder {
             return files.map(file -> file.getFileName().toString()).sorted().toList();
         } catch (IOException e) {
             throw new ExportException(
-                    root + " is no export: " + sub
+                    root + " is not an export: " + sub
                             + " cannot be read; name a folder that autonet export or backup wrote",
                     e);
         }
@@ -335,7 +335,7 @@ public final class ExportFolder {
             if (Files.isRegularFile(root)) {
                 String what = FileFormat.of(root).map(FileFormat::description).orElse("a file");
                 throw new ExportException(
-                        root + " is no export: it is " + what
+                        root + " is not an export: it is " + what
                                 + "; name an unpacked folder, or give a spore to spore grow",
                         e);
             }
@@ -343,7 +343,7 @@ public final class ExportFolder {
                 throw new ExportException(IoFailure.of(e, root.resolve(name)).toString(), e);
             }
             throw new ExportException(
-                    root + " is no export: " + name
+                    root + " is not an export: " + name
                             + " cannot be read; name a folder that autonet export or backup wrote",
                     e);
         }

@@ -63,7 +63,7 @@ final class ExportedCertificates {
                 }
             }
         } catch (RuntimeException damaged) {
-            problem = Optional.of("the certificates cannot be read: " + damaged.getMessage());
+            problem = Optional.of("the checkpoints cannot be read: " + damaged.getMessage());
         }
     }
 
@@ -85,7 +85,7 @@ final class ExportedCertificates {
             heads = heads.with(batch);
         } catch (CodecException | IllegalArgumentException e) {
             problem = Optional.of(
-                    "certificate " + certificate.number() + " cannot be compared with the logs: " + e.getMessage());
+                    "checkpoint " + certificate.number() + " cannot be compared with the logs: " + e.getMessage());
         }
     }
 
@@ -114,7 +114,7 @@ final class ExportedCertificates {
                 : Optional.of(new Finding(
                         committee.toString(),
                         -1,
-                        "it has no certificate " + certificate + ", so it ends earlier, or is another history"));
+                        "it has no checkpoint " + certificate + ", so it ends earlier or has a different history"));
     }
 
     /** @throws Replay.Broken if the log has another entry than the certificates say */
@@ -123,7 +123,7 @@ final class ExportedCertificates {
         if (!state.head().equals(Tables.at(heads.heads(), process))
                 || !root.equals(Tables.at(heads.states(), process))) {
             throw new Replay.Broken(new Finding(
-                    process.toString(), state.nextSlot() - 1, "the committee has certified another entry here"));
+                    process.toString(), state.nextSlot() - 1, "the validators signed a different entry for this slot"));
         }
     }
 
@@ -144,7 +144,7 @@ final class ExportedCertificates {
                 .map(certified -> new Finding(
                         certified.getKey().toString(),
                         -1,
-                        "the committee has certified " + certified.getValue() + " entries of this log, and "
-                                + there.getOrDefault(certified.getKey(), 0L) + " are there"));
+                        "the validators signed " + certified.getValue() + " entries of this log, but "
+                                + there.getOrDefault(certified.getKey(), 0L) + " are present"));
     }
 }

@@ -28,9 +28,9 @@ record ExportedLaws(Genesis genesis, LawSchedule schedule, boolean there) {
             throw new Replay.Broken(new Finding(
                     constitution(genesis).toString(),
                     -1,
-                    "its log is missing, which alone says by which law slot "
+                    "its log is missing, so the protocol parameters for slot "
                             + entry.draft().slot() + " of " + entry.process()
-                            + " was to be decided: export again, that brings it"));
+                            + " are unknown: export again to include it"));
         }
     }
 }

@@ -88,7 +88,7 @@ public final class Exporter {
      */
     public Exported write(Path folder, List<ProcessId> selected) {
         return write(folder, selected, empty -> {
-            throw new ExportException(empty + " has no log here; compare with the id that its creation told");
+            throw new ExportException(empty + " has no log here; check the id that was printed when it was created");
         });
     }
 

@@ -103,7 +103,7 @@ final class ManifestCheck {
                 return problem(
                         blob.getValue().process(),
                         blob.getValue().slot(),
-                        "it names blob " + id + ", which is missing or is not what its name says");
+                        "it names blob " + id + ", which is missing or does not match its hash");
             }
         }
         return Optional.empty();

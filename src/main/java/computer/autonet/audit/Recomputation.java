@@ -69,8 +69,8 @@ final class Recomputation {
     Optional<String> doubt(Computation claimed, Runnable past) {
         String function = claimed.job().function();
         if (Evaluators.of(function).isEmpty()) {
-            return Optional.of("nothing here computes '" + function
-                    + "', so its result cannot be checked: take a release of Autonet that does");
+            return Optional.of("this release cannot compute '" + function
+                    + "', so its result cannot be checked: install a release of Autonet that can");
         }
         try {
             Object output = output(claimed.job(), past);
@@ -79,7 +79,7 @@ final class Recomputation {
                     : Optional.of("the computed result is wrong: '" + function + "' gives " + brief(output)
                             + ", recorded is " + brief(claimed.output()));
         } catch (IllegalArgumentException e) {
-            return Optional.of("'" + function + "' computes nothing of this: " + e.getMessage());
+            return Optional.of("'" + function + "' cannot process this input: " + e.getMessage());
         }
     }
 

@@ -124,14 +124,14 @@ final class Replay<S, C extends Command, E extends Event> {
             follow(entry);
         } catch (RuntimeException e) {
             // Rules trust their host to pass only what can be; a forged log is not bound by that.
-            throw broken(draft.slot(), "the rules cannot judge this input: " + e);
+            throw broken(draft.slot(), "the rules cannot evaluate this input: " + e);
         }
     }
 
     /** What is wrong with a signed input in itself: it needs no state, so that many are checked at once. */
     static Optional<String> message(Genesis genesis, ProcessId process, MessageCodec.Accepted message) {
         if (!message.isFor(genesis.networkId())) {
-            return Optional.of("the input is no message for this network");
+            return Optional.of("the input is not a message for this network");
         }
         ProcessId target = message.target(genesis.networkId());
         if (!target.equals(process)) {
@@ -139,7 +139,7 @@ final class Replay<S, C extends Command, E extends Event> {
         }
         return message.item().signatureValid()
                 ? Optional.empty()
-                : Optional.of("the signature of message " + message.input().id() + " does not hold");
+                : Optional.of("the signature of message " + message.input().id() + " is invalid");
     }
 
     /** Whether an entry sent {@code received} to {@code receiver} (AUDIT-04). */
@@ -165,8 +165,8 @@ final class Replay<S, C extends Command, E extends Event> {
         if (!record.draft().naming(draft.mark()).equals(draft)) {
             throw broken(
                     draft.slot(),
-                    "the rules decide otherwise: " + record.draft().events() + " and "
-                            + record.draft().outbox().size() + " messages out");
+                    "replay gives a different result: " + record.draft().events() + " and "
+                            + record.draft().outbox().size() + " outgoing messages");
         }
         try {
             if (!EntryCodec.isCanonical(entry)) {

@@ -137,7 +137,7 @@ public final class Spore {
     }
 
     private static ExportException notOne(Path file, String why) {
-        return new ExportException(file + " is no spore: " + why + "; name a file of autonet spore make");
+        return new ExportException(file + " is not a spore: " + why + "; name a file written by autonet spore make");
     }
 
     private static SporeNote note(Path file, ZipFile zip) throws IOException {
@@ -157,7 +157,7 @@ public final class Spore {
         try {
             note.getSeedsList().forEach(HostPort::parse);
         } catch (IllegalArgumentException e) {
-            throw notOne(file, "it names a gateway that cannot be: " + e.getMessage());
+            throw notOne(file, "it names an invalid gateway: " + e.getMessage());
         }
         return note.build();
     }
@@ -184,7 +184,7 @@ public final class Spore {
             for (int read = in.read(buffer); read >= 0; read = in.read(buffer)) {
                 left -= read;
                 if (left < 0) {
-                    throw notOne(file, entry.getName() + " has more bytes than it says");
+                    throw notOne(file, entry.getName() + " is larger than its declared size");
                 }
                 out.write(buffer, 0, read);
             }

@@ -57,7 +57,7 @@ public final class TimeMarks {
         long stamp = entry.timestampMillis();
         if (entry.mark().isEmpty()) {
             if (horizon().needsMark(process.kind(), stamp, after.law())) {
-                throw broken(process, entry, "and names no certificate");
+                throw broken(process, entry, "and names no checkpoint");
             }
             return;
         }
@@ -66,11 +66,11 @@ public final class TimeMarks {
             throw broken(
                     process,
                     entry,
-                    "more than the law's stamp-lead after the certificate that it names, of "
+                    "more than stamp-lead after the checkpoint that it names, dated "
                             + Instant.ofEpochMilli(mark.atMillis()));
         }
         if (!has(mark)) {
-            throw broken(process, entry, "and names certificate " + mark.id() + ", which the committee's log lacks");
+            throw broken(process, entry, "and names checkpoint " + mark.id() + ", which the validators' log lacks");
         }
     }
 

@@ -54,7 +54,7 @@ final class ActQueue {
     synchronized CompletionStage<Receipt> submit(Command command) {
         if (waiting >= MAX_WAITING) {
             return CompletableFuture.failedFuture(new RejectedExecutionException(
-                    MAX_WAITING + " acts for " + target.brief() + " wait already: wait for their answers"));
+                    MAX_WAITING + " commands for " + target.brief() + " are already queued: wait for their answers"));
         }
         waiting++;
         CompletableFuture<Receipt> mine = last.handle((value, failure) -> value)
@@ -125,7 +125,7 @@ final class ActQueue {
         nextNonce = nonceTaken || clockWrong ? 0 : message.nonce();
         if (doubtful && refused.is(Code.NONCE_USED)) {
             return CompletableFuture.failedFuture(new UnreachableException(
-                    "submitting " + message + " got no answer, and its nonce has been used since, perhaps by itself",
+                    "submitting " + message + " got no answer, and its nonce has been used since, perhaps by this command",
                     refused));
         }
         if (clockWrong) {

@@ -166,14 +166,14 @@ final class BlobCalls {
                         throw new RefusedException(
                                 Code.TOO_LARGE.name(),
                                 "blob " + id + " has more than " + most + " bytes",
-                                "ask whoever named it for what was agreed");
+                                "ask the blob's publisher for one within the agreed size");
                     }
                     return all.concat(next.getChunk());
                 },
                 all -> {
                     byte[] content = all.toByteArray();
                     if (!BlobId.of(content).equals(id)) {
-                        throw new IllegalStateException("the node sent other bytes than those named " + id);
+                        throw new IllegalStateException("the node sent bytes that do not match blob " + id);
                     }
                     return content;
                 });

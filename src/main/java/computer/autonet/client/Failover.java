@@ -257,7 +257,7 @@ final class Failover extends Channel implements AutoCloseable {
 
         synchronized void abandon() {
             abandoned = true;
-            cancel("the connection fell silent, and another node answers", null);
+            cancel("the connection stopped responding, and another node is available", null);
         }
     }
 }

@@ -166,7 +166,7 @@ public final class NetworkClient {
         Genesis read = GenesisCodec.fromJson(response.getGenesis().toStringUtf8());
         if (!read.networkId().equals(Ids.hash(response.getNetworkId()))) {
             throw new IllegalStateException(
-                    "the node gives the genesis of another network than its own: ask another node");
+                    "the node returned the genesis of a different network: ask another node");
         }
         genesis = read;
         return read;

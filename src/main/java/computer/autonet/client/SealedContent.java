@@ -87,7 +87,7 @@ public final class SealedContent {
         }
         int readers = ByteBuffer.wrap(header(sealed, Integer.BYTES)).getInt();
         if (readers < 1 || readers > MOST_READERS) {
-            throw new DamagedException("it is sealed for " + Integer.toUnsignedString(readers) + " readers");
+            throw new DamagedException("it is encrypted for " + Integer.toUnsignedString(readers) + " readers");
         }
         return header(sealed, SaltShares.size(readers));
     }

@@ -59,7 +59,7 @@ public final class Trust {
             context.init(shown, managers.getTrustManagers(), null);
             return context;
         } catch (GeneralSecurityException e) {
-            throw new IOException(authorities + " has something that is no certificate: " + e.getMessage(), e);
+            throw new IOException(authorities + " contains an invalid certificate: " + e.getMessage(), e);
         }
     }
 

@@ -30,7 +30,7 @@ public final class BatchCodec {
         try {
             return MAPPER.read(CertifiedBatch.parseFrom(bytes));
         } catch (InvalidProtocolBufferException e) {
-            throw new CodecException("the bytes are no batch of a certificate", e);
+            throw new CodecException("the bytes are not a checkpoint batch", e);
         }
     }
 }

@@ -92,7 +92,7 @@ public final class EntryCodec {
         Opened opened = open(stored);
         if (!opened.entry().process().equals(process)) {
             throw new CorruptEntryException(
-                    "an entry of " + opened.entry().process() + " stands in the log of " + process);
+                    "an entry of " + opened.entry().process() + " is in the log of " + process);
         }
         return opened;
     }
@@ -147,7 +147,7 @@ public final class EntryCodec {
             }
             return new Opened(new SealedEntry(process, draft, previous, hash, stored), message);
         } catch (InvalidProtocolBufferException | CodecException | IllegalArgumentException e) {
-            throw new CorruptEntryException("the bytes are no journal entry: " + e.getMessage(), e);
+            throw new CorruptEntryException("the bytes are not a journal entry: " + e.getMessage(), e);
         }
     }
 
@@ -156,7 +156,7 @@ public final class EntryCodec {
         try {
             return Entry.parseFrom(stored.toArray()).getSlot();
         } catch (InvalidProtocolBufferException e) {
-            throw new CorruptEntryException("the bytes are no journal entry: " + e.getMessage(), e);
+            throw new CorruptEntryException("the bytes are not a journal entry: " + e.getMessage(), e);
         }
     }
 

@@ -90,7 +90,7 @@ public record LogsSnapshot(long number, List<ProcessState<?>> states, List<Under
         try {
             return CertifiedSnapshot.parseFrom(content);
         } catch (InvalidProtocolBufferException e) {
-            throw new CodecException("the bytes are no snapshot", e);
+            throw new CodecException("the bytes are not a snapshot", e);
         }
     }
 }

@@ -78,7 +78,7 @@ public final class OverlayCodec {
                     proto.getIssuedMillis(),
                     Ids.bytes(proto.getSignature()));
         } catch (IllegalArgumentException e) {
-            throw new CodecException("a card without an address: " + e.getMessage(), e);
+            throw new CodecException("a node record without an address: " + e.getMessage(), e);
         }
     }
 

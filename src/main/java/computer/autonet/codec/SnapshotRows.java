@@ -125,7 +125,7 @@ public final class SnapshotRows {
         if (snapshot.getTables().isEmpty()
                 ? !rows.isEmpty()
                 : !new SnapshotRows(found.state(), found.outbox()).root().equals(Ids.hash(snapshot.getTables()))) {
-            throw new CodecException("the rows that were kept of " + process + " are not those of its state");
+            throw new CodecException("the stored rows of " + process + " do not match its state");
         }
         return found;
     }

@@ -96,7 +96,7 @@ public record StateProof(Bytes rest, List<Hash> tables, Optional<Asked> asked) {
         ProcessState<?> bare = StateCodec.decode(rest);
         StateCodec.Parts parts = StateCodec.parts(bare);
         if (!parts.rest().equals(rest) || parts.tables().size() != tables.size()) {
-            throw new CodecException("the proof's state is not in its one form");
+            throw new CodecException("the proof's state is not in canonical form");
         }
         Hash root = root(rest, tables);
         if (asked.isEmpty()) {
@@ -146,7 +146,7 @@ public record StateProof(Bytes rest, List<Hash> tables, Optional<Asked> asked) {
                     proof.getTablesList().stream().map(Ids::hash).toList(),
                     proof.hasAsked() ? Optional.of(asked(proof.getAsked())) : Optional.empty());
         } catch (InvalidProtocolBufferException e) {
-            throw new CodecException("the bytes are no proof of a state", e);
+            throw new CodecException("the bytes are not a state proof", e);
         }
     }
 

@@ -52,7 +52,7 @@ public sealed interface Statement {
         if (!message.signatureValid()) {
             return refused(
                     Code.BAD_SIGNATURE,
-                    "the signature does not fit owner and content",
+                    "the signature does not match the owner and content",
                     "sign with the key of the identity that asks");
         }
         return new Signed(message.sender(), message.expiresMillis(), message.body(), message.raw());

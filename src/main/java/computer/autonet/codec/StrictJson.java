@@ -64,7 +64,7 @@ public final class StrictJson {
         } catch (MalformedJsonException e) {
             // Said below, as for a second value of good form.
         }
-        throw at(reader, "something follows the end");
+        throw at(reader, "unexpected content after the JSON value");
     }
 
     private static StrictJson value(JsonReader reader) throws IOException {
@@ -79,7 +79,7 @@ public final class StrictJson {
                 while (reader.hasNext()) {
                     String name = reader.nextName();
                     if (fields.containsKey(name)) {
-                        throw at(reader, "'" + name + "' stands there twice");
+                        throw at(reader, "'" + name + "' occurs twice");
                     }
                     fields.put(name, value(reader));
                 }
@@ -92,7 +92,7 @@ public final class StrictJson {
                 }
                 reader.endArray();
             }
-            case NULL -> throw at(reader, "null stands there");
+            case NULL -> throw at(reader, "null is not allowed");
             case BOOLEAN -> text = String.valueOf(reader.nextBoolean());
             default -> text = reader.nextString();
         }
@@ -120,7 +120,7 @@ public final class StrictJson {
     /** This, if it is an object. */
     public StrictJson object() {
         if (type != JsonToken.BEGIN_OBJECT) {
-            throw wrong("an object must stand there");
+            throw wrong("expected an object");
         }
         return this;
     }
@@ -163,7 +163,7 @@ public final class StrictJson {
 
     public List<StrictJson> items() {
         if (type != JsonToken.BEGIN_ARRAY) {
-            throw wrong("a list must stand there");
+            throw wrong("expected a list");
         }
         return List.copyOf(items);
     }
@@ -175,7 +175,7 @@ public final class StrictJson {
     /** What a string means. */
     public String string() {
         if (!isString()) {
-            throw wrong("a text in quotes must stand there");
+            throw wrong("expected a string");
         }
         return text;
     }
@@ -187,7 +187,7 @@ public final class StrictJson {
      */
     public <T> T as(Function<String, T> meaning) {
         if (type == JsonToken.BEGIN_OBJECT || type == JsonToken.BEGIN_ARRAY) {
-            throw wrong("one value must stand there");
+            throw wrong("expected a single value");
         }
         try {
             return meaning.apply(text);

@@ -15,7 +15,7 @@ public final class UnknownVersionException extends CodecException {
         this(
                 "it names version " + version + " of the " + what + ", and this program has "
                         + (latest == 1 ? "version 1 alone" : "versions 1 to " + latest),
-                "take a release of Autonet that has version " + version);
+                "install a release of Autonet that has version " + version);
     }
 
     private UnknownVersionException(String found, String remedy) {

@@ -72,8 +72,8 @@ public final class AccountQuotas implements Quotas {
                 ? Optional.empty()
                 : Optional.of(new BlobException(
                         Reason.NO_QUOTA,
-                        "account " + owner.brief() + " has " + holdings + " ATN, for which " + perDay
-                                + " bytes a day are kept here; " + before.left(perDay, now) + " are left, and " + bytes
-                                + " are asked for"));
+                        "account " + owner.brief() + " has " + holdings + " ATN, which gives a quota of " + perDay
+                                + " bytes a day on this node; " + before.left(perDay, now) + " are left, and " + bytes
+                                + " are requested"));
     }
 }

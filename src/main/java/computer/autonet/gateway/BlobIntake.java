@@ -43,7 +43,7 @@ final class BlobIntake {
                 .runWith(Sink.head(), materializer)
                 .thenCompose(begun -> begun.first().isEmpty()
                         ? CompletableFuture.failedFuture(Problem.of(
-                                Code.MALFORMED, "the request has no message", "send a signed KeepBlob in a first one"))
+                                Code.MALFORMED, "the request has no message", "send a signed KeepBlob in the first message"))
                         : put(begun.first().get(0), begun.second()));
     }
 
@@ -56,7 +56,7 @@ final class BlobIntake {
                 throw Problem.of(
                         Code.INVALID_ARGUMENT,
                         "the bytes begin at " + firstByte,
-                        "send the blob from byte 0 on; only the put of one that is spread can go on (STOR-17)");
+                        "send the blob from byte 0; only the upload of a spread blob can be resumed (STOR-17)");
             }
         } catch (Problem no) {
             rest.runWith(Sink.cancelled(), materializer);

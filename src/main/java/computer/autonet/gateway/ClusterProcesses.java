@@ -119,7 +119,6 @@ public final class ClusterProcesses implements ProcessAccess {
     private static Problem silent() {
         return Problem.unavailable(
                 "the journal of this node does not answer",
-                "see that the node's database runs and is within reach; where its journal is embedded, that its disk"
-                        + " works and has room, and start it again; or ask another node");
+                "check that the node's database is running and reachable; with an embedded journal," + " check its disk and free space and restart the node; or ask another node");
     }
 }

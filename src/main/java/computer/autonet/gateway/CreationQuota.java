@@ -62,7 +62,7 @@ final class CreationQuota {
                                     Status.Code.RESOURCE_EXHAUSTED,
                                     Problem.NO_QUOTA,
                                     "in this hour " + FREE_PER_HOUR
-                                            + " logs were begun here, and further ones only by signers with ATN",
+                                            + " processes were created on this node, so only signers with ATN can create more",
                                     "put an ATN into your account, ask another node, or wait for an hour"));
                 });
     }

@@ -70,7 +70,7 @@ public final class Inference {
         if (!values.tryAcquire(size)) {
             throw Problem.of(
                     Code.FULL,
-                    "inputs of " + MAX_VALUES + " values are under way on this node",
+                    "this node is already processing inputs of " + MAX_VALUES + " values",
                     "repeat the request in a second, or ask another node");
         }
         CompletionStage<InferResponse> answer;
@@ -166,7 +166,7 @@ public final class Inference {
         throw Problem.of(
                 Status.Code.FAILED_PRECONDITION,
                 "MODEL_UNUSABLE",
-                "blob " + id + " is no model of this project: " + problem,
+                "blob " + id + " is not a model of this project: " + problem,
                 "ask for another round");
     }
 }

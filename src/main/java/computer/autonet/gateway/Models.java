@@ -36,7 +36,7 @@ final class Models {
                                 ? "the project has published no model"
                                 : "round " + round + " has published no model, the last one is " + models.size(),
                         models.isEmpty()
-                                ? "ask again when a round is published: project show tells how far it is"
+                                ? "retry when a round is published; project show reports the progress"
                                 : "wait for the round, or ask for round 0, the latest");
             }
             return models.get((round == 0 ? models.size() : round) - 1);

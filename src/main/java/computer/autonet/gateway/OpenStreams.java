@@ -57,7 +57,7 @@ public final class OpenStreams {
                 Status.Code.DEADLINE_EXCEEDED,
                 "TOO_SLOW",
                 "the caller " + did + " nothing for " + patience.toSeconds() + " s",
-                "open the stream again when there is time for it");
+                "reopen the stream when the client is ready");
     }
 
     /** The stage, holding a place until it completes. */

@@ -1,5 +1,6 @@
 package computer.autonet.gateway;
 
+import computer.autonet.codec.RefusalWording;
 import com.google.protobuf.Any;
 import com.google.rpc.ErrorInfo;
 import computer.autonet.protocol.process.Code;
@@ -91,7 +92,8 @@ public final class Problem extends StatusRuntimeException {
 
     /** A refusal of the protocol: the status follows from the group of its code. */
     public static Problem of(Refusal refusal) {
-        return new Problem(status(refusal.code().sort()), refusal.code().name(), refusal.detail(), refusal.remedy());
+        Refusal shown = RefusalWording.plain(refusal);
+        return new Problem(status(shown.code().sort()), shown.code().name(), shown.detail(), shown.remedy());
     }
 
     public static Problem of(Code code, String detail, String remedy) {

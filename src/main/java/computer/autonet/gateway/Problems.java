@@ -77,7 +77,7 @@ public final class Problems {
                 Status.Code.INTERNAL,
                 Problem.INTERNAL,
                 "incident " + incident,
-                "tell the node's operator the incident; the node's log says more");
+                "give the incident id to the node's operator; the node's log has the details");
     }
 
     /** Whether it comes of streams that ended with their node, or that would have begun after its end. */
@@ -109,9 +109,9 @@ public final class Problems {
                         Status.Code.DATA_LOSS,
                         "TOO_FEW_SHARDS",
                         detail,
-                        "get it again when more of the nodes that keep it are back; blob stat tells how many shards are there");
+                        "retry when more of its storage providers are back; blob stat shows how many" + " fragments are available");
             case NO_ROOM ->
-                Problem.of(Code.FULL, detail, "release blobs that nobody needs, or have more nodes offer room");
+                Problem.of(Code.FULL, detail, "release unused blobs, or add storage providers");
             case NO_QUOTA ->
                 Problem.of(
                         Status.Code.FAILED_PRECONDITION,
@@ -122,8 +122,8 @@ public final class Problems {
                 Problem.of(
                         Code.COMMITMENT_MISMATCH,
                         detail,
-                        "send what was signed for: put the file again, and leave it as it is meanwhile");
-            case FAILED -> Problem.unavailable(detail, "repeat the request; if it persists, see to the node's disk");
+                        "put the file again, and do not modify it during the upload");
+            case FAILED -> Problem.unavailable(detail, "repeat the request; if the error persists, check the node's disk");
         };
     }
 

@@ -82,7 +82,7 @@ public final class ProgramAnswers {
                 throw Problem.of(
                         Code.NO_SUCH_PROCESS,
                         "nobody founded " + ProgramState.text(program.hash()),
-                        "check the id; a program founded just now is there a moment later");
+                        "check the id; a new program takes a moment to appear");
             }
             return new Standing(state.next(), state.answered(), state.spawn().map(spawn -> spawn.owner()));
         });
@@ -114,7 +114,7 @@ public final class ProgramAnswers {
         if (!searches.tryAcquire()) {
             return CompletableFuture.failedFuture(Problem.of(
                     Code.FULL,
-                    MOST_SEARCHES + " messages are looked for in the logs of all programs",
+                    MOST_SEARCHES + " searches across all programs' logs are already running",
                     "repeat the request in a second"));
         }
         return log.processIds()

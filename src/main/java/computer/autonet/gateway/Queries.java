@@ -72,7 +72,7 @@ public final class Queries {
                 throw Problem.of(
                         Code.NO_SUCH_PROCESS,
                         "nobody created " + id,
-                        "check the id, which receipts and lists tell; what was created just now is there a moment later");
+                        "check the id against a receipt or list; a new process takes a moment to appear");
             }
             return view;
         });

@@ -58,7 +58,7 @@ final class SpreadBlobs {
         if (signed.isEmpty()) {
             throw Problem.of(
                     Code.BAD_SIGNATURE,
-                    "nobody has signed that this blob be kept",
+                    "the upload has no signed storage request",
                     "send a signed KeepBlob in the first message (docs/spec/blob.md), or use autonet blob put");
         }
         return valid(StorageCodec.freshClaim(Ids.bytes(signed), network, clock.millis()));
@@ -89,7 +89,7 @@ final class SpreadBlobs {
     CompletionStage<ProlongBlobResponse> prolong(ProlongBlobRequest request) {
         Claim claim = claim(request.getKeep());
         if (claim.policy().isEmpty()) {
-            throw Problem.of(Code.INVALID_ARGUMENT, "the KeepBlob names no policy", "name that of the stored blob");
+            throw Problem.of(Code.INVALID_ARGUMENT, "the KeepBlob names no policy", "give the stored blob's policy");
         }
         return storage.prolong(claim)
                 .thenApply(blob ->
@@ -147,7 +147,7 @@ final class SpreadBlobs {
         if (!KEY.matcher(request.getKey()).matches()) {
             throw Problem.of(
                     Code.INVALID_ARGUMENT,
-                    "'" + request.getKey() + "' is no key of the overlay",
+                    "'" + request.getKey() + "' is not an overlay key",
                     "give 32 hexadecimal digits, or the 64 of a blob's id");
         }
         return nodes.way(OverlayId.ofHex(request.getKey()))

@@ -157,7 +157,7 @@ final class Submissions {
         if (!places.tryAcquire()) {
             return CompletableFuture.failedFuture(Problem.of(
                     Code.FULL,
-                    MAX_IN_FLIGHT + " messages are under way on this node",
+                    MAX_IN_FLIGHT + " messages are in progress on this node",
                     "send it again in a second, or to another node"));
         }
         CompletionStage<Receipt> answer;
@@ -197,7 +197,7 @@ final class Submissions {
                     Status.Code.RESOURCE_EXHAUSTED,
                     Problem.TOO_MANY_REQUESTS,
                     signer + " sends more than " + signers.perSecond() + " messages a second",
-                    "send fewer, or ask who runs this node to allow more (autonet.gateway.messages-per-signer)");
+                    "send fewer, or ask the node's operator to raise the limit" + " (autonet.gateway.messages-per-signer)");
         }
         Hash id = message.input().id();
         ProcessId target = message.target(network);

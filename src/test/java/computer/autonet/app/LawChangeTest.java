@@ -131,7 +131,7 @@ class LawChangeTest {
             var told = stranger.gateway("127.0.0.1", cluster.gateways.get(2))
                     .getNetwork(GetNetworkRequest.getDefaultInstance());
             assertThat(Local.await(told, SECONDS).getEnacted(0).getLacking())
-                    .contains("take a release of Autonet that has version 3");
+                    .contains("install a release of Autonet that has version 3");
 
             assertThat(old.status(SECONDS)).isEqualTo(2);
             long left = from - System.currentTimeMillis();

@@ -99,7 +99,7 @@ class RestoreTest {
         changed[changed.length - 1] ^= 1;
         Files.write(log, changed);
         assertThat(SingleNode.refused(writing("import", "backups/one", "second")))
-                .contains("\nEXPORT_UNUSABLE: ", "does not hold");
+                .contains("\nEXPORT_UNUSABLE: ", "fails verification");
         Files.write(log, written);
     }
 
@@ -134,7 +134,7 @@ class RestoreTest {
         }
         assertThat(folder.resolve("backups")).isDirectoryNotContaining("glob:**unfinished*");
         assertThat(SingleNode.refused(restoring("backups/part", "second")))
-                .contains("\nEXPORT_UNUSABLE: ", "only some of the network's processes", "count twice");
+                .contains("\nEXPORT_UNUSABLE: ", "only some of the network's processes", "counted twice");
         assertThat(SingleNode.refused(restoring("backups/one", "first"))).contains("\nJOURNAL_NOT_EMPTY: ");
         aChangedLogIsRefused();
 

@@ -92,7 +92,7 @@ class CertificatesInExportsTest {
                         .problem()
                         .orElseThrow()
                         .what())
-                .contains("it has no certificate");
+                .contains("it has no checkpoint");
     }
 
     @Test
@@ -210,7 +210,7 @@ class CertificatesInExportsTest {
         leaveOut(paid);
         assertThat(verify(Optional.empty()).problem())
                 .contains(new Finding(
-                        paid.toString(), -1, "the committee has certified 1 entries of this log, and 0 are there"));
+                        paid.toString(), -1, "the validators signed 1 entries of this log, but 0 are present"));
     }
 
     /** It holds in itself; only who knows a certificate of the network can tell. */

@@ -73,10 +73,10 @@ class ComputedResultsTest {
     void audit08AComputationThatCannotBeRepeatedDoesNotPass() {
         Finding found = auditOf("#" + BlobId.of(new byte[1]) + stack(1)).orElseThrow();
         assertThat(found.slot()).isZero();
-        assertThat(found.what()).contains("computes nothing of this");
+        assertThat(found.what()).contains("cannot process this input");
         assertThat(new Recomputation(id -> Optional.empty())
                         .doubt(new Computation(new Job("oracle-9", Bytes.EMPTY), Bytes.EMPTY))
                         .orElseThrow())
-                .contains("nothing here computes 'oracle-9'");
+                .contains("this release cannot compute 'oracle-9'");
     }
 }

@@ -91,18 +91,18 @@ class FalseClockTest {
 
     @Test
     void proc30AnEntryThatNamesACertificateOfThreeDaysBeforeDoesNotHold() {
-        assertFound(payAfter(DAYS), Optional.of(today), "more than the law's stamp-lead after");
+        assertFound(payAfter(DAYS), Optional.of(today), "more than stamp-lead after");
     }
 
     @Test
     void proc30NorDoesOneThatNamesNone() {
-        assertFound(payAfter(DAYS), Optional.empty(), "names no certificate");
+        assertFound(payAfter(DAYS), Optional.empty(), "names no checkpoint");
     }
 
     @Test
     void proc30NorOneThatGivesACertificateAnotherTime() {
         SealedEntry last = payAfter(DAYS);
-        assertFound(last, Optional.of(new TimeMark(today.id(), network.nowMillis)), "the committee's log lacks");
+        assertFound(last, Optional.of(new TimeMark(today.id(), network.nowMillis)), "the validators' log lacks");
     }
 
     @Test
@@ -110,7 +110,7 @@ class FalseClockTest {
         SealedEntry last = payAfter(DAYS);
         var guess = new TimeMark(
                 Hash.digest("guess"), last.draft().mark().orElseThrow().atMillis());
-        assertFound(last, Optional.of(guess), "the committee's log lacks");
+        assertFound(last, Optional.of(guess), "the validators' log lacks");
     }
 
     @Test

@@ -109,7 +109,7 @@ class SporeTest extends Exported {
             assertThatThrownBy(() -> Spore.open(file, temp.resolve("evil " + manifest.length())))
                     .as(manifest)
                     .isInstanceOf(ExportException.class)
-                    .hasMessageContaining("is no spore");
+                    .hasMessageContaining("is not a spore");
         }
     }
 
@@ -140,7 +140,7 @@ class SporeTest extends Exported {
             }
         }
         assertThatThrownBy(() -> Spore.open(file, temp.resolve("evil")))
-                .hasMessageContaining("a gateway that cannot be");
+                .hasMessageContaining("an invalid gateway");
         Files.writeString(file, "no zip");
         assertThatThrownBy(() -> Spore.open(file, temp.resolve("evil"))).hasMessageContaining("cannot be read");
         Path used = Files.createDirectories(temp.resolve("used"));

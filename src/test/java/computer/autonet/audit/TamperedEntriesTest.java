@@ -155,7 +155,7 @@ class TamperedEntriesTest extends Exported {
                         draft.mark()));
         assertThat(problem())
                 .isEqualTo(new Finding(account(0).toString(), last, problem().what()));
-        assertThat(problem().what()).contains("decide otherwise");
+        assertThat(problem().what()).contains("replay gives a different result");
     }
 
     private void assertFound(ProcessId process, int slot, String what) {
@@ -249,7 +249,7 @@ class TamperedEntriesTest extends Exported {
                 bounced(draft, draft.bounced(), returned),
                 bounced(draft, Optional.of(other), returned))) {
             reseal(scene.project, last, lie);
-            assertFound(scene.project, last, "decide otherwise");
+            assertFound(scene.project, last, "replay gives a different result");
         }
         write(scene.project, stored(scene.project));
 
@@ -294,7 +294,7 @@ class TamperedEntriesTest extends Exported {
                 under(scene.network.log(account(0)).get(0).draft(), Law.FIRST.with(Parameter.RULES_VERSION, 3)));
         assertThat(problem())
                 .isEqualTo(new Finding(account(0).toString(), 0, problem().what()));
-        assertThat(problem().what()).contains("version 3 of the rules").contains("take a release of Autonet");
+        assertThat(problem().what()).contains("version 3 of the rules").contains("install a release of Autonet");
     }
 
     @Test

@@ -161,7 +161,7 @@ class TamperedFilesTest extends Exported {
         Finding named = new Finding(
                 account(0).toString(),
                 0,
-                "it names blob " + scene.model + ", which is missing or is not what its name says");
+                "it names blob " + scene.model + ", which is missing or does not match its hash");
         Files.writeString(blob, "other parameters");
         assertThat(problem()).isEqualTo(named);
         Files.delete(blob);

@@ -110,7 +110,7 @@ class TamperedMoneyTest extends Exported {
             assertThat(problem()).as("%s", lie).satisfies(p -> {
                 assertThat(p.process()).isEqualTo(account(0).toString());
                 assertThat(p.slot()).isEqualTo(last);
-                assertThat(p.what()).contains("decide otherwise");
+                assertThat(p.what()).contains("replay gives a different result");
             });
         }
     }

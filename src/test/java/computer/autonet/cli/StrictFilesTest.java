@@ -41,27 +41,27 @@ class StrictFilesTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-        problem | {"title": "x",~"title": "y"}                          | 'title' stands there twice (line 2
-        problem | {"title": "x"}~{}                                     | something follows the end (line 2
-        problem | {"pieces":~[{"title": "y", "reward": null}]}          | null stands there (line 2 column 31, pieces[0].reward)
+        problem | {"title": "x",~"title": "y"}                          | 'title' occurs twice (line 2
+        problem | {"title": "x"}~{}                                     | unexpected content after the JSON value (line 2
+        problem | {"pieces":~[{"title": "y", "reward": null}]}          | null is not allowed (line 2 column 31, pieces[0].reward)
         problem | {"goal": {~"most": "abc"}}                            | 'abc' is no value of this kind: write it as in 64 (line 2
         problem | {"goal": {"most": 1.5}}                               | '1.5' is no value of this kind
         problem | {~~"stake": true}                                     | 'true' is no amount: write a decimal number with at most 18 decimals, such as 12.5 (line 3
-        problem | {"title": 5}                                          | a text in quotes must stand there (line 1
-        problem | {"title": "x", "pieces": {"title": "y"}}              | a list must stand there (line 1
+        problem | {"title": 5}                                          | expected a string (line 1
+        problem | {"title": "x", "pieces": {"title": "y"}}              | expected a list (line 1
         problem | {"title": "x", "pieces": [{"needs": ["first"]}]}      | 'first' is no value of this kind
         problem | {"title": "x", "teams": 4294967299,~"pieces": [{"title": "y"}]}| 2147483647 teams
         problem | {"goal": {"limits": [{~"wihtin": 5}]}}                | there is no field 'wihtin', only [weights, within] (line 2
-        charter | {"electorate": "named",~"electorate": "stakers"}      | 'electorate' stands there twice (line 2
-        charter | {"electorate": "named"} {}                            | something follows the end (line 1
-        charter | {"electorate": "named",~"topics": 5}                  | a list must stand there (line 2
-        charter | {"electorate": "named",~"topics": ["a", ["b"]]}       | a text in quotes must stand there (line 2
-        charter | {"electorate": "named",~"spending": {"ATN": []}}      | one value must stand there (line 2
+        charter | {"electorate": "named",~"electorate": "stakers"}      | 'electorate' occurs twice (line 2
+        charter | {"electorate": "named"} {}                            | unexpected content after the JSON value (line 1
+        charter | {"electorate": "named",~"topics": 5}                  | expected a list (line 2
+        charter | {"electorate": "named",~"topics": ["a", ["b"]]}       | expected a string (line 2
+        charter | {"electorate": "named",~"spending": {"ATN": []}}      | expected a single value (line 2
         charter | {"electorate": "named",~"delegation": "yes"}          | 'yes' is neither true nor false (line 2
         charter | {"electorate": "named",~"delay": 7}                   | '7' is no value of this kind: write it as in 7d
-        act     | {"capacity": 1,~"capacity": 2}                        | 'capacity' stands there twice (line 2
-        act     | {"capacity": 1} {"capacity": 2}                       | something follows the end (line 1
-        act     | {"capacity": null}                                    | null stands there (line 1
+        act     | {"capacity": 1,~"capacity": 2}                        | 'capacity' occurs twice (line 2
+        act     | {"capacity": 1} {"capacity": 2}                       | unexpected content after the JSON value (line 1
+        act     | {"capacity": null}                                    | null is not allowed (line 1
         """)
     void nothingIsGuessed(String what, String text, String error) {
         assertThatThrownBy(() -> read(what, text.replace('~', '\n')))

@@ -173,7 +173,7 @@ class NetworkClientTest {
         }));
         assertThatThrownBy(() -> get(client.submit(ALICE, account, pay(1))))
                 .hasRootCauseInstanceOf(RefusedException.class)
-                .hasStackTraceContaining("its nonce has been used since, perhaps by itself");
+                .hasStackTraceContaining("its nonce has been used since, perhaps by this command");
         assertThat(submits).hasValue(2);
         assertThat(balance()).isEqualTo(Amount.ofTokens(69));
     }

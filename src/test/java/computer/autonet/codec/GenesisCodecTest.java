@@ -102,13 +102,13 @@ class GenesisCodecTest {
         String name = "\"name\": \"codec\"";
         Map.of(
                         json.replace(name, name + ",\n  \"name\": \"other\""),
-                        "'name' stands there twice (line 4",
+                        "'name' occurs twice (line 4",
                         json.replace(name, "\"name\": null"),
-                        "null stands there (line 3",
+                        "null is not allowed (line 3",
                         json + "{}",
-                        "something follows the end (line ",
+                        "unexpected content after the JSON value (line ",
                         "[" + json + "]",
-                        "an object must stand there (line 1",
+                        "expected an object (line 1",
                         json.replace(name, "'name': 'codec'"),
                         "the JSON is malformed (line 3",
                         "",

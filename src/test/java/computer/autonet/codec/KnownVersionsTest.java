@@ -83,7 +83,7 @@ class KnownVersionsTest {
                     .get()
                     .satisfies(why -> assertThat(why.found() + why.remedy())
                             .contains(named(unknown))
-                            .contains("take a release of Autonet"));
+                            .contains("install a release of Autonet"));
         }
     }
 
@@ -95,7 +95,7 @@ class KnownVersionsTest {
                     .isInstanceOf(CorruptEntryException.class)
                     .hasMessageContaining(process.toString())
                     .hasMessageContaining(named(unknown))
-                    .hasMessageContaining("take a release of Autonet");
+                    .hasMessageContaining("install a release of Autonet");
         }
     }
 
@@ -126,7 +126,7 @@ class KnownVersionsTest {
                     .hasMessageContaining(named(unknown))
                     .hasMessageContaining("this program has "
                             + (unknown.rulesVersion() > LATEST.rulesVersion() ? "versions 1 to 2" : "version 1 alone")
-                            + "; take a release of Autonet");
+                            + "; install a release of Autonet");
             assertThatThrownBy(() -> KindCodec.of(Kind.ACCOUNT).kernel(genesis(unknown), new ConstitutionGuard()))
                     .isInstanceOf(UnknownVersionException.class);
         }

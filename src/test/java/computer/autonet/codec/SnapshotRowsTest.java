@@ -140,7 +140,7 @@ class SnapshotRowsTest {
         Bytes row = stored.remove(key);
         assertThatThrownBy(this::read)
                 .isInstanceOf(CodecException.class)
-                .hasMessageContaining("not those of its state");
+                .hasMessageContaining("do not match its state");
         stored.put(key, row);
         assertThat(read().state()).isEqualTo(state());
     }

@@ -525,7 +525,7 @@ class GatewayTest {
         var unsigned = PutBlobRequest.newBuilder().setChunk(content).build();
         var no = refusal(node.client.putBlob(Source.single(unsigned)));
         assertThat(no.reason()).isEqualTo("BAD_SIGNATURE");
-        assertThat(no.detail()).contains("nobody has signed that this blob be kept");
+        assertThat(no.detail()).contains("the upload has no signed storage request");
         assertThat(refusal(blob(BlobId.of(content.toByteArray()))).reason()).isEqualTo("NO_SUCH_BLOB");
     }
 

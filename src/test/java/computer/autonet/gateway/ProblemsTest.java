@@ -18,11 +18,11 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ProblemsTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            NO_ROOM        | FULL: why; release blobs that nobody needs, or have more nodes offer room
+            NO_ROOM        | FULL: why; release unused blobs, or add storage providers
             NO_QUOTA       | NO_QUOTA: why; put ATN into its account, or wait for a day
             BUSY           | FULL: why; repeat the request in a second
-            TOO_FEW_SHARDS | TOO_FEW_SHARDS: why; get it again when more of the nodes that keep it are back; blob stat tells how many shards are there
-            NOT_AS_CLAIMED | COMMITMENT_MISMATCH: why; send what was signed for: put the file again, and leave it as it is meanwhile
+            TOO_FEW_SHARDS | TOO_FEW_SHARDS: why; retry when more of its storage providers are back; blob stat shows how many fragments are available
+            NOT_AS_CLAIMED | COMMITMENT_MISMATCH: why; put the file again, and do not modify it during the upload
             """)
     void gate03WhatStopsABlobSaysWhatToDo(Reason reason, String told) {
         assertThat(Problems.of(new BlobException(reason, "why"))).hasMessage(told);

@@ -64,7 +64,7 @@ class SilentJournalTest {
                 var no = refusal(call);
                 assertThat(no.status()).isEqualTo(Status.Code.UNAVAILABLE);
                 assertThat(no.detail()).isEqualTo("the journal of this node does not answer");
-                assertThat(no.remedy()).contains("see that the node's database runs", "ask another node");
+                assertThat(no.remedy()).contains("check that the node's database is running", "ask another node");
             }
             node.journalAnswers.set(true);
             assertThat(await(node.client.submit(submit)).getReceipt().getSlot()).isZero();

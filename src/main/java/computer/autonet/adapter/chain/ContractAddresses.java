@@ -32,7 +32,7 @@ public record ContractAddresses(
             return JSON.readValue(file.toFile(), ContractAddresses.class);
         } catch (IOException e) {
             throw new ChainException(
-                    Reason.FOLDER_UNUSABLE, file + " holds no addresses", "remove it and deploy anew", e);
+                    Reason.FOLDER_UNUSABLE, file + " holds no addresses", "remove it and deploy again", e);
         }
     }
 

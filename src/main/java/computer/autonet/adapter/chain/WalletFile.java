@@ -33,7 +33,7 @@ public final class WalletFile {
     public static Credentials open(Path file, String password) {
         if (!Files.exists(file)) {
             throw new KeysException(
-                    Reason.FILE_MISSING, "there is no wallet file " + file, "name one, or let one be made", null);
+                    Reason.FILE_MISSING, "there is no wallet file " + file, "name an existing wallet file, or create one", null);
         }
         try {
             org.web3j.crypto.WalletFile wallet =
@@ -50,7 +50,7 @@ public final class WalletFile {
                     e);
         } catch (IOException | IllegalArgumentException e) {
             throw new KeysException(
-                    Reason.FILE_DAMAGED, file + " is no wallet file", "name a file of an Ethereum wallet", e);
+                    Reason.FILE_DAMAGED, file + " is not a wallet file", "name a file of an Ethereum wallet", e);
         }
     }
 

@@ -54,7 +54,7 @@ final class WalletForm {
                         ? null
                         : crypto.getCipherparams().getIv());
         if (crypto.getCipherparams().getIv().length() != 2 * IV_BYTES) {
-            throw damaged(file, "its iv has not " + IV_BYTES + " bytes");
+            throw damaged(file, "its iv is not " + IV_BYTES + " bytes long");
         }
         Object derivation = crypto.getKdfparams();
         if (derivation instanceof WalletFile.ScryptKdfParams scrypt) {
@@ -78,12 +78,12 @@ final class WalletForm {
     private static void require(Path file, WalletFile.ScryptKdfParams scrypt) {
         long n = scrypt.getN();
         if (n < 2 || Long.bitCount(n) != 1 || scrypt.getR() < 1 || scrypt.getP() < 1) {
-            throw damaged(file, "scrypt knows no n " + n + ", r " + scrypt.getR() + ", p " + scrypt.getP());
+            throw damaged(file, "invalid scrypt parameters n " + n + ", r " + scrypt.getR() + ", p " + scrypt.getP());
         }
         if (scrypt.getR() > MOST_SCRYPT_BYTES / (128 * n) || scrypt.getP() > MOST_PASSES) {
             throw unsupported(
                     file,
-                    "a key derivation of so much work (n " + n + ", r " + scrypt.getR() + ", p " + scrypt.getP() + ")");
+                    "an excessively costly key derivation (n " + n + ", r " + scrypt.getR() + ", p " + scrypt.getP() + ")");
         }
     }
 
@@ -114,7 +114,7 @@ final class WalletForm {
     private static KeysException damaged(Path file, String what) {
         return new KeysException(
                 Reason.FILE_DAMAGED,
-                file + " is no intact wallet file: " + what,
+                file + " is not a valid wallet file: " + what,
                 "name a file of an Ethereum wallet, or restore this one from a backup",
                 null);
     }

@@ -78,7 +78,7 @@ final class IdxFolder {
         } catch (TrainingException e) {
             throw new DataException(
                     Reason.DATASET_MALFORMED,
-                    folder + " holds what cannot be used: " + e.getMessage(),
+                    folder + " contains unusable data: " + e.getMessage(),
                     "give at most 64 MiB of images, each of at most 64x64 pixels",
                     e);
         }
@@ -108,7 +108,7 @@ final class IdxFolder {
             byte[] bytes = in.readNBytes(4 * (1 + dimensions));
             ByteBuffer buffer = ByteBuffer.wrap(bytes);
             if (bytes.length < 4 * (1 + dimensions) || buffer.getInt() != magic) {
-                throw malformed(folder, name + " is no IDX file of unsigned bytes in " + dimensions + " dimensions");
+                throw malformed(folder, name + " is not an IDX file of unsigned bytes in " + dimensions + " dimensions");
             }
             int size = declaredSize(folder.resolve(name), buffer);
             byte[] body = in.readNBytes(size);

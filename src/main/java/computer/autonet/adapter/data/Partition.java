@@ -93,7 +93,7 @@ public final class Partition {
         if (rounds < 1 || rounds > maxRounds()) {
             throw new DataException(
                     Reason.ROUNDS_EXCEED_TRUTH,
-                    name + " has fresh truth for " + maxRounds() + " rounds, not for " + rounds,
+                    name + " has held-out sets for " + maxRounds() + " rounds, not for " + rounds,
                     "ask for 1 to " + maxRounds() + " rounds, or give a larger data set");
         }
     }
@@ -116,7 +116,7 @@ public final class Partition {
             throw new DataException(
                     Reason.DATASET_TOO_SMALL,
                     name + " has " + truthPart + " held-out images a round for " + proposers + " proposers",
-                    "give each some, or a larger data set");
+                    "use fewer proposers or a larger data set");
         }
         GreyImages all = truth(round);
         int from = truthPart * proposer / proposers;

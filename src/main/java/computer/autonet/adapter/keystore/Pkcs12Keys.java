@@ -294,6 +294,6 @@ public final class Pkcs12Keys implements KeyFiles.Store {
                     Reason.FILE_DAMAGED, file + " is " + other.get().description(), "name a PKCS#12 keystore", cause);
         }
         return new KeysException(
-                Reason.FILE_DAMAGED, file + " is no intact PKCS#12 keystore", "restore it from a backup", cause);
+                Reason.FILE_DAMAGED, file + " is not a valid PKCS#12 keystore", "restore it from a backup", cause);
     }
 }

@@ -234,7 +234,7 @@ public final class ChatEndpoint {
         } catch (JsonProcessingException e) {
             throw new JudgeException(
                     Reason.MALFORMED,
-                    "the answer is no JSON: " + EndpointError.quoted(transport.withoutKey(content)),
+                    "the answer is not valid JSON: " + EndpointError.quoted(transport.withoutKey(content)),
                     "check the endpoint");
         }
         if (!answer.path("choices").path(0).isObject()) {

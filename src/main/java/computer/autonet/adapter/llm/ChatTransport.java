@@ -122,7 +122,7 @@ final class ChatTransport {
                 }
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
-                throw new JudgeException(Reason.UNREACHABLE, "the question was given up", "ask again");
+                throw new JudgeException(Reason.UNREACHABLE, "the request was cancelled", "ask again");
             }
         }
     }
@@ -166,7 +166,7 @@ final class ChatTransport {
             }
             return new String(content, StandardCharsets.UTF_8);
         } catch (TimeoutException e) {
-            throw new IOException("half of an answer in " + patience.toSeconds() + " s", e);
+            throw new IOException("an incomplete answer after " + patience.toSeconds() + " s", e);
         } catch (ExecutionException e) {
             throw new IOException(e.getCause());
         }

@@ -52,7 +52,7 @@ final class KnownRuns {
                     TrainingException.Reason.NOT_REPRODUCIBLE,
                     "this machine trains the known " + architecture.label() + " to " + here.brief() + ", not "
                             + known.brief(),
-                    "take part from another machine: the network would take the work of this one for forged");
+                    "use another machine: the network would treat this machine's work as forged");
         }
     }
 

@@ -161,7 +161,7 @@ public final class PyTorchTrainer implements Trainer {
         } catch (RejectedExecutionException e) {
             result.completeExceptionally(new TrainingException(
                     TrainingException.Reason.TRAINER_BUSY,
-                    QUEUE_SIZE + " pieces of work are waiting for the training thread",
+                    QUEUE_SIZE + " jobs are waiting for the training thread",
                     "repeat later, or move roles to another node",
                     e));
         }
@@ -208,7 +208,7 @@ public final class PyTorchTrainer implements Trainer {
                 if (!Float.isFinite(pixel)) {
                     throw new TrainingException(
                             TrainingException.Reason.EXAMPLES_MISMATCH,
-                            "input " + i + " holds a pixel that is no finite number",
+                            "input " + i + " has a pixel that is not a finite number",
                             "send " + model.pixels() + " pixels from 0 to 1 for " + model);
                 }
             }

@@ -16,7 +16,7 @@ public record SnapshotFile(Path file) implements SnapshotStore {
         try {
             return Files.exists(file) ? Optional.of(Files.readAllBytes(file)) : Optional.empty();
         } catch (IOException e) {
-            throw new UncheckedIOException(file + " cannot be read: check its rights", e);
+            throw new UncheckedIOException(file + " cannot be read: check its permissions", e);
         }
     }
 

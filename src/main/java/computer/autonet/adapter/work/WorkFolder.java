@@ -55,7 +55,7 @@ public final class WorkFolder implements WorkStore {
         try {
             return Files.exists(file) ? Optional.of(Files.readAllBytes(file)) : Optional.empty();
         } catch (IOException e) {
-            throw new UncheckedIOException("the work file " + file + " cannot be read: check its rights", e);
+            throw new UncheckedIOException("the work file " + file + " cannot be read: check its permissions", e);
         }
     }
 
@@ -90,7 +90,7 @@ public final class WorkFolder implements WorkStore {
         try {
             Files.deleteIfExists(file(key));
         } catch (IOException e) {
-            throw new UncheckedIOException("the work file " + file(key) + " cannot be removed: check its rights", e);
+            throw new UncheckedIOException("the work file " + file(key) + " cannot be removed: check its permissions", e);
         }
     }
 

@@ -248,12 +248,12 @@ public final class CertifiedPast implements AutoCloseable {
         private String why() {
             Unread missing = unread;
             if (missing != null) {
-                return "it does not give the batch of certificate "
+                return "it does not return the batch of checkpoint "
                         + missing.certificate().number();
             }
             return unproven
-                    ? "its certificates are signed by too few of the committee that is known from before"
-                    : "it shows no certificate for that";
+                    ? "its checkpoints are signed by too few of the previously known validators"
+                    : "it shows no checkpoint for that";
         }
     }
 

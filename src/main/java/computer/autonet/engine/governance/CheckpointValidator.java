@@ -92,8 +92,8 @@ final class CheckpointValidator {
 
     private Batch batch(Certificate certificate) {
         return Batches.read(network, certificate.batch())
-                .orElseThrow(() -> new IllegalStateException("blob " + certificate.batch() + " of certificate "
-                        + certificate.number() + " is gone; have a node that has it join"));
+                .orElseThrow(() -> new IllegalStateException("blob " + certificate.batch() + " of checkpoint "
+                        + certificate.number() + " is missing; connect a node that has it"));
     }
 
     /** @param drawn the logs that members on this machine are to judge; those that anybody objects to are judged, too */

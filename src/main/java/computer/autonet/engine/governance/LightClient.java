@@ -117,13 +117,13 @@ final class LightClient {
      */
     Standing judge(CommitteeState state, boolean recent) {
         SignedCertificate made = state.certification().last().orElseThrow();
-        String name = "certificate " + made.certificate().number();
+        String name = "checkpoint " + made.certificate().number();
         if (!made.certificate().parent().equals(last)) {
             return fail(name + " does not follow the one before", false);
         }
         last = made.certificate().id();
         if (made.signatures().isEmpty() || !state.isSigned(made)) {
-            return fail(name + " lacks the signatures of two thirds of the committee's stake", false);
+            return fail(name + " lacks the signatures of two thirds of the validators' stake", false);
         }
         Stakes before = trusted;
         if (before == null) {
@@ -131,7 +131,7 @@ final class LightClient {
                 return Standing.TRUSTED;
             }
             return recent
-                    ? fail("its past has no certificate " + known.orElseThrow() + ", which is known from before", true)
+                    ? fail("its history lacks checkpoint " + known.orElseThrow() + ", which was seen earlier", true)
                     : Standing.USELESS;
         }
         if (!recent && before.equals(Stakes.of(state.members(), state.epoch()))) {
@@ -156,7 +156,7 @@ final class LightClient {
         if (head.isPresent() && slot >= log.firstKey()) {
             Seen seen = log.get(slot);
             if (seen == null || !seen.entry().equals(head.get().head())) {
-                fail("of entry " + slot + " of the committee it shows another one than was certified", false);
+                fail("its entry " + slot + " of the validators' log differs from the checkpoint", false);
                 return false;
             }
             log.headMap(slot).clear();
@@ -167,14 +167,14 @@ final class LightClient {
             }
         }
         if (trusted == null && known.isPresent()) {
-            fail("certificate " + last + " does not tell who was on the committee", true);
+            fail("checkpoint " + last + " does not identify the validator set", true);
         }
         return false;
     }
 
     /** The committee's log goes on from another entry than the one that was shown, as it does after a restore. */
     void forked(long slot) {
-        fail("entry " + slot + " of the committee does not follow the one that it has shown before", true);
+        fail("entry " + slot + " of the validators' log does not follow the entry that it returned earlier", true);
     }
 
     /** Whether the network is known to have had a certificate. */

@@ -180,7 +180,7 @@ final class ShownLogs implements Witness {
             if (shown.equals(certified.head())) {
                 log.agreeing = certified.entries();
             } else {
-                differs(process, last, "shows another one than was certified");
+                differs(process, last, "shows a version that differs from the checkpoint");
             }
             log.entries.headMap(last).clear();
             return;

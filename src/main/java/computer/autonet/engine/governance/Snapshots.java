@@ -44,7 +44,7 @@ final class Snapshots {
             discard(String.valueOf(e.getMessage()));
         }
         if (loaded.filter(snapshot -> snapshot.number() >= nextNumber).isPresent()) {
-            discard("the network does not have its certificate");
+            discard("the network does not have its checkpoint");
         }
     }
 
@@ -62,7 +62,7 @@ final class Snapshots {
         if (logs.restore(snapshot, certificate.get())) {
             committee.taken(snapshot.number());
         } else {
-            discard("it differs from certificate " + snapshot.number());
+            discard("it differs from checkpoint " + snapshot.number());
         }
         return true;
     }
@@ -83,7 +83,7 @@ final class Snapshots {
                 logs.snapshot(taken.get(taken.size() - 1).number()).encode(MOST_BYTES);
         entriesUntilNext = entriesAfter(snapshot.isPresent() ? snapshot.get().length : MOST_BYTES);
         snapshot.ifPresentOrElse(
-                this::save, () -> notSaved("it would take over a sixteenth of the heap: give this program more"));
+                this::save, () -> notSaved("it would take over a sixteenth of the heap: raise AUTONET_HEAP"));
     }
 
     private static long entriesAfter(long bytes) {

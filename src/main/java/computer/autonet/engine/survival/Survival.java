@@ -45,20 +45,19 @@ public final class Survival implements AutoCloseable {
             List<String> parts = new ArrayList<>();
             if (!journalAnswers) {
                 parts.add("the journal was not read and written within " + ANSWER_SECONDS
-                        + " s: see that its database runs and is within reach; where it is embedded, that its disk works and"
-                        + " has room, and start this node again");
+                        + " s: check that its database is running and reachable; if it is embedded, check its" + " disk and free space, and restart this node");
             }
             if (journalAnswers && !processesAnswer) {
                 parts.add("its processes did not answer within " + ANSWER_SECONDS + " s");
             }
             if (!diskAnswers) {
-                parts.add("the disk of the blobs does not answer: see that it is there and may be written");
+                parts.add("the blob disk does not answer: check that it is mounted and writable");
             } else if (disk.freeBytes() < LEAST_FREE_BYTES) {
-                parts.add("only " + (disk.freeBytes() >> MIB) + " MiB are free on the disk of the blobs: make room for "
+                parts.add("only " + (disk.freeBytes() >> MIB) + " MiB are free on the blob disk: make room for "
                         + (LEAST_FREE_BYTES >> MIB) + " MiB");
             }
             return parts.isEmpty()
-                    ? "journal, processes and disk are well again; this node serves"
+                    ? "journal, processes and disk are healthy again; this node serves"
                     : "this node does not serve, because " + String.join("; and ", parts)
                             + "; it serves again when all is well";
         }
@@ -142,7 +141,7 @@ public final class Survival implements AutoCloseable {
         try {
             now = new Health(journalAnswers, processesAnswer, true, disk.call());
         } catch (Exception e) {
-            LOG.debug("the disk of the blobs does not answer", e);
+            LOG.debug("the blob disk does not answer", e);
             now = new Health(journalAnswers, processesAnswer, false, before.disk());
         }
         if (pace.isShutdown()) {

@@ -1,5 +1,6 @@
 package computer.autonet.engine.work;
 
+import computer.autonet.codec.RefusalWording;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Asset;
 import computer.autonet.base.Causes;
@@ -302,7 +303,7 @@ final class Enrolment {
         }
         if (!terms.admits(context.role(), context.me())) {
             Refusal refusal = OwnerData.notAdmitted(new MemberKey(context.role(), context.me()));
-            throw new RefusedException(refusal.code().name(), refusal.detail(), refusal.remedy());
+            throw new RefusedException(refusal.code().name(), RefusalWording.plain(refusal.detail()), RefusalWording.plain(refusal.remedy()));
         }
         return new OwnerDataset(context).prefetch(project).thenCompose(size -> able(project, size));
     }
@@ -383,7 +384,7 @@ final class Enrolment {
         refuseUnless(
                 OpenedTrace.isKept(segments, parameters, terms.ownerData().isPresent())
                         || terms.phases().revealMillis() >= terms.phases().commitMillis(),
-                "a solver has to train a second time to show its samples, and has less time for that than to commit");
+                "a solver must replay its training to reveal samples, and has less time for that" + " than to commit");
     }
 
     private static void refuseUnless(boolean fit, String fault) {

@@ -28,7 +28,7 @@ final class ActQueues {
                 if (queue.size() >= MAX_WAITING) {
                     return CompletableFuture.failedFuture(Problem.of(
                             Code.FULL,
-                            MAX_WAITING + " acts of " + identity.brief() + " wait on this node",
+                            MAX_WAITING + " commands from " + identity.brief() + " are queued on this node",
                             "send it again in a few seconds"));
                 }
                 queue.add(turn);

@@ -177,7 +177,7 @@ public final class GrpcBinding {
                 Problem.of(
                         Status.Code.UNIMPLEMENTED,
                         "UNKNOWN_ENCODING",
-                        "messages compressed with " + encoding.get() + " are not read here",
+                        "messages compressed with " + encoding.get() + " are not supported",
                         "compress with gzip, or not at all"),
                 system);
     }

@@ -212,11 +212,11 @@ public final class OperatorEndpoint implements OperatorService {
     private static Problem open(Problem problem, Act act, long nonce) {
         return problem.status() == Status.Code.UNAVAILABLE
                 ? Problem.unavailable(
-                        "it is open whether the act was recorded: " + problem.detail(),
+                        "the command may or may not have been recorded: " + problem.detail(),
                         "ask " + act.target() + " for the next nonce of "
                                 + act.key().identity()
                                 + " first, and repeat the request only if that is still " + nonce
-                                + ", for each request is signed as an act of its own")
+                                + ", because each request is signed as a new command")
                 : problem;
     }
 

@@ -73,7 +73,7 @@ public final class OperatorToken {
             Problem problem = Problem.of(
                     Status.Code.UNAUTHENTICATED,
                     "TOKEN_MISSING_OR_WRONG",
-                    "the call shows no token of this run of the node",
+                    "the call lacks the node's current operator token",
                     "send the metadata 'authorization: Bearer TOKEN' with the content of " + file.getFileName()
                             + " in the node's data directory");
             return Statuses.response(request, problem, system)

@@ -169,7 +169,7 @@ final class AoRoutes extends AllDirectives {
     private static Hash id(String text) {
         return ProgramState.id(text)
                 .orElseThrow(() -> Problem.of(
-                        Code.INVALID_ARGUMENT, "'" + text + "' is no id", "give 43 characters of base64url"));
+                        Code.INVALID_ARGUMENT, "'" + text + "' is not a valid id", "give 43 characters of base64url"));
     }
 
     private static ObjectNode requested(HttpRequest request, Bytes body) {
@@ -183,9 +183,9 @@ final class AoRoutes extends AllDirectives {
                 return node;
             }
         } catch (IOException e) {
-            throw Problem.of(Code.MALFORMED, "the body is no JSON", "send an object");
+            throw Problem.of(Code.MALFORMED, "the body is not valid JSON", "send an object");
         }
-        throw Problem.of(Code.MALFORMED, "the body is no JSON object", "send one");
+        throw Problem.of(Code.MALFORMED, "the body is not a JSON object", "send one");
     }
 
     private Bytes timed(ObjectNode message) {

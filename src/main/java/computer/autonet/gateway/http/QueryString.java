@@ -42,7 +42,7 @@ final class QueryString {
                 request.addRepeatedField(field, value);
             } else if (!set.add(field)) {
                 throw Problem.of(
-                        Code.INVALID_ARGUMENT, "'" + parameter.getKey() + "' stands in the URL twice", "write it once");
+                        Code.INVALID_ARGUMENT, "'" + parameter.getKey() + "' is in the URL twice", "write it once");
             } else {
                 request.setField(field, value);
             }

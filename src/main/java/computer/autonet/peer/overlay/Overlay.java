@@ -50,7 +50,7 @@ public final class Overlay implements OverlayService, Neighbourhood {
     private volatile Set<HostPort> contacts = Set.of();
 
     private volatile OverlayHandler service = (asker, question) ->
-            CompletableFuture.failedFuture(NodeException.refusal("NO_SERVICE", "this node keeps nothing for others"));
+            CompletableFuture.failedFuture(NodeException.refusal("NO_SERVICE", "this node is not a storage provider"));
 
     private Overlay(
             Self self,
@@ -270,7 +270,7 @@ public final class Overlay implements OverlayService, Neighbourhood {
                         near(OverlayCodec.place(question.getFindNearest().getKey())));
             case VARIANT_NOT_SET ->
                 CompletableFuture.failedFuture(
-                        NodeException.refusal("MALFORMED", "the letter asks nothing known here"));
+                        NodeException.refusal("MALFORMED", "the request type is unknown to this node"));
             default -> service.answer(Identity.ofOwner(asker.toArray()), question);
         };
     }
@@ -278,7 +278,7 @@ public final class Overlay implements OverlayService, Neighbourhood {
     private Answer greeted(Bytes asker, Question.Greet greeting) {
         Card other = OverlayCodec.fromProto(greeting.getCard());
         if (!other.key().equals(asker)) {
-            throw NodeException.refusal("MALFORMED", "the card is another node's");
+            throw NodeException.refusal("MALFORMED", "the node record belongs to another node");
         }
         actor.tell(new PastryActor.Greeted(other));
         return near(surroundings().forNewcomer(other.id()), Optional.empty());

@@ -74,7 +74,7 @@ final class SignedRpc {
         try {
             answer = OverlayCodec.answer(letter.content());
         } catch (CodecException e) {
-            throw new NodeException(address + " answers in another language", e);
+            throw new NodeException(address + " sent a malformed response", e);
         }
         if (answer.hasRefused()) {
             throw NodeException.refusal(
@@ -114,7 +114,7 @@ final class SignedRpc {
                         "EXPIRED", "written at " + letter.writtenMillis() + ", and it is " + clock.millis() + " here");
             }
             if (!letter.isSigned(network)) {
-                throw NodeException.refusal("BAD_SIGNATURE", "the letter is not signed for this network by its sender");
+                throw NodeException.refusal("BAD_SIGNATURE", "the request is not signed for this network by its sender");
             }
             return reply.apply(letter.sender(), OverlayCodec.question(letter.content()));
         } catch (CodecException e) {

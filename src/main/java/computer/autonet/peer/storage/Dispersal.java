@@ -143,7 +143,7 @@ final class Dispersal implements Storage {
                 .filter(stored -> stored.manifest().isOf(claim))
                 .findFirst()
                 .orElseThrow(() -> new CompletionException(new BlobException(
-                        Reason.FAILED, "nobody knows blob " + claim.blob() + " a moment after it was stored")));
+                        Reason.FAILED, "blob " + claim.blob() + " cannot be found just after it was stored")));
     }
 
     @Override
@@ -174,7 +174,7 @@ final class Dispersal implements Storage {
                             .filter(spread -> !spread.keepers().isEmpty())
                             .findFirst())
                     .orElseThrow(() -> new CompletionException(
-                            new BlobException(Reason.ABSENT, "no node has a shard of blob " + id)));
+                            new BlobException(Reason.ABSENT, "no node has a fragment of blob " + id)));
             return new StripeReader(overlay, best);
         });
     }
@@ -196,7 +196,7 @@ final class Dispersal implements Storage {
         return stripes.zipWithIndex().map(stripe -> {
             sha.update(stripe.first());
             if ((Long) stripe.second() == layout.stripes() - 1 && !new BlobId(Hash.of(sha.digest())).equals(id)) {
-                throw new BlobException(Reason.DAMAGED, "the shards of blob " + id + " give other bytes");
+                throw new BlobException(Reason.DAMAGED, "the fragments of blob " + id + " do not match its hash");
             }
             return stripe.first();
         });

@@ -134,7 +134,7 @@ final class IncomingShards {
 
     synchronized void begin(Identity sender, Bytes transfer, Claim claim, int shard) throws IOException {
         if (underWay.size() >= MOST) {
-            throw NodeException.refusal("BUSY", underWay.size() + " shards are on their way here");
+            throw NodeException.refusal("BUSY", underWay.size() + " fragments are already being uploaded to this node");
         }
         var arrival = new Arrival(claim, shard, disk.begin());
         arrival.touchedMillis = clock.millis();
@@ -165,6 +165,6 @@ final class IncomingShards {
     }
 
     private static NodeException unknown() {
-        return NodeException.refusal("NO_SUCH_TRANSFER", "nobody offered this shard, or it was silent for too long");
+        return NodeException.refusal("NO_SUCH_TRANSFER", "this fragment was not offered, or its upload timed out");
     }
 }

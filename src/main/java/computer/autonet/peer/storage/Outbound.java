@@ -199,7 +199,7 @@ final class Outbound {
             String said = refusals.isEmpty() ? "" : " (" + String.join(", ", refusals.values()) + ")";
             throw new CompletionException(new BlobException(
                     why(),
-                    "nodes take " + open() + " of the " + data + " shards that blob " + claim.blob() + " needs at least"
+                    "nodes accept " + open() + " of the " + data + " fragments that blob " + claim.blob() + " needs at least"
                             + said));
         }
         return open();

@@ -106,7 +106,7 @@ final class ShardKeeper implements OverlayHandler, KeptShards {
             case READ_TREE -> CompletableFuture.completedFuture(tree(question.getReadTree()));
             case NOTE_MANIFEST -> noted(question.getNoteManifest());
             case DROP_BLOB -> dropped(question.getDropBlob().getRelease());
-            default -> throw NodeException.refusal("MALFORMED", "the letter asks nothing known here");
+            default -> throw NodeException.refusal("MALFORMED", "the request type is unknown to this node");
         };
     }
 
@@ -149,7 +149,7 @@ final class ShardKeeper implements OverlayHandler, KeptShards {
         if (claim.policy().isEmpty()
                 || offer.getShard() < 0
                 || offer.getShard() >= claim.policy().get().shards()) {
-            throw NodeException.refusal("MALFORMED", "the blob has no shard " + offer.getShard());
+            throw NodeException.refusal("MALFORMED", "the blob has no fragment " + offer.getShard());
         }
         if (claim.endedBy(clock.millis())) {
             throw NodeException.refusal("EXPIRED", "the blob is to be kept until " + claim.untilMillis());
@@ -226,7 +226,7 @@ final class ShardKeeper implements OverlayHandler, KeptShards {
         }
         int number = wanted.getSegment();
         if (number < 0 || number >= shard.segments().size()) {
-            throw NodeException.refusal("MALFORMED", "the shard has no segment " + number);
+            throw NodeException.refusal("MALFORMED", "the fragment has no segment " + number);
         }
         byte[] content = checked(item, wanted.getShard(), shard, number);
         var segment = Segment.newBuilder().setContent(UnsafeByteOperations.unsafeWrap(content));
@@ -239,7 +239,7 @@ final class ShardKeeper implements OverlayHandler, KeptShards {
                 .map(item -> item.shards().get(wanted.getShard()))
                 .orElseThrow(ShardKeeper::absent);
         if (shard.segments().size() > Storage.MOST_PARTS) {
-            throw NodeException.refusal("TOO_LARGE", "the shard has more segments than one letter takes");
+            throw NodeException.refusal("TOO_LARGE", "the fragment has more segments than fit in one message");
         }
         var tree = Tree.newBuilder();
         shard.segments().forEach(node -> tree.addSegments(Ids.bytes(node)));
@@ -332,7 +332,7 @@ final class ShardKeeper implements OverlayHandler, KeptShards {
         Manifest manifest = StorageCodec.fromProto(note.getManifest());
         Claim claim = valid(StorageCodec.claim(Ids.bytes(note.getKeep()), network));
         if (!manifest.isOf(claim)) {
-            throw NodeException.refusal("MALFORMED", "the owner signed for another blob or another way to spread it");
+            throw NodeException.refusal("MALFORMED", "the owner signed for a different blob or storage policy");
         }
         if (!shelf.takesNoteOf(manifest)) {
             throw NodeException.refusal("ENOUGH_KNOWN", "this node knows other manifests of blob " + manifest.blob());

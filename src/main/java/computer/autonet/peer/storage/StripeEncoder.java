@@ -169,7 +169,7 @@ final class StripeEncoder {
 
     Manifest manifest() throws BlobException {
         if (!new BlobId(Hash.of(sha.digest())).equals(claim.blob())) {
-            throw notAsClaimed("it is another one");
+            throw notAsClaimed("its hash differs");
         }
         return new Manifest(
                 claim.blob(),

@@ -167,7 +167,7 @@ final class StripeReader {
                 .toList();
         return new BlobException(
                 Reason.TOO_FEW_SHARDS,
-                "shards " + missing + " of blob " + manifest.blob() + " are not there, and " + lacking
+                "fragments " + missing + " of blob " + manifest.blob() + " are missing, and " + lacking
                         + " of them are needed");
     }
 
@@ -189,7 +189,7 @@ final class StripeReader {
                             || !ShardTree.of(nodes)
                                     .root()
                                     .equals(manifest.shards().get(shard))) {
-                        throw NodeException.refusal("WRONG_TREE", "it is not that of the manifest");
+                        throw NodeException.refusal("WRONG_TREE", "it does not match the manifest");
                     }
                     return nodes;
                 })
@@ -213,7 +213,7 @@ final class StripeReader {
             // This node's own keeper has just hashed it.
             boolean own = keeper.id().equals(overlay.card().id());
             if (!own && !manifest.proves(shard, segment, content, path)) {
-                throw NodeException.refusal("WRONG_SEGMENT", "it is not that of the manifest");
+                throw NodeException.refusal("WRONG_SEGMENT", "it does not match the manifest");
             }
             return content;
         });

@@ -69,7 +69,7 @@ final class UnpackedStream extends InputStream {
         sha.update(plain);
         // Whoever packed it may have lied: the last part is given when all is known.
         if (whole && number == index.parts() - 1 && !new BlobId(Hash.of(sha.digest())).equals(id)) {
-            throw new BlobException(Reason.DAMAGED, "the shards of blob " + id + " give other bytes");
+            throw new BlobException(Reason.DAMAGED, "the fragments of blob " + id + " do not match its hash");
         }
         return plain;
     }

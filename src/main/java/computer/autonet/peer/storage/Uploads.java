@@ -29,7 +29,7 @@ final class Uploads {
 
     static BlobException none(BlobId blob) {
         return new BlobException(
-                Reason.ABSENT, "nothing of blob " + blob + " waits here for the rest: send it from its first byte on");
+                Reason.ABSENT, "this node has no partial upload of blob " + blob + ": send it from its first byte");
     }
 
     /** How many bytes of a blob have come; 0 if none waits for more. */

@@ -5,6 +5,6 @@ public final class Overloaded extends RuntimeException {
     private static final long serialVersionUID = 1;
 
     Overloaded(int limit) {
-        super(limit + " requests of this node are under way: ask again in a second");
+        super(limit + " requests are in progress on this node: ask again in a second");
     }
 }

@@ -65,7 +65,7 @@ public final class Processes {
         if (waitsForMark(target)) {
             return CompletableFuture.completedFuture(new Reply.Refused(new Refusal(
                     Code.FULL,
-                    "this node waits for the committee's next mark of time",
+                    "this node is waiting for the validators' next time mark",
                     "send it again in a second; if that lasts, the node's log says why")));
         }
         var message = new ParsedBytes<>(parsed.input().raw(), parsed);

@@ -66,7 +66,7 @@ public final class JournalSerializer extends SerializerWithStringManifest {
                 case CHECKPOINT -> new JournalRecord.Checkpoint(Bytes.of(bytes));
                 default ->
                     throw new NotSerializableException(
-                            "the journal holds a record '" + manifest + "' of a newer program: start that one");
+                            "the journal holds a record '" + manifest + "' from a newer release: run that release");
             };
         } catch (InvalidProtocolBufferException | IllegalArgumentException e) {
             var failure = new NotSerializableException(

@@ -33,7 +33,7 @@ final class PendingQueries {
             return same;
         }
         if (open.size() >= MOST) {
-            return refused(Code.FULL, MOST + " questions to " + id.brief() + " wait", "ask again in a second");
+            return refused(Code.FULL, MOST + " queries to " + id.brief() + " are queued", "ask again in a second");
         }
         CompletionStage<Answer> answer = computation
                 .get()

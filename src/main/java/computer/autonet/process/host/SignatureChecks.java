@@ -28,7 +28,7 @@ public final class SignatureChecks {
         if (waiting.incrementAndGet() > maxWaiting) {
             waiting.decrementAndGet();
             return CompletableFuture.completedFuture(new CheckedMessage.Bad(new Refusal(
-                    Code.FULL, maxWaiting + " messages wait for their signatures here", "send it again in a second")));
+                    Code.FULL, maxWaiting + " messages are queued for signature checks on this node", "send it again in a second")));
         }
         return CompletableFuture.supplyAsync(() -> judge(message), threads)
                 .whenComplete((verdict, failure) -> waiting.decrementAndGet());
@@ -47,7 +47,7 @@ public final class SignatureChecks {
                 ? new CheckedMessage.Genuine(accepted.input(), accepted.target(genesis.networkId()))
                 : new CheckedMessage.Bad(new Refusal(
                         Code.BAD_SIGNATURE,
-                        "the signature does not fit owner and content",
+                        "the signature does not match the owner and content",
                         "sign the message as it is sent, with the key of its owner field"));
     }
 }

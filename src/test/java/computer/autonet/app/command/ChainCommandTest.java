@@ -149,7 +149,7 @@ class ChainCommandTest {
             assertRefused(deploy(anvil), "PASSWORD_MISSING: ", "name a readable --password-file");
             Files.writeString(password, "open sesame\n");
             Files.delete(wallet);
-            assertRefused(deploy(anvil), "FILE_MISSING: ", "name one");
+            assertRefused(deploy(anvil), "FILE_MISSING: ", "name an existing wallet");
         }
         assertRefused(deployAt("ftp://nowhere"), "RPC_INVALID: ", "give http://");
     }

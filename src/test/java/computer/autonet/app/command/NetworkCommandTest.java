@@ -98,7 +98,7 @@ class NetworkCommandTest {
         assertThatThrownBy(() -> NodeCommand.genesis(file.toString()))
                 .isInstanceOf(UserError.class)
                 .hasMessageStartingWith("VERSION_UNKNOWN: " + file + ": it names version 999 of the rules")
-                .hasMessageEndingWith("; take a release of Autonet that has version 999");
+                .hasMessageEndingWith("; install a release of Autonet that has version 999");
     }
 
     @ParameterizedTest

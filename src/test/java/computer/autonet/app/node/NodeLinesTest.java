@@ -101,7 +101,7 @@ class NodeLinesTest {
                                 FORGERS,
                                 Amount.ZERO));
         assertThat(text.toString().strip())
-                .contains("void (NO_TRUTH): too few proposers revealed a truth")
+                .contains("void (NO_TRUTH): too few proposers revealed a readable held-out set")
                 .endsWith("the round is repeated (silent: %s) (forged, slashed: %s)"
                         .formatted(SILENT.brief(), FORGER.brief()));
     }

@@ -117,8 +117,8 @@ class CharterCommandsTest {
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
         [{'member':'a'},~{'member':'a'}]             | a votes twice (line 2
         [{'member':'a','weight':50},~{'member':'b'}] | b has no weight, and others have one (line 2
-        [{'member':'a','weight':1,~'weight':2}]      | 'weight' stands there twice (line 2
-        {'member':'a'}                               | a list must stand there (line 1
+        [{'member':'a','weight':1,~'weight':2}]      | 'weight' occurs twice (line 2
+        {'member':'a'}                               | expected a list (line 1
         [{'member':'a'},~{'weight':1}]               | a vote has no member (line 2
         [{'member':'a','ranking':['x']}]             | 'x' is no value of this kind
         [{'member':'a',~'wieght':3}]                 | there is no field 'wieght'

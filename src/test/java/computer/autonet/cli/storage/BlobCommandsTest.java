@@ -270,7 +270,7 @@ class BlobCommandsTest extends AtAShell {
             }
             assertThat(shell.runAgainst(node.endpoint, "blob", "get", id, "--out", out + "")
                             .err())
-                    .contains("TOO_FEW_SHARDS: shards", "get it again when more of the nodes that keep it are back");
+                    .contains("TOO_FEW_SHARDS: shards", "retry when more of its storage providers are back");
         }
     }
 

@@ -25,7 +25,7 @@ public class VoidRoundsTest {
     private static final ProcessId PROJECT = new ProcessId(Kind.PROJECT, Hash.digest("project"));
     private static final ProcessId TASK = new ProcessId(Kind.TASK, Hash.digest("task"));
     private static final String NAMED = "\"void\":\"NO_TRUTH\"";
-    private static final String SAID = "void (NO_TRUTH): too few proposers revealed a truth that can be read";
+    private static final String SAID = "void (NO_TRUTH): too few proposers revealed a readable held-out set";
 
     private static RoundSummary round(Optional<VoidReason> reason) {
         return new RoundSummary(

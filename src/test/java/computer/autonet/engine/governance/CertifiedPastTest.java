@@ -123,8 +123,8 @@ class CertifiedPastTest extends ThreeMembers {
         pay();
         Hash second = certifyByAll().id();
         assertThat(honest.findsAfter(0)).containsExactly("knows " + second);
-        assertThat(stranger.findsAfter(0)).singleElement().asString().contains("lost track", "known from before");
-        assertThat(liar.findsAfter(0)).singleElement().asString().contains("another one than was certified");
+        assertThat(stranger.findsAfter(0)).singleElement().asString().contains("lost track", "which was seen earlier");
+        assertThat(liar.findsAfter(0)).singleElement().asString().contains("differs from the checkpoint");
     }
 
     @Test
@@ -189,7 +189,7 @@ class CertifiedPastTest extends ThreeMembers {
 
         pay();
         assertThat(worker.findsAfter(TOO_LONG - 1)).isEmpty();
-        assertThat(worker.findsAfter(1)).containsExactly("unconfirmed: it shows no certificate for that");
+        assertThat(worker.findsAfter(1)).containsExactly("unconfirmed: it shows no checkpoint for that");
         assertThat(worker.findsAfter(TOO_LONG)).isEmpty();
         Certificate second = certifyByAll();
         assertThat(worker.findsAfter(0)).containsExactly("knows " + second.id(), "confirmed");
@@ -201,7 +201,7 @@ class CertifiedPastTest extends ThreeMembers {
         byte[] batch = network.blob(third.batch().hash());
         network.forget(third.batch().hash());
         assertThat(worker.findsAfter(TOO_LONG))
-                .containsExactly("unconfirmed: it does not give the batch of certificate 3");
+                .containsExactly("unconfirmed: it does not return the batch of checkpoint 3");
         get(client.putBlob(members.get(0), batch));
         assertThat(worker.findsAfter(0))
                 .containsExactlyInAnyOrder("knows " + third.id(), "knows " + fourth, "confirmed");

@@ -172,7 +172,7 @@ class LightClientTest {
         count("abcxyz");
         entry();
         show("abcxyz", Optional.of(new LogHead(1, Hash.digest("the real entry"), ANY)));
-        assertStops("another one than was certified", false);
+        assertStops("differs from the checkpoint", false);
     }
 
     /** The same for members that say that they are away and for those that a beacon has found silent (COMM-09). */
@@ -209,7 +209,7 @@ class LightClientTest {
     void cert15AKnownCertificateThatFixesNoCommitteeIsNoFirstContact() {
         count("xyz");
         show("xyz", Optional.empty());
-        assertStops("does not tell who was on the committee", true);
+        assertStops("does not identify the validator set", true);
     }
 
     @Test

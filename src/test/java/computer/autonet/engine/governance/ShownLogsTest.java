@@ -84,7 +84,7 @@ class ShownLogsTest {
         invented.forEach(logs::shown);
         certify(log, 7);
         assertThat(logs.problem())
-                .hasValueSatisfying(why -> assertThat(why).contains("another one than was certified"));
+                .hasValueSatisfying(why -> assertThat(why).contains("differs from the checkpoint"));
 
         var later = new ShownLogs(() -> nowMillis);
         later.opened(LOG, 0);

@@ -99,17 +99,15 @@ class SurvivalTest {
         var room = new Survival.Disk(7, Survival.LEAST_FREE_BYTES);
         assertThat(new Survival.Health(false, false, true, room).sentence())
                 .isEqualTo(
-                        "this node does not serve, because the journal was not read and written within 10 s: see that its"
-                                + " database runs and is within reach; where it is embedded, that its disk works and has"
-                                + " room, and start this node again; it serves again when all is well");
+                        "this node does not serve, because the journal was not read and written within 10 s:" + " check that its database is running and reachable; if it is embedded, check its" + " disk and free space, and restart this node; it serves again when all is well");
         assertThat(new Survival.Health(true, true, true, new Survival.Disk(7, 5 << 20)).sentence())
                 .contains("only 5 MiB are free", "make room for 64 MiB");
         assertThat(new Survival.Health(true, true, false, new Survival.Disk(7, 0)).sentence())
-                .contains("the disk of the blobs does not answer")
+                .contains("the blob disk does not answer")
                 .doesNotContain("free");
         assertThat(new Survival.Health(true, false, true, room).sentence())
                 .contains("its processes did not answer within 10 s")
                 .doesNotContain("journal");
-        assertThat(new Survival.Health(true, true, true, room).sentence()).contains("well again");
+        assertThat(new Survival.Health(true, true, true, room).sentence()).contains("healthy again");
     }
 }

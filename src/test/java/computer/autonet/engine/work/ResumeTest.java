@@ -273,7 +273,7 @@ class ResumeTest {
             };
             town.engine().coordinator(Town.key(15), town.project, Town.STAKE, missesOnce);
             town.await(state -> state.stage() instanceof Stage.Complete);
-            assertThat(town.event("measures otherwise than what was sealed")).isPresent();
+            assertThat(town.event("differ from the committed vote")).isPresent();
             assertThat(town.member(Role.COORDINATOR, 15).earned()).isGreaterThan(Amount.ZERO);
         }
     }

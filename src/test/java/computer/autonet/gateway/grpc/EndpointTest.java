@@ -142,11 +142,10 @@ class EndpointTest {
                         .toByteString())
                 .build()));
         assertThat(no.status()).isEqualTo(Status.Code.UNAVAILABLE);
-        assertThat(no.detail()).isEqualTo("it is open whether the act was recorded: nobody answers");
+        assertThat(no.detail()).isEqualTo("the command may or may not have been recorded: nobody answers");
         assertThat(no.remedy())
                 .isEqualTo("ask " + account(ADA) + " for the next nonce of " + ADA.identity()
-                        + " first, and repeat the request only if that is still 1, for each request is signed as an act"
-                        + " of its own");
+                        + " first, and repeat the request only if that is still 1, because each request is" + " signed as a new command");
     }
 
     @Test

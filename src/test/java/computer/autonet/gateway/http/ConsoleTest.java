@@ -111,7 +111,7 @@ class ConsoleTest {
                             "#/identity/" + ADA.identity(),
                             "balance",
                             "#/nodes",
-                            "processes in memory|3.4 MB|Room that nodes offer|Committee|Nothing is certified yet",
+                            "processes in memory|3.4 MB|Storage that nodes offer|Validator set|No checkpoint yet",
                             "#/processes",
                             "problem",
                             "#/nowhere",
@@ -138,11 +138,11 @@ class ConsoleTest {
                             "digits",
                             address,
                             "#/projects",
-                            "2 of 2|which repeat each training|proposers judge",
+                            "2 of 2|which replay each training|proposers evaluate",
                             "#/process/" + project,
-                            "On all 1797 digits|its update|it was silent|which repeat each training|proposers judge",
+                            "On all 1797 digits|its update|it missed a deadline|which replay each" + " training|proposers evaluate",
                             "#/process/" + task(address, project),
-                            "By solver and coordinator|which repeat each training|proposers judge"))
+                            "By solver and coordinator|which replay each training|proposers evaluate"))
                     .isEqualTo("passed: 9\n");
             assertThat(views("digits", address, "#/nodes", "epoch|present|" + lastCertificate(gateway)))
                     .isEqualTo("passed: 3\n");

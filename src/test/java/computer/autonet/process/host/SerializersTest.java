@@ -147,7 +147,7 @@ class SerializersTest {
             assertThat(Bytes.of(serializer.toBinary(delivered)).toHex())
                     .isEqualTo("0a4d0a48" + "6163636f756e743a" + "30".repeat(62) + "3766" + "10ac02");
             assertThatThrownBy(() -> serializer.fromBinary(new byte[0], "entry/2"))
-                    .hasMessageContaining("newer program");
+                    .hasMessageContaining("newer release");
             assertThatThrownBy(() -> serializer.fromBinary(new byte[] {1, 2}, "delivered/1"))
                     .isInstanceOf(NotSerializableException.class);
         }

@@ -107,8 +107,8 @@ public class CoordinatorDuty implements Duty {
     private void requireSealed(ProcessId task, TaskState.Seating seating, Vote vote, Optional<Hash> seal) {
         if (seal.isPresent() && !seal.get().equals(commitment(task, seating, vote))) {
             throw new IllegalStateException(
-                    "the vote of round " + seating.evidence().terms().round()
-                            + " measures otherwise than what was sealed: is this machine's instruction set pinned?");
+                    "the scores of round " + seating.evidence().terms().round()
+                            + " differ from the committed vote: is this machine's instruction set pinned?");
         }
     }
 

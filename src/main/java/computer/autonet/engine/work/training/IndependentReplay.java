@@ -111,7 +111,7 @@ public final class IndependentReplay {
                                         && refused.code().equals("NO_SUCH_BLOB")
                                 ? new RefusedException(
                                         "BASE_GONE",
-                                        "the model " + terms.base() + " that the training began with is not there",
+                                        "the training's base model " + terms.base() + " is missing",
                                         "ask another node with --gateway, or store a copy of it with blob put")
                                 : failure));
     }

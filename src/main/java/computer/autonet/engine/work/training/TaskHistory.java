@@ -70,8 +70,8 @@ public final class TaskHistory {
         if (!terms.isPublic()) {
             throw new RefusedException(
                     "DATA_PRIVATE",
-                    "the data of " + terms.project().brief() + " is private, so no solver has pledged a set",
-                    "name a task of a project whose committees repeat the training; project show says which do");
+                    "the data of " + terms.project().brief() + " is private, so no solver has committed to a data set",
+                    "name a task of a project that uses training replay; see project show");
         }
         TaskEvent.SolutionRevealed revealed = events(TaskEvent.SolutionRevealed.class)
                 .filter(event -> event.update().solver().equals(solver))

@@ -44,7 +44,7 @@ function examples(buffer, { rows, cols }) {
 
 /** All that proposers held out of a round; what cannot be read is left out, as coordinators do. */
 async function heldOut(task, recipe) {
-  if (!crypto.subtle) throw new Error('Browsers open held-out data only over HTTPS, or on the machine of the node.');
+  if (!crypto.subtle) throw new Error('Browsers can decrypt held-out data only over HTTPS or on localhost.');
   const revealed = (await all('ReadEntries', { process: task })).flatMap(({ decoded }) => decoded?.events?.events ?? [])
     .filter(({ name }) => name === 'TruthRevealed');
   const read = await Promise.allSettled(revealed.map(async ({ body }) => examples(await opened(body.truth), recipe)));
@@ -92,7 +92,7 @@ function reported(summaries) {
     el('div', { class: 'charts' },
       chart(`${metric} by round`, curve('valueMicros'), value => metric === 'accuracy' ? `${(100 * value).toFixed(1)}%` : value.toPrecision(5)),
       chart('loss by round', curve('lossMicros'), value => value.toFixed(3))),
-    el('p', { role: 'status' }, `As the committees of the last ${reports.length} published rounds measured them on held-out examples.`));
+    el('p', { role: 'status' }, `Measured on held-out examples by the committees of the last ${reports.length} published rounds.`));
 }
 
 /** Curves over the published rounds, as far as they are measured: all on the same examples. */
@@ -116,6 +116,6 @@ export function measured(project, { terms, models, summaries }) {
       chart('loss by round', found.rounds.map(each => each.loss), value => value.toFixed(3))) : undefined,
     failure ? el('p', { class: 'error' }, failure) : el('p', { role: 'status' }, left
       ? `Measuring ${left} of ${models.length} published models…`
-      : digits ? `On all ${found.data.length} digits that come with Autonet, also those that solvers have trained on.`
+      : digits ? `On all ${found.data.length} digits that come with Autonet, including those that solvers have trained on.`
         : `On the ${found.data.length} examples that proposers held out of the first published round.`));
 }

@@ -18,7 +18,7 @@ const states = ids => Promise.all(ids.map(async id => ({ id, ...await process(id
 /** A table of the processes of a kind, which says so where there are more than it shows. */
 async function listed(all, kind, tableOf) {
   const ids = of(all, kind);
-  const more = el('p', {}, `The first ${MOST_ASKED} of ${ids.length}. `, el('a', { href: `#/processes/${kind}` }, 'More of them'));
+  const more = el('p', {}, `The first ${MOST_ASKED} of ${ids.length}. `, el('a', { href: `#/processes/${kind}` }, 'Show more'));
   return [ids.length > MOST_ASKED ? more : undefined, tableOf(await states(ids.slice(0, MOST_ASKED)))];
 }
 
@@ -27,19 +27,19 @@ const stage = state => words(Object.keys(state.stage ?? { unfounded: {} })[0]);
 /** In the words of project show. The weight is in millionths. */
 const data = (isPrivate, weight, samples) => isPrivate
   ? `private, so nobody checks the training: it counts and earns ${Number(weight) / 1e4}%`
-  : `public to committees, which repeat ${samples ? `${samples} segment${samples === 1 ? '' : 's'} of ` : ''}each training`;
+  : `public to committees, which replay ${samples ? `${samples} segment${samples === 1 ? '' : 's'} of ` : ''}each training`;
 
 const projectData = terms => terms.ownerData ? `supplied by the owner, ${terms.ownerData.membership ? 'encrypted to named members' : 'public'}`
   : data(terms.privateData, terms.privateWeight, terms.samples);
 
 const truth = sets => !sets ? "the owner's validation set measures each round"
-  : sets === 1 ? "one party's held-out set judges each round" : `held-out sets of ${sets} proposers judge each round`;
+  : sets === 1 ? "one party's held-out set evaluates each round" : `held-out sets of ${sets} proposers evaluate each round`;
 
 const projectRow = ({ id, state }) => [
   link(id, state.terms?.name || brief(id)), `${Math.min(state.round, state.terms.rounds)} of ${state.terms.rounds}`,
   String(state.models.length), stage(state), atn(state.terms.reward), projectData(state.terms), truth(state.terms.truths)];
 
-const projectTable = found => table('Projects', ['name', 'round', '#published', 'stage', '#reward in ATN', 'data', 'truth'],
+const projectTable = found => table('Projects', ['name', 'round', '#published', 'stage', '#reward in ATN', 'data', 'evaluation'],
   found.filter(each => each.state.terms).map(projectRow));
 
 const organisationTable = found => table('Organisations', ['name', '#members', '#proposals', '#open', 'purpose'],
@@ -67,10 +67,10 @@ async function network() {
         ['time', time(known.nowMillis)],
         ['issued', `${atn(known.issued)} ATN`],
         ['treasury', person(known.treasury)],
-        ['law', (known.law.changed ?? []).map(each => `${each.key} ${each.value}`).join(', ') || 'all defaults'],
+        ['protocol parameters', (known.law.changed ?? []).map(each => `${each.key} ${each.value}`).join(', ') || 'all defaults'],
       ]),
       (known.enacted ?? []).length
-        ? section('Laws to come', table('Changes', ['from', 'law'], known.enacted.map(next => [time(next.fromMillis), next.changed]))) : undefined,
+        ? section('Scheduled parameter changes', table('Changes', ['from', 'parameters'], known.enacted.map(next => [time(next.fromMillis), next.changed]))) : undefined,
       section('Projects', await listed(ids, 'project', projectTable)),
       section('Organisations', await listed(ids, 'dao', organisationTable)),
       section('Processes', table('Kinds', ['kind', '#processes'],
@@ -105,7 +105,7 @@ const offered = node => (node.offers ?? []).filter(({ service }) => service === 
 const presence = ({ leaving, toEpoch }) => leaving ? 'leaving' : BigInt(toEpoch) > 10n ** 15n ? 'present' : 'away';
 
 const certificate = ({ certificate: { number, entries, logRoot, stateRoot }, atMillis, signatures }) => facts([
-  ['number', String(number)], ['certified until', time(atMillis)], ['new entries', String(entries)],
+  ['number', String(number)], ['covers entries until', time(atMillis)], ['new entries', String(entries)],
   ['log root', el('code', {}, hex(logRoot))], ['state root', el('code', {}, hex(stateRoot))],
   ['signed by', signatures.flatMap(({ key }) => [person(key), ' '])]]);
 
@@ -123,17 +123,17 @@ async function nodes() {
       section('Cluster', table('Nodes of the cluster', ['name', 'state', 'version', '#shards', '#processes in memory'],
         cluster.map(node => [node.name, node.reachable ? node.status : el('span', { class: 'bad' }, 'does not answer'), node.version, ...hosted(node)]))),
       section('Storage',
-        asked ? facts([[`blobs on ${asked.name}`, size(asked.disk.blobBytes)], ['free there', size(asked.disk.freeBytes)]]) : undefined,
-        table('Room that nodes offer to others', ['address', 'identity', '#free', '#ATN for a GiB and a day'],
+        asked ? facts([[`blobs on ${asked.name}`, size(asked.disk.blobBytes)], ['free disk space', size(asked.disk.freeBytes)]]) : undefined,
+        table('Storage that nodes offer to others', ['address', 'identity', '#free', '#ATN per GiB per day'],
           [overlay.self, ...(overlay.nodes ?? [])].filter(Boolean).flatMap(offered))),
-      section('Overlay', table('Nodes that this one knows', ['address', 'identity', 'zone', 'answers in'],
+      section('Overlay', table('Known nodes', ['address', 'identity', 'zone', 'round-trip time'],
         [...(overlay.self ? [row(overlay.self, true)] : []), ...(overlay.nodes ?? []).map(node => row(node, false))])),
-      section('Committee', committee
+      section('Validator set', committee
         ? [facts([['process', link(committee.id)], ['epoch', String(Number(committee.state.beacon.epoch) + 1)]]),
         table('Members', ['member', '#stake in ATN', 'presence'], (committee.state.members ?? []).map(({ key, value }) =>
           [person(key), atn(value.stake), presence(value)]))]
-        : el('p', {}, 'Nobody has enrolled yet.')),
-      section('Last certificate', certified ? certificate(certified) : el('p', {}, 'Nothing is certified yet.')),
+        : el('p', {}, 'No validator has enrolled yet.')),
+      section('Latest checkpoint', certified ? certificate(certified) : el('p', {}, 'No checkpoint yet.')),
     ],
   };
 }
@@ -158,9 +158,9 @@ async function find(text) {
   const found = (await processes()).filter(id => id.startsWith(text) || id.split(':')[1].startsWith(text));
   if (found.length === 1) location.replace(`#/process/${found[0]}`);
   return {
-    title: `Ids with ${text}`,
+    title: `Ids matching ${text}`,
     body: [found.length ? table('Processes', ['id'], found.slice(0, 500).map(id => [link(id, id)]))
-      : el('p', {}, 'No process has such an id. Write the first digits of one, or all 64 of an address.')],
+      : el('p', {}, 'No process matches. Enter the first digits of a process id, or all 64 digits of an address.')],
   };
 }
 
@@ -171,7 +171,7 @@ const inputOf = entry => {
   if (input.signed) return [input.signed.command?.action ?? 'message', ' by ', person(input.signed.sender)];
   if (input.fromProcess) {
     const { payload, source } = input.fromProcess;
-    const what = payload.ask ? payload.ask.action : payload.bounce ? `${payload.bounce.command.action} came back` : `${payload.done.command.action} is done`;
+    const what = payload.ask ? payload.ask.action : payload.bounce ? `${payload.bounce.command.action} was rejected` : `${payload.done.command.action} is done`;
     return [what, ' from ', link(processId(source))];
   }
   return [input.tick ? 'a deadline' : input.computed ? 'a computed result' : 'a message'];
@@ -179,7 +179,7 @@ const inputOf = entry => {
 
 const happened = ({ name, body = {} }) => Object.keys(body).length ? tree(body, name) : el('div', {}, words(name));
 
-const newest = entries => section('Log', table(`Entries ${entries[0].slot} to ${entries.at(-1).slot}`, ['#slot', 'time', 'what came in', 'what happened'],
+const newest = entries => section('Log', table(`Entries ${entries[0].slot} to ${entries.at(-1).slot}`, ['#slot', 'time', 'input', 'events'],
   entries.toReversed().map(entry => [
     entry.slot, el('time', {}, time(entry.timestampMillis)), el('span', {}, inputOf(entry)),
     el('div', {}, entry.events?.bounced ? el('span', { class: 'bad' }, `${entry.events.bounced.code}: ${entry.events.bounced.detail}`)
@@ -204,7 +204,7 @@ const reasons = {
     return score ? `its update was accepted, with a score of ${score.toFixed(3)} of 1` : 'for work alone: its update brought no measurable gain';
   },
   ROLE_COORDINATOR: ({ dividends }, who) => `its scores count, for ${(100 * shareOf(dividends, who)).toFixed(1)}% of the dividends`,
-  ROLE_PROPOSER: () => 'its held-out data judged',
+  ROLE_PROPOSER: () => 'it supplied a held-out set',
   ROLE_AGGREGATOR: () => 'it published the average',
 };
 
@@ -223,7 +223,7 @@ function attempts(entries) {
       const paid = earnings.map(({ member, amount }) => [named(member), atn(amount),
         result ? reasons[member.role](result, member.identity, drawn) : '']);
       const charged = charges.map(({ member, amount }) => [named(member), el('span', { class: 'bad' }, `−${atn(amount)}`),
-        summary.wrong.some(each => same(each, member)) ? 'it signed something false' : 'it was silent']);
+        summary.wrong.some(each => same(each, member)) ? 'slashed for signing a false result' : 'it missed a deadline']);
       found.unshift({ summary, moved: [...paid, ...charged] });
       result = undefined;
       charges = [];
@@ -237,7 +237,7 @@ function pay([last, ...others]) {
   if (!last) return el('p', {}, 'No attempt has ended yet.');
   const title = ({ summary }) => `round ${summary.round}, attempt ${summary.attempt}: ${atn(summary.earned)} ATN`;
   const told = ({ summary, moved }) => [
-    table('Payments and charges', ['member', '#ATN', 'why'], moved),
+    table('Payments and penalties', ['member', '#ATN', 'why'], moved),
     summary.task ? el('p', {}, 'What each coordinator measured: ', link(processId(summary.task))) : undefined,
   ].filter(Boolean);
   return [el('p', {}, `Newest: ${title(last)}`), told(last), others.map(each => part(title(each), () => told(each)))];
@@ -249,15 +249,15 @@ function project(id, state, entries) {
     facts([['stage', stage(state)], ['owner', person(state.owner)], ['reward', `${atn(state.terms.reward)} ATN a round`],
       ['model', state.terms.recipe.manifest ? `${state.terms.recipe.model}, ${state.terms.recipe.manifest.parameterCount} trainable parameters`
         : `${state.terms.recipe.model} ${state.terms.recipe.rows}x${state.terms.recipe.cols}, ${state.terms.recipe.classes} classes`],
-      ['data', projectData(state.terms)], ['truth', truth(state.terms.truths)]]),
+      ['data', projectData(state.terms)], ['evaluation', truth(state.terms.truths)]]),
     measured(id, state),
-    section('Rounds', table('Attempts', ['#round', '#attempt', 'accepted', 'rejected', 'silent', 'outcome', '#earned in ATN', 'task'],
+    section('Rounds', table('Attempts', ['#round', '#attempt', 'accepted', 'rejected', 'inactive', 'outcome', '#earned in ATN', 'task'],
       rounds.map(each => [String(each.round), String(each.attempt), each.accepted.flatMap(who => [person(who), each.unaveraged.includes(who) ? ' (not averaged) ' : ' ']),
         each.rejected.flatMap(who => [person(who), ' ']),
         String(each.silent.length || ''), each.model ? el('span', { class: 'good' }, `model ${hex(each.model).slice(0, 8)}`) : el('span', { class: 'bad' }, words(each.voided)),
         atn(each.earned), link(processId(each.task))]))),
     section('Who earned what, and why', pay(attempts(entries).slice(0, 100))),
-    section('Members', table('Members', ['member', 'role', '#stake in ATN', '#earned', '#charged'], members(state))),
+    section('Members', table('Members', ['member', 'role', '#stake in ATN', '#earned', '#penalties'], members(state))),
   ];
 }
 
@@ -276,11 +276,11 @@ function task(entries) {
   };
   return [
     facts([['project', link(processId(terms.project))], ['round', `${terms.round}, attempt ${terms.attempt}`],
-      ['data', data(!terms.data.length, terms.weight, terms.samples)], ['truth', truth(terms.truths.length)]]),
+      ['data', data(!terms.data.length, terms.weight, terms.samples)], ['evaluation', truth(terms.truths.length)]]),
     section('Scores', votes.length
       ? table('By solver and coordinator, from 0 to 1', ['solver', ...votes.map(({ coordinator }) => `#by ${hex(coordinator).slice(0, 8)}`)],
         terms.solvers.map(solver => [person(solver), ...votes.map(({ vote }) => measure(vote, solver))]))
-      : el('p', {}, 'No coordinator has opened its scores yet.')),
+      : el('p', {}, 'No coordinator has revealed its scores yet.')),
   ];
 }
 
@@ -307,9 +307,9 @@ function proposal(state, phase) {
     facts([['stage', words(phase ?? '')], ['organisation', link(processId(motion.dao))], ['author', person(motion.author)], ['text', motion.text],
       ['outcome', state.ending ? `${words(state.ending)}${state.note ? `: ${state.note}` : ''}` : ''],
       ['for', state.count ? weight(state.count.support) : ''], ['against', state.count ? weight(state.count.against) : ''],
-      ['of all', weight(motion.roll.weight)]]),
-    section('What follows if it is adopted', motion.alternatives.map((each, at) => tree(each.measures, each.text || `alternative ${at + 1}`))),
-    sums.size ? section('Votes', table('Rankings', ['ranking (0 leaves things as they are)', '#weight'],
+      ['total voting weight', weight(motion.roll.weight)]]),
+    section('Effects if adopted', motion.alternatives.map((each, at) => tree(each.measures, each.text || `alternative ${at + 1}`))),
+    sums.size ? section('Votes', table('Rankings', ['ranking (0 means no change)', '#weight'],
       [...sums].map(([ranking, sum]) => [ranking ? ranking.split('').join(' > ') : 'abstain', weight(sum)]))) : undefined,
     agents.length ? section('Votes of agents', table('Agents', ['agent', 'votes for', 'ranking'], agents.map(({ key, value }) =>
       [person(key), (state.represented ?? []).filter(each => each.value.by === key).map(each => person(each.key)),
@@ -352,7 +352,7 @@ async function identity(address) {
       facts([['address', el('code', {}, address)], ['account', link(processId(found.head.process))], ['balance', `${atn(account.balance)} ATN`]]),
       section('Locks', table('Locks', ['#lock', 'purpose', 'holder', '#amount in ATN', 'until'], (account.locks ?? []).map(({ key, value }) =>
         [String(key), value.purpose, link(processId(value.holder)), atn(value.amount), BigInt(value.untilMillis) > 10n ** 15n ? 'released' : time(value.untilMillis)]))),
-      section('Stored blobs', table('Blobs spread over nodes', ['id', '#bytes', '#survives owners lost'], (stored.blobs ?? []).map(blob =>
+      section('Stored blobs', table('Blobs spread over nodes', ['id', '#bytes', '#provider losses tolerated'], (stored.blobs ?? []).map(blob =>
         [el('code', {}, hex(blob.id).slice(0, 16)), String(blob.size), String(blob.survives ?? 0)]))),
     ],
   };

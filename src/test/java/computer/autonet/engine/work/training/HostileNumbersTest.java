@@ -145,7 +145,7 @@ class HostileNumbersTest {
             town.phases = new PhaseTimes(60_000, 60_000, 5_000, 60_000, 60_000, 60_000);
             var plan = new TrainingPlan(Town.MODEL, 7, 30_000, 64, 500_000, 1);
             Parameters model = Parameters.of(town.trainer.initial(Town.MODEL, 0));
-            nobodyStakes(town, town.found(plan, model, 1, 2, 3, false, 1, 1), "train a second time");
+            nobodyStakes(town, town.found(plan, model, 1, 2, 3, false, 1, 1), "replay its training");
         }
     }
 
