@@ -47,7 +47,8 @@ public final class Backup {
         requireVerified(folder);
         if (!folder.manifest().getComplete()) {
             throw new ExportException(
-                    root + " has only some of the network's processes, so messages exchanged with the others" + " would be lost or counted twice; take a backup of the whole network");
+                    root + " has only some of the network's processes, so messages exchanged with the others"
+                            + " would be lost or counted twice; take a backup of the whole network");
         }
         return read(folder);
     }

@@ -125,7 +125,8 @@ final class ActQueue {
         nextNonce = nonceTaken || clockWrong ? 0 : message.nonce();
         if (doubtful && refused.is(Code.NONCE_USED)) {
             return CompletableFuture.failedFuture(new UnreachableException(
-                    "submitting " + message + " got no answer, and its nonce has been used since, perhaps by this command",
+                    "submitting " + message
+                            + " got no answer, and its nonce has been used since, perhaps by this command",
                     refused));
         }
         if (clockWrong) {

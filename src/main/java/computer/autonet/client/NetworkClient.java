@@ -165,8 +165,7 @@ public final class NetworkClient {
     private Genesis rememberGenesis(GetNetworkResponse response) {
         Genesis read = GenesisCodec.fromJson(response.getGenesis().toStringUtf8());
         if (!read.networkId().equals(Ids.hash(response.getNetworkId()))) {
-            throw new IllegalStateException(
-                    "the node returned the genesis of a different network: ask another node");
+            throw new IllegalStateException("the node returned the genesis of a different network: ask another node");
         }
         genesis = read;
         return read;

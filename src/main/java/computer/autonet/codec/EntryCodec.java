@@ -91,8 +91,7 @@ public final class EntryCodec {
     public static Opened open(ProcessId process, Bytes stored) {
         Opened opened = open(stored);
         if (!opened.entry().process().equals(process)) {
-            throw new CorruptEntryException(
-                    "an entry of " + opened.entry().process() + " is in the log of " + process);
+            throw new CorruptEntryException("an entry of " + opened.entry().process() + " is in the log of " + process);
         }
         return opened;
     }

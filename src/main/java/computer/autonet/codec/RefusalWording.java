@@ -1,9 +1,9 @@
 package computer.autonet.codec;
 
-import java.util.regex.Pattern;
 import computer.autonet.protocol.process.Refusal;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /**
  * Rewords the rules' rejections and reasons for display.
@@ -303,8 +303,10 @@ public final class RefusalWording {
             reveal the vote that you committed to
             """;
 
-    static final List<Rewording> REWORDINGS = Pattern.compile("\n\n").splitAsStream(TABLE)
-            .map(pair -> pair.lines().map(line -> List.of(line.split("\\{}", -1))).toList())
+    static final List<Rewording> REWORDINGS = Pattern.compile("\n\n")
+            .splitAsStream(TABLE)
+            .map(pair ->
+                    pair.lines().map(line -> List.of(line.split("\\{}", -1))).toList())
             .map(pair -> new Rewording(pair.get(0), pair.get(1)))
             .toList();
 

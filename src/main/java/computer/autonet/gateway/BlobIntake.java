@@ -43,7 +43,9 @@ final class BlobIntake {
                 .runWith(Sink.head(), materializer)
                 .thenCompose(begun -> begun.first().isEmpty()
                         ? CompletableFuture.failedFuture(Problem.of(
-                                Code.MALFORMED, "the request has no message", "send a signed KeepBlob in the first message"))
+                                Code.MALFORMED,
+                                "the request has no message",
+                                "send a signed KeepBlob in the first message"))
                         : put(begun.first().get(0), begun.second()));
     }
 

@@ -119,6 +119,7 @@ public final class ClusterProcesses implements ProcessAccess {
     private static Problem silent() {
         return Problem.unavailable(
                 "the journal of this node does not answer",
-                "check that the node's database is running and reachable; with an embedded journal," + " check its disk and free space and restart the node; or ask another node");
+                "check that the node's database is running and reachable; with an embedded journal,"
+                        + " check its disk and free space and restart the node; or ask another node");
     }
 }

@@ -515,7 +515,10 @@ public final class GatewayEndpoint implements GatewayService {
 
     private static long most(long asked, String what) {
         if (asked < 0) {
-            throw Problem.of(Code.INVALID_ARGUMENT, asked + " " + what + " are asked for", "request a positive number, or 0 for all");
+            throw Problem.of(
+                    Code.INVALID_ARGUMENT,
+                    asked + " " + what + " are asked for",
+                    "request a positive number, or 0 for all");
         }
         return asked == 0 ? Long.MAX_VALUE : asked;
     }

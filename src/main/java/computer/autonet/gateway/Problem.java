@@ -1,8 +1,8 @@
 package computer.autonet.gateway;
 
-import computer.autonet.codec.RefusalWording;
 import com.google.protobuf.Any;
 import com.google.rpc.ErrorInfo;
+import computer.autonet.codec.RefusalWording;
 import computer.autonet.protocol.process.Code;
 import computer.autonet.protocol.process.Refusal;
 import io.grpc.Metadata;

@@ -109,9 +109,9 @@ public final class Problems {
                         Status.Code.DATA_LOSS,
                         "TOO_FEW_SHARDS",
                         detail,
-                        "retry when more of its storage providers are back; blob stat shows how many" + " fragments are available");
-            case NO_ROOM ->
-                Problem.of(Code.FULL, detail, "release unused blobs, or add storage providers");
+                        "retry when more of its storage providers are back; blob stat shows how many"
+                                + " fragments are available");
+            case NO_ROOM -> Problem.of(Code.FULL, detail, "release unused blobs, or add storage providers");
             case NO_QUOTA ->
                 Problem.of(
                         Status.Code.FAILED_PRECONDITION,
@@ -120,10 +120,9 @@ public final class Problems {
                         "put ATN into its account, or wait for a day");
             case NOT_AS_CLAIMED ->
                 Problem.of(
-                        Code.COMMITMENT_MISMATCH,
-                        detail,
-                        "put the file again, and do not modify it during the upload");
-            case FAILED -> Problem.unavailable(detail, "repeat the request; if the error persists, check the node's disk");
+                        Code.COMMITMENT_MISMATCH, detail, "put the file again, and do not modify it during the upload");
+            case FAILED ->
+                Problem.unavailable(detail, "repeat the request; if the error persists, check the node's disk");
         };
     }
 

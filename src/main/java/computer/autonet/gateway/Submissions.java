@@ -197,7 +197,8 @@ final class Submissions {
                     Status.Code.RESOURCE_EXHAUSTED,
                     Problem.TOO_MANY_REQUESTS,
                     signer + " sends more than " + signers.perSecond() + " messages a second",
-                    "send fewer, or ask the node's operator to raise the limit" + " (autonet.gateway.messages-per-signer)");
+                    "send fewer, or ask the node's operator to raise the limit"
+                            + " (autonet.gateway.messages-per-signer)");
         }
         Hash id = message.input().id();
         ProcessId target = message.target(network);

@@ -86,7 +86,8 @@ public final class TransportSettings {
                 Status.Code.RESOURCE_EXHAUSTED,
                 Problem.TOO_MANY_REQUESTS,
                 from.getHostAddress() + " sends more than " + addresses.perSecond() + " requests a second",
-                "send fewer, or ask the node's operator to raise the limit" + " (autonet.gateway.requests-per-address)"));
+                "send fewer, or ask the node's operator to raise the limit"
+                        + " (autonet.gateway.requests-per-address)"));
     }
 
     /** Who has one address of IPv6 has 2^64 of them. */

@@ -139,8 +139,7 @@ class SporeTest extends Exported {
                 zip.write("{\"format\": 1, \"seeds\": [\"nowhere\"]}".getBytes(StandardCharsets.UTF_8));
             }
         }
-        assertThatThrownBy(() -> Spore.open(file, temp.resolve("evil")))
-                .hasMessageContaining("an invalid gateway");
+        assertThatThrownBy(() -> Spore.open(file, temp.resolve("evil"))).hasMessageContaining("an invalid gateway");
         Files.writeString(file, "no zip");
         assertThatThrownBy(() -> Spore.open(file, temp.resolve("evil"))).hasMessageContaining("cannot be read");
         Path used = Files.createDirectories(temp.resolve("used"));

@@ -30,21 +30,25 @@ class RefusalWordingTest {
         assertThat(RefusalWording.REWORDINGS).allSatisfy(entry -> {
             String shown = String.join("$1 {}", entry.shown());
             assertThat(entry.shown()).hasSameSizeAs(entry.recorded());
-            assertThat(RefusalWording.plain(String.join("$1 {}", entry.recorded()))).isEqualTo(shown);
+            assertThat(RefusalWording.plain(String.join("$1 {}", entry.recorded())))
+                    .isEqualTo(shown);
             assertThat(RefusalWording.plain(shown)).isEqualTo(shown);
         });
     }
 
     @Test
     void onlyAWholeTextIsReworded() {
-        assertThat(RefusalWording.plain("nobody trains 7 steps in 2 ms")).isEqualTo("7 steps cannot be trained in 2 ms");
+        assertThat(RefusalWording.plain("nobody trains 7 steps in 2 ms"))
+                .isEqualTo("7 steps cannot be trained in 2 ms");
         assertThat(Stream.of("", "your vote is open now", "'your vote is open", "nobody trains 7 ms"))
                 .allMatch(text -> RefusalWording.plain(text).equals(text));
     }
 
     @Test
     void theGatewayShowsThePlainTextUnderTheSameCode() {
-        assertThat(Problem.of(new Refusal(Code.INVALID_ARGUMENT, "ab has sealed no model", "only who has sealed opens")))
-                .hasMessage("INVALID_ARGUMENT: ab has not committed a model hash; commit a model hash before revealing it");
+        assertThat(Problem.of(
+                        new Refusal(Code.INVALID_ARGUMENT, "ab has sealed no model", "only who has sealed opens")))
+                .hasMessage(
+                        "INVALID_ARGUMENT: ab has not committed a model hash; commit a model hash before revealing it");
     }
 }

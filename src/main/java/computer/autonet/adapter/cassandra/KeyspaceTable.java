@@ -43,7 +43,8 @@ public final class KeyspaceTable {
             String columns,
             String options) {
         if (!keyspace.matches("[a-zA-Z][a-zA-Z0-9_]{0,47}")) {
-            throw new IllegalArgumentException("'" + keyspace + "' is not a valid keyspace name: use letters, digits and _");
+            throw new IllegalArgumentException(
+                    "'" + keyspace + "' is not a valid keyspace name: use letters, digits and _");
         }
         this.session = session;
         this.name = keyspace + "." + table;

@@ -33,7 +33,10 @@ public final class WalletFile {
     public static Credentials open(Path file, String password) {
         if (!Files.exists(file)) {
             throw new KeysException(
-                    Reason.FILE_MISSING, "there is no wallet file " + file, "name an existing wallet file, or create one", null);
+                    Reason.FILE_MISSING,
+                    "there is no wallet file " + file,
+                    "name an existing wallet file, or create one",
+                    null);
         }
         try {
             org.web3j.crypto.WalletFile wallet =

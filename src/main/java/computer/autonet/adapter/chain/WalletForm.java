@@ -83,7 +83,8 @@ final class WalletForm {
         if (scrypt.getR() > MOST_SCRYPT_BYTES / (128 * n) || scrypt.getP() > MOST_PASSES) {
             throw unsupported(
                     file,
-                    "an excessively costly key derivation (n " + n + ", r " + scrypt.getR() + ", p " + scrypt.getP() + ")");
+                    "an excessively costly key derivation (n " + n + ", r " + scrypt.getR() + ", p " + scrypt.getP()
+                            + ")");
         }
     }
 

@@ -108,7 +108,8 @@ final class IdxFolder {
             byte[] bytes = in.readNBytes(4 * (1 + dimensions));
             ByteBuffer buffer = ByteBuffer.wrap(bytes);
             if (bytes.length < 4 * (1 + dimensions) || buffer.getInt() != magic) {
-                throw malformed(folder, name + " is not an IDX file of unsigned bytes in " + dimensions + " dimensions");
+                throw malformed(
+                        folder, name + " is not an IDX file of unsigned bytes in " + dimensions + " dimensions");
             }
             int size = declaredSize(folder.resolve(name), buffer);
             byte[] body = in.readNBytes(size);

@@ -90,7 +90,8 @@ public final class WorkFolder implements WorkStore {
         try {
             Files.deleteIfExists(file(key));
         } catch (IOException e) {
-            throw new UncheckedIOException("the work file " + file(key) + " cannot be removed: check its permissions", e);
+            throw new UncheckedIOException(
+                    "the work file " + file(key) + " cannot be removed: check its permissions", e);
         }
     }
 

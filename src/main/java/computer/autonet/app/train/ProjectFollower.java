@@ -11,6 +11,7 @@ import computer.autonet.cli.training.ProjectReport;
 import computer.autonet.client.Observed;
 import computer.autonet.client.Subscription;
 import computer.autonet.client.UnreachableException;
+import computer.autonet.codec.RefusalWording;
 import computer.autonet.codec.SealedEntry;
 import computer.autonet.port.training.Metric;
 import computer.autonet.port.training.ModelDefinition;
@@ -122,7 +123,7 @@ final class ProjectFollower {
             return;
         }
         if (state.stage() instanceof Stage.Paused paused) {
-            throw CliException.ours("PROJECT_PAUSED", paused.reason(), afterPause);
+            throw CliException.ours("PROJECT_PAUSED", RefusalWording.plain(paused.reason()), afterPause);
         }
         progress.update(state, describe(state));
     }

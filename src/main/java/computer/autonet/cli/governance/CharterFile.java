@@ -9,6 +9,7 @@ import computer.autonet.cli.common.CliException;
 import computer.autonet.cli.common.Parse;
 import computer.autonet.cli.common.Report;
 import computer.autonet.cli.common.TextFile;
+import computer.autonet.codec.RefusalWording;
 import computer.autonet.codec.StrictJson;
 import computer.autonet.port.file.FileFormat;
 import computer.autonet.protocol.charter.Charter;
@@ -190,7 +191,7 @@ public final class CharterFile {
             throw invalid(name, String.valueOf(e.getMessage()), "see docs/spec/charter.md");
         }
         charter.unfit().ifPresent(unfit -> {
-            throw invalid(name, unfit.detail(), unfit.remedy());
+            throw invalid(name, RefusalWording.plain(unfit.detail()), RefusalWording.plain(unfit.remedy()));
         });
         return charter;
     }

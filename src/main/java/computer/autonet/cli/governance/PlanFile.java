@@ -4,6 +4,7 @@ import computer.autonet.base.Amount;
 import computer.autonet.cli.common.CliException;
 import computer.autonet.cli.common.Parse;
 import computer.autonet.cli.common.TextFile;
+import computer.autonet.codec.RefusalWording;
 import computer.autonet.codec.StrictJson;
 import computer.autonet.protocol.law.Unit;
 import computer.autonet.protocol.message.DataItem;
@@ -45,7 +46,7 @@ public final class PlanFile {
             Plan plan = plan(StrictJson.read(TextFile.readJson(path, MAX_BYTES, "a problem"))
                     .object(FIELDS));
             plan.unfit().ifPresent(unfit -> {
-                throw invalid(path, unfit.detail(), unfit.remedy());
+                throw invalid(path, RefusalWording.plain(unfit.detail()), RefusalWording.plain(unfit.remedy()));
             });
             return plan;
         } catch (IllegalArgumentException e) {

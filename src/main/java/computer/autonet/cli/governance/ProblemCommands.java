@@ -17,6 +17,7 @@ import computer.autonet.cli.common.Reports;
 import computer.autonet.cli.common.Session;
 import computer.autonet.cli.common.SignerOptions;
 import computer.autonet.cli.common.TextFile;
+import computer.autonet.codec.RefusalWording;
 import computer.autonet.protocol.account.AccountCommand;
 import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.problem.Numbers;
@@ -259,7 +260,10 @@ public final class ProblemCommands implements Runnable {
             Posed state = posed(session, id);
             requireWelcome(state, key.identity(), acts, Parse.amount(stake));
             state.plan().unfit(skills(skills), Parse.amount(stake)).ifPresent(unfit -> {
-                throw CliException.users(unfit.code().name(), unfit.detail(), unfit.remedy());
+                throw CliException.users(
+                        unfit.code().name(),
+                        RefusalWording.plain(unfit.detail()),
+                        RefusalWording.plain(unfit.remedy()));
             });
             output.print(Reports.applied(session.submit(
                             key,

@@ -5,6 +5,7 @@ import computer.autonet.base.ProcessId;
 import computer.autonet.cli.common.CliException;
 import computer.autonet.cli.common.Session;
 import computer.autonet.client.Subscription;
+import computer.autonet.codec.RefusalWording;
 import computer.autonet.codec.SealedEntry;
 import computer.autonet.protocol.account.AccountCommand;
 import computer.autonet.protocol.crypto.SigningKey;
@@ -53,8 +54,9 @@ record PaidMessage(ProcessId program, Post post, Money money) {
         entry.draft().bounced().ifPresent(refusal -> {
             throw CliException.users(
                     refusal.code().name(),
-                    refusal.detail() + "; the money of entry " + receipt.slot() + " returns to your account",
-                    refusal.remedy());
+                    RefusalWording.plain(refusal.detail()) + "; the money of entry " + receipt.slot()
+                            + " returns to your account",
+                    RefusalWording.plain(refusal.remedy()));
         });
         return entry.draft().events().stream()
                 .filter(ProgramEvent.Assigned.class::isInstance)

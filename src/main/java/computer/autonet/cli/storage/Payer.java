@@ -5,6 +5,7 @@ import computer.autonet.base.ProcessId;
 import computer.autonet.cli.common.CliException;
 import computer.autonet.cli.common.Session;
 import computer.autonet.client.Subscription;
+import computer.autonet.codec.RefusalWording;
 import computer.autonet.codec.SealedEntry;
 import computer.autonet.protocol.account.AccountCommand;
 import computer.autonet.protocol.agreement.AgreementCommand;
@@ -52,7 +53,10 @@ record Payer(Session session, SigningKey key, Optional<ProcessId> project) {
             });
             SealedEntry answer = session.await(answered);
             answer.draft().bounced().ifPresent(refusal -> {
-                throw CliException.users(refusal.code().name(), "the escrow: " + refusal.detail(), refusal.remedy());
+                throw CliException.users(
+                        refusal.code().name(),
+                        "the escrow: " + RefusalWording.plain(refusal.detail()),
+                        RefusalWording.plain(refusal.remedy()));
             });
             return answer.draft().created(escrow).get(0);
         }

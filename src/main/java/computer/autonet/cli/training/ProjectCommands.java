@@ -18,6 +18,7 @@ import computer.autonet.cli.common.Reports;
 import computer.autonet.cli.common.Session;
 import computer.autonet.cli.common.SignerOptions;
 import computer.autonet.codec.Ids;
+import computer.autonet.codec.RefusalWording;
 import computer.autonet.codec.SealedEntry;
 import computer.autonet.codec.StorageCodec.Wish;
 import computer.autonet.port.training.ModelDefinition;
@@ -127,7 +128,8 @@ public final class ProjectCommands implements Runnable {
 
     private static void requireFit(ProjectTerms terms, Law law) {
         terms.unfit(law).ifPresent(unfit -> {
-            throw CliException.users(unfit.code().name(), unfit.detail(), unfit.remedy());
+            throw CliException.users(
+                    unfit.code().name(), RefusalWording.plain(unfit.detail()), RefusalWording.plain(unfit.remedy()));
         });
     }
 

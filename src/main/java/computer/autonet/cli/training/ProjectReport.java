@@ -4,6 +4,7 @@ import computer.autonet.base.Amount;
 import computer.autonet.base.Identity;
 import computer.autonet.base.ProcessId;
 import computer.autonet.cli.common.Report;
+import computer.autonet.codec.RefusalWording;
 import computer.autonet.port.training.ModelDefinition;
 import computer.autonet.port.training.TrainingException;
 import computer.autonet.protocol.law.Law;
@@ -188,7 +189,7 @@ public final class ProjectReport {
             return "averaging the updates of " + averaging.task().task();
         }
         if (stage instanceof Stage.Paused paused) {
-            return "paused: " + paused.reason()
+            return "paused: " + RefusalWording.plain(paused.reason())
                     + "; once that is fixed, the owner continues it with project resume, or ends it with "
                     + "project close";
         }

@@ -45,7 +45,8 @@ public final class Survival implements AutoCloseable {
             List<String> parts = new ArrayList<>();
             if (!journalAnswers) {
                 parts.add("the journal was not read and written within " + ANSWER_SECONDS
-                        + " s: check that its database is running and reachable; if it is embedded, check its" + " disk and free space, and restart this node");
+                        + " s: check that its database is running and reachable; if it is embedded, check its"
+                        + " disk and free space, and restart this node");
             }
             if (journalAnswers && !processesAnswer) {
                 parts.add("its processes did not answer within " + ANSWER_SECONDS + " s");

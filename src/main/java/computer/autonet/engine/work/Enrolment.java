@@ -1,6 +1,5 @@
 package computer.autonet.engine.work;
 
-import computer.autonet.codec.RefusalWording;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Asset;
 import computer.autonet.base.Causes;
@@ -10,6 +9,7 @@ import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
 import computer.autonet.client.NetworkInfo;
 import computer.autonet.client.RefusedException;
+import computer.autonet.codec.RefusalWording;
 import computer.autonet.engine.stake.ProjectPosition;
 import computer.autonet.engine.stake.StakeRenewal;
 import computer.autonet.engine.work.training.DatasetSize;
@@ -303,7 +303,10 @@ final class Enrolment {
         }
         if (!terms.admits(context.role(), context.me())) {
             Refusal refusal = OwnerData.notAdmitted(new MemberKey(context.role(), context.me()));
-            throw new RefusedException(refusal.code().name(), RefusalWording.plain(refusal.detail()), RefusalWording.plain(refusal.remedy()));
+            throw new RefusedException(
+                    refusal.code().name(),
+                    RefusalWording.plain(refusal.detail()),
+                    RefusalWording.plain(refusal.remedy()));
         }
         return new OwnerDataset(context).prefetch(project).thenCompose(size -> able(project, size));
     }

@@ -90,7 +90,11 @@ final class Edge extends AllDirectives {
         return RejectionHandler.defaultHandler().mapRejectionResponse(response -> {
             StatusCode status = response.status();
             Problem problem = status.equals(StatusCodes.NOT_FOUND)
-                    ? Problem.of(Status.Code.NOT_FOUND, "NO_SUCH_PATH", "no resource exists at this path", "see /openapi.json")
+                    ? Problem.of(
+                            Status.Code.NOT_FOUND,
+                            "NO_SUCH_PATH",
+                            "no resource exists at this path",
+                            "see /openapi.json")
                     : status.equals(StatusCodes.METHOD_NOT_ALLOWED)
                             ? Problem.of(
                                     Status.Code.UNIMPLEMENTED,

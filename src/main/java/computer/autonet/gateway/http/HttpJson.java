@@ -53,7 +53,8 @@ final class HttpJson {
             } catch (InvalidProtocolBufferException | RuntimeException e) {
                 throw Problem.of(
                         Code.MALFORMED,
-                        "the body is not a valid " + empty.getDescriptorForType().getName() + " in JSON: " + e.getMessage(),
+                        "the body is not a valid "
+                                + empty.getDescriptorForType().getName() + " in JSON: " + e.getMessage(),
                         "write it as /openapi.json says");
             }
         }

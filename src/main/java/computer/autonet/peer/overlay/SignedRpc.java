@@ -114,7 +114,8 @@ final class SignedRpc {
                         "EXPIRED", "written at " + letter.writtenMillis() + ", and it is " + clock.millis() + " here");
             }
             if (!letter.isSigned(network)) {
-                throw NodeException.refusal("BAD_SIGNATURE", "the request is not signed for this network by its sender");
+                throw NodeException.refusal(
+                        "BAD_SIGNATURE", "the request is not signed for this network by its sender");
             }
             return reply.apply(letter.sender(), OverlayCodec.question(letter.content()));
         } catch (CodecException e) {

@@ -199,8 +199,8 @@ final class Outbound {
             String said = refusals.isEmpty() ? "" : " (" + String.join(", ", refusals.values()) + ")";
             throw new CompletionException(new BlobException(
                     why(),
-                    "nodes accept " + open() + " of the " + data + " fragments that blob " + claim.blob() + " needs at least"
-                            + said));
+                    "nodes accept " + open() + " of the " + data + " fragments that blob " + claim.blob()
+                            + " needs at least" + said));
         }
         return open();
     }

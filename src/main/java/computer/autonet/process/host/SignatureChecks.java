@@ -28,7 +28,9 @@ public final class SignatureChecks {
         if (waiting.incrementAndGet() > maxWaiting) {
             waiting.decrementAndGet();
             return CompletableFuture.completedFuture(new CheckedMessage.Bad(new Refusal(
-                    Code.FULL, maxWaiting + " messages are queued for signature checks on this node", "send it again in a second")));
+                    Code.FULL,
+                    maxWaiting + " messages are queued for signature checks on this node",
+                    "send it again in a second")));
         }
         return CompletableFuture.supplyAsync(() -> judge(message), threads)
                 .whenComplete((verdict, failure) -> waiting.decrementAndGet());

@@ -83,8 +83,7 @@ class ShownLogsTest {
         logs.opened(LOG, 0);
         invented.forEach(logs::shown);
         certify(log, 7);
-        assertThat(logs.problem())
-                .hasValueSatisfying(why -> assertThat(why).contains("differs from the checkpoint"));
+        assertThat(logs.problem()).hasValueSatisfying(why -> assertThat(why).contains("differs from the checkpoint"));
 
         var later = new ShownLogs(() -> nowMillis);
         later.opened(LOG, 0);

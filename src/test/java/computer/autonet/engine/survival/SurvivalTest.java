@@ -98,8 +98,9 @@ class SurvivalTest {
     void whatIsWrongIsSaidInASentenceWithTheRemedy() {
         var room = new Survival.Disk(7, Survival.LEAST_FREE_BYTES);
         assertThat(new Survival.Health(false, false, true, room).sentence())
-                .isEqualTo(
-                        "this node does not serve, because the journal was not read and written within 10 s:" + " check that its database is running and reachable; if it is embedded, check its" + " disk and free space, and restart this node; it serves again when all is well");
+                .isEqualTo("this node does not serve, because the journal was not read and written within 10 s:"
+                        + " check that its database is running and reachable; if it is embedded, check its"
+                        + " disk and free space, and restart this node; it serves again when all is well");
         assertThat(new Survival.Health(true, true, true, new Survival.Disk(7, 5 << 20)).sentence())
                 .contains("only 5 MiB are free", "make room for 64 MiB");
         assertThat(new Survival.Health(true, true, false, new Survival.Disk(7, 0)).sentence())

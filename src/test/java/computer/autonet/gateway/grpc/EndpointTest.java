@@ -145,7 +145,8 @@ class EndpointTest {
         assertThat(no.detail()).isEqualTo("the command may or may not have been recorded: nobody answers");
         assertThat(no.remedy())
                 .isEqualTo("ask " + account(ADA) + " for the next nonce of " + ADA.identity()
-                        + " first, and repeat the request only if that is still 1, because each request is" + " signed as a new command");
+                        + " first, and repeat the request only if that is still 1, because each request is"
+                        + " signed as a new command");
     }
 
     @Test

@@ -140,7 +140,8 @@ class ConsoleTest {
                             "#/projects",
                             "2 of 2|which replay each training|proposers evaluate",
                             "#/process/" + project,
-                            "On all 1797 digits|its update|it missed a deadline|which replay each" + " training|proposers evaluate",
+                            "On all 1797 digits|its update|it missed a deadline|which replay each"
+                                    + " training|proposers evaluate",
                             "#/process/" + task(address, project),
                             "By solver and coordinator|which replay each training|proposers evaluate"))
                     .isEqualTo("passed: 9\n");

@@ -125,8 +125,10 @@ public class ProposerDuty implements Duty {
         // What does not open the commitment would only give the salt away.
         TruthSeal seal = Tables.at(terms.truths(), context.me());
         if (!commitment(terms.round(), seal.ciphertext(), plaintext, salt).equals(seal.commitment())) {
-            throw new IllegalStateException("the held-out set of round " + terms.round() + ", attempt " + terms.attempt()
-                    + " is not the one that was committed to: restore the work folder of this participant," + " or its source data");
+            throw new IllegalStateException(
+                    "the held-out set of round " + terms.round() + ", attempt " + terms.attempt()
+                            + " is not the one that was committed to: restore the work folder of this participant,"
+                            + " or its source data");
         }
         return context.submit(task.id(), new TaskCommand.RevealTruth(plaintext, Hash.of(salt.toArray())))
                 .thenAccept(receipt -> context.tell(new WorkEvent.TruthRevealed(terms.round(), terms.attempt())));
