@@ -158,7 +158,9 @@ public final class Settings {
             throw new UserError("CONFIG_MISSING", file + " cannot be read", "name a file such as deploy/local/a.conf");
         }
         try {
-            TextFile.read(file);
+            String text = TextFile.read(file);
+// HOCON ends a line only at LF, so the first comment would hide all settings after it.
+if (text.strip().replaceAll("\r+\n", "").contains("\r")) { throw new UserError("CONFIG_INVALID", file + " has lines that end with CR alone", "save it with LF or CRLF line endings"); }
             // A file without a folder in its name would find none of those that it includes.
             Config written = ConfigFactory.parseFile(file.toAbsolutePath().toFile());
             // Variables of the environment; what it refers to of the defaults is known later.
