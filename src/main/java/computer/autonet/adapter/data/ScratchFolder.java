@@ -1,23 +1,20 @@
 package computer.autonet.adapter.data;
 
+import computer.autonet.port.file.PrivateFolder;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
-import java.util.stream.Stream;
 
-/** A temporary folder that is deleted with its files on {@link #close}, or when the JVM is interrupted. */
+/** Numbered temporary files in a {@link PrivateFolder}. */
 public final class ScratchFolder implements AutoCloseable {
-    private final Path path;
-    private final Thread cleanup = new Thread(this::delete, "scratch-cleanup");
+    private final PrivateFolder folder;
     private int files;
 
-    private ScratchFolder(Path path) {
-        this.path = path;
-        Runtime.getRuntime().addShutdownHook(cleanup);
+    private ScratchFolder(PrivateFolder folder) {
+        this.folder = folder;
     }
 
     /** A folder in {@code java.io.tmpdir}. */
@@ -28,7 +25,7 @@ public final class ScratchFolder implements AutoCloseable {
     /** A hidden folder in {@code parent}, so that its files can be renamed into {@code parent}. */
     public static ScratchFolder in(Path parent) {
         try {
-            return new ScratchFolder(Files.createTempDirectory(parent, ".autonet-"));
+            return new ScratchFolder(PrivateFolder.in(parent, ".autonet-"));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -36,7 +33,7 @@ public final class ScratchFolder implements AutoCloseable {
 
     /** An unused name in this folder. */
     public Path newPath() {
-        return path.resolve("part-" + files++);
+        return folder.path().resolve("part-" + files++);
     }
 
     /** Copies a stream that cannot be read twice, such as a pipe, to a file. */
@@ -59,21 +56,7 @@ public final class ScratchFolder implements AutoCloseable {
     @Override
     public void close() {
         try {
-            Runtime.getRuntime().removeShutdownHook(cleanup);
-        } catch (IllegalStateException shuttingDown) {
-            return;
-        }
-        delete();
-    }
-
-    private void delete() {
-        if (!Files.exists(path)) {
-            return;
-        }
-        try (Stream<Path> entries = Files.walk(path)) {
-            for (Path entry : entries.sorted(Comparator.reverseOrder()).toList()) {
-                Files.deleteIfExists(entry);
-            }
+            folder.close();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -159,8 +159,13 @@ public final class Settings {
         }
         try {
             String text = TextFile.read(file);
-// HOCON ends a line only at LF, so the first comment would hide all settings after it.
-if (text.strip().replaceAll("\r+\n", "").contains("\r")) { throw new UserError("CONFIG_INVALID", file + " has lines that end with CR alone", "save it with LF or CRLF line endings"); }
+            // HOCON ends a line only at LF, so the first comment would hide all settings after it.
+            if (text.strip().replaceAll("\r+\n", "").contains("\r")) {
+                throw new UserError(
+                        "CONFIG_INVALID",
+                        file + " has lines that end with CR alone",
+                        "save it with LF or CRLF line endings");
+            }
             // A file without a folder in its name would find none of those that it includes.
             Config written = ConfigFactory.parseFile(file.toAbsolutePath().toFile());
             // Variables of the environment; what it refers to of the defaults is known later.

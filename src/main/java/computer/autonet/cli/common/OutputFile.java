@@ -2,6 +2,7 @@ package computer.autonet.cli.common;
 
 import computer.autonet.port.file.FileAccess;
 import computer.autonet.port.file.IoFailure;
+import computer.autonet.port.file.PrivateFolder;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.channels.FileChannel;

@@ -142,9 +142,10 @@ class SettingsCheckTest {
         assertThat(SettingsCheck.ofNode(load(text), Map.of())).isEmpty();
     }
 
-@Test
-void node07ACommentNeverHidesTheLinesAfterIt() throws IOException {
-assertThat(load("# TLS\r\nautonet.gateway.tls = x\r\n").getString("autonet.gateway.tls")).isEqualTo("x");
-assertThatThrownBy(() -> load("# TLS\rautonet.gateway.tls = x\r")).hasMessageContaining("CR alone");
-}
+    @Test
+    void node07ACommentNeverHidesTheLinesAfterIt() throws IOException {
+        assertThat(load("# TLS\r\nautonet.gateway.tls = x\r\n").getString("autonet.gateway.tls"))
+                .isEqualTo("x");
+        assertThatThrownBy(() -> load("# TLS\rautonet.gateway.tls = x\r")).hasMessageContaining("CR alone");
+    }
 }

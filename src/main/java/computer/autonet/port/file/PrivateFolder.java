@@ -1,7 +1,6 @@
-package computer.autonet.cli.common;
+package computer.autonet.port.file;
 
 import computer.autonet.base.TerminalText;
-import computer.autonet.port.file.IoFailure;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
