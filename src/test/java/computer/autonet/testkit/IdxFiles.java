@@ -12,10 +12,14 @@ public final class IdxFiles {
 
     private IdxFiles() {}
 
-    /** Writes one part, {@code train} or {@code t10k}: even grey images of 8x8 pixels, image i with the label i mod 10. */
+    /** Writes one part, {@code train} or {@code t10k}: nearly even grey images of 8x8 pixels, image i with the label i mod 10. */
     public static void write(Path folder, String part, int count, int grey) throws IOException {
         byte[] pixels = new byte[count * SIDE * SIDE];
         Arrays.fill(pixels, (byte) grey);
+        for (int i = 0; i < count; i++) {
+            // Large sets need distinct images, or all solvers would hold the same data.
+            pixels[i * SIDE * SIDE] = (byte) (grey + i / 30);
+        }
         ByteBuffer images = ByteBuffer.allocate(16 + pixels.length)
                 .putInt(0x803)
                 .putInt(count)

@@ -119,7 +119,7 @@ final class RunningNode {
             Membership.tell(node.system(), new News(console));
             JoinNotice.tellLater(node, config);
             if (!jobs.isEmpty()) {
-                node.joined().thenRun(() -> targets.begin(work));
+                node.joined().thenRun(() -> targets.begin(work, console.output()::progress));
             }
             var fault = node.ended().toCompletableFuture().join();
             if (stopping.isDone()) {

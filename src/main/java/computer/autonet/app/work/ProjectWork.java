@@ -201,6 +201,25 @@ public final class ProjectWork implements AutoCloseable {
         next();
     }
 
+    /** Does not wait for a match to appear, because anyone can create a project whose id has a chosen prefix. */
+    void projectByPrefix(String digits, Consumer<String> errors) {
+        client.processes().whenComplete((all, failure) -> {
+            if (failure != null) {
+                later(() -> projectByPrefix(digits, errors));
+                return;
+            }
+            List<ProcessId> matches = all.stream()
+                    .filter(id -> id.kind() == Kind.PROJECT && id.hash().toHex().startsWith(digits))
+                    .toList();
+            if (matches.size() == 1) {
+                project(matches.get(0));
+            } else {
+                errors.accept("ID_INVALID: " + matches.size() + " projects have an id that begins with " + digits
+                        + "; set autonet.project to all 64 digits and restart");
+            }
+        });
+    }
+
     /** Leaves it to an {@link AutoJoiner} with these participants to start work for projects with owner-supplied data. */
     void delegateOwnerData(Set<MemberKey> automatic) {
         participants.addAll(automatic);

@@ -21,14 +21,19 @@ public final class MandateOptions {
     @Nullable
     Long number;
 
-    /** Whose account it is. */
-    public Hash owner(SignerOptions signer, KeyFiles files) {
+    /** Refuses one of the two flags without the other. */
+    public void check() {
         if ((principal.owner == null) != (number == null)) {
             throw CliException.users(
                     "USAGE",
                     "--for and --mandate go together",
                     "give the account's owner, and the number of a mandate in it (mandate list OWNER)");
         }
+    }
+
+    /** Whose account it is. */
+    public Hash owner(SignerOptions signer, KeyFiles files) {
+        check();
         return principal.owner(signer, files);
     }
 

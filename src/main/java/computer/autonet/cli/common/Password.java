@@ -1,5 +1,6 @@
 package computer.autonet.cli.common;
 
+import computer.autonet.port.file.IoFailure;
 import java.io.Console;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -31,7 +32,7 @@ public final class Password {
             } catch (TextFile.NoTextException e) {
                 throw CliException.users("PASSWORD_UNREADABLE", e.found(), e.remedy());
             } catch (IOException e) {
-                throw CliException.io("PASSWORD_MISSING", file, e);
+                throw CliException.users("PASSWORD_MISSING", flag + " " + IoFailure.of(e, file));
             }
         }
         Optional<String> set = Optional.ofNullable(System.getenv(variable));

@@ -83,6 +83,7 @@ public final class ProjectCommands implements Runnable {
             @Mixin SignerOptions signer,
             @Mixin MandateOptions mandate,
             @Mixin NewProjectOptions options) {
+        mandate.check();
         NewProjectOptions.StartingPoint start = options.startingPoint(equipment, output::progress);
         ModelDefinition model = start.plan().model();
         Amount funds = options.funds();

@@ -15,7 +15,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What nodes assume of Cassandra and its driver, against a real server. */
-@Tag("integration")
+@Tag("faults")
+@Tag("alone")
 class DatabaseAssumptionsTest {
     @Test
     void jrn21ANewKeyspaceIsReplicatedByDataCentreAndAnOldOneIsKept() throws Exception {

@@ -146,7 +146,7 @@ class ChainCommandTest {
             Files.writeString(password, "");
             assertRefused(deploy(anvil), "PASSWORD_MISSING: ", "give one");
             Files.delete(password);
-            assertRefused(deploy(anvil), "PASSWORD_MISSING: ", "name a readable --password-file");
+            assertRefused(deploy(anvil), "PASSWORD_MISSING: ", "correct the path");
             Files.writeString(password, "open sesame\n");
             Files.delete(wallet);
             assertRefused(deploy(anvil), "FILE_MISSING: ", "name an existing wallet");

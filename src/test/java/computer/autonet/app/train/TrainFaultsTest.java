@@ -16,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Training survives the loss of the owner's process and of a node. */
 @Tag("faults")
+@Tag("alone")
 @Timeout(1_200)
 class TrainFaultsTest {
     private static final List<Object> JOB = List.of(TrainRuns.PENGUINS, "--label", "species", "--rounds", 6);

@@ -2,6 +2,7 @@ package computer.autonet.app.work;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.typesafe.config.ConfigFactory;
 import computer.autonet.adapter.metrics.Metrics;
 import computer.autonet.adapter.training.PyTorchTrainer;
 import computer.autonet.adapter.work.WorkFolder;
@@ -119,6 +120,22 @@ class ProjectWorkTest {
     private void await(String what) throws InterruptedException {
         String said = told.poll(SECONDS, TimeUnit.SECONDS);
         assertThat(said).isEqualTo(what);
+    }
+
+    private void beginWith(String project) {
+        ProjectTargets.of(ConfigFactory.parseString("autonet { sponsors = [], project = \"" + project + "\" }"))
+                .begin(work, told::add);
+    }
+
+    @Test
+    void node05_aShortIdNamesTheOneProjectThatItMatches() throws Exception {
+        ProcessId project = project();
+        beginWith("00000000");
+        assertThat(told.poll(SECONDS, TimeUnit.SECONDS)).startsWith("ID_INVALID: 0 projects");
+        beginWith("project:" + project.hash().brief());
+        assertThat(told.poll(SECONDS, TimeUnit.SECONDS))
+                .startsWith("joined")
+                .contains(project.hash().brief());
     }
 
     @Test

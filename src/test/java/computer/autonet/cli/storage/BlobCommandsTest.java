@@ -270,7 +270,7 @@ class BlobCommandsTest extends AtAShell {
             }
             assertThat(shell.runAgainst(node.endpoint, "blob", "get", id, "--out", out + "")
                             .err())
-                    .contains("TOO_FEW_SHARDS: shards", "retry when more of its storage providers are back");
+                    .contains("TOO_FEW_SHARDS: fragments", "retry when more of its storage providers are back");
         }
     }
 

@@ -300,11 +300,11 @@ class DispersalTest {
             assertReason(Reason.NOT_AS_CLAIMED, () -> net.put(0, claim, other));
             assertThatThrownBy(() -> net.put(0, claim(BOB, content, "2+1"), content))
                     .as("room is not what Bob lacks")
-                    .hasMessageStartingWith("NO_QUOTA: nodes take 0 of the 2 shards")
+                    .hasMessageStartingWith("NO_QUOTA: nodes accept 0 of the 2 fragments")
                     .hasMessageEndingWith("needs at least (nothing at stake)");
             byte[] large = content(9_000_000);
             assertThatThrownBy(() -> net.put(0, claim(ADA, large, "2+1"), large))
-                    .hasMessageStartingWith("NO_ROOM: nodes take 0 of the 2 shards")
+                    .hasMessageStartingWith("NO_ROOM: nodes accept 0 of the 2 fragments")
                     .hasMessageEndingWith("needs at least (0 of 1000000 bytes are taken)");
             assertThat(new ArrayList<>(net.stat(0, BlobId.of(content)))).isEmpty();
         }
