@@ -96,7 +96,6 @@ public final class ModelFolder {
         }
     }
 
-    /** In the order of replacement: first the config, which marks the folder as a model's, and last the weights that it names. */
     private static Map<String, byte[]> contents(SavedModel model, ModelCard card) {
         TrainableModel opened = model.open(1);
         Map<String, byte[]> files = new LinkedHashMap<>();
@@ -110,7 +109,6 @@ public final class ModelFolder {
         return files;
     }
 
-    /** File by file, because the folder itself may be a mount point or the working directory. */
     private static void replace(Path folder, Path draft, Set<String> names) throws IOException {
         Set<String> stale = new HashSet<>(Set.of(ONNX, ModelHub.TOKENIZER));
         config(folder)
@@ -119,8 +117,10 @@ public final class ModelFolder {
         stale.removeAll(names);
         for (String name : names) {
             FileAccess.copy(folder.resolve(name), draft.resolve(name));
-            Files.move(draft.resolve(name), withParent(folder.resolve(name)), StandardCopyOption.ATOMIC_MOVE);
         }
+        var update = new FolderUpdate(folder);
+        update.commit(draft);
+        update.finish();
         for (String name : stale) {
             Files.deleteIfExists(folder.resolve(name));
         }
@@ -136,14 +136,14 @@ public final class ModelFolder {
 
     /** Reads what {@link #write} wrote. */
     public static SavedModel read(Path folder) {
-        if (!Files.isRegularFile(folder.resolve(CONFIG))) {
+        if (!Files.isRegularFile(locate(folder, CONFIG))) {
             throw new DataException(
                     Reason.MODEL_NOT_FOUND,
                     folder + " is not a folder with a " + CONFIG,
                     "give the folder that train wrote with --out");
         }
         ModelConfig config = config(folder)
-                .orElseThrow(() -> damaged(folder.resolve(CONFIG), "is not the config of an Autonet model"));
+                .orElseThrow(() -> damaged(locate(folder, CONFIG), "is not the config of an Autonet model"));
         ModelManifest manifest = config.manifest();
         Map<String, byte[]> preprocessing = new HashMap<>();
         manifest.preprocessing()
@@ -151,17 +151,17 @@ public final class ModelFolder {
                         name,
                         name.equals(Preprocessing.FILE)
                                 ? verified(
-                                        folder.resolve(CONFIG),
+                                        locate(folder, CONFIG),
                                         config.preprocessing().toBytes(),
                                         blob.id())
-                                : readBlob(folder.resolve(name), blob)));
+                                : readBlob(locate(folder, name), blob)));
         Map<String, byte[]> frozen = new HashMap<>();
         manifest.frozen()
                 .forEach((name, blob) ->
-                        frozen.put(name, readBlob(folder.resolve(BASE).resolve(name), blob)));
+                        frozen.put(name, readBlob(locate(folder, BASE + "/" + name), blob)));
         var layout =
                 ModelFamily.named(manifest.family()).open(manifest, frozen, 1).tensors();
-        Path weights = folder.resolve(WEIGHTS);
+        Path weights = locate(folder, WEIGHTS);
         try {
             Parameters parameters = ModelWeights.read(
                     bytes(weights, MAX_CONFIG_BYTES + (long) Float.BYTES * manifest.parameterCount()), layout);
@@ -176,8 +176,12 @@ public final class ModelFolder {
         }
     }
 
+    private static Path locate(Path folder, String name) {
+        return new FolderUpdate(folder).locate(name);
+    }
+
     private static Optional<ModelConfig> config(Path folder) {
-        return Optional.of(folder.resolve(CONFIG))
+        return Optional.of(locate(folder, CONFIG))
                 .filter(Files::isRegularFile)
                 .flatMap(file -> ModelConfig.parse(bytes(file, MAX_CONFIG_BYTES)));
     }

@@ -45,6 +45,44 @@ class ModelFolderTest {
     }
 
     @Test
+    void data12AReplacementThatStopsAtAnyFileLeavesAWholeModel() throws IOException {
+        SavedModel old = train("body_mass_g");
+        SavedModel model = train("species");
+        ModelFolder.write(temp, old, LocalModels.CARD);
+        String[] names = {"README.md", "config.json", "model.onnx", "model.safetensors"};
+        for (String name : names) {
+            // A folder in the file's place makes its rename fail.
+            Files.delete(temp.resolve(name));
+            Path obstacle = Files.createDirectory(temp.resolve(name));
+            Path draft = temp.resolve("draft");
+            ModelFolder.write(draft, model, LocalModels.CARD);
+            var update = new FolderUpdate(temp);
+            update.commit(draft);
+            assertThatThrownBy(update::finish).isInstanceOf(IOException.class);
+            assertThat(ModelFolder.read(temp).id()).as(name).isEqualTo(model.id());
+
+            Files.delete(obstacle);
+            ModelFolder.write(temp, old, LocalModels.CARD);
+            assertThat(ModelFolder.read(temp).id()).isEqualTo(old.id());
+            assertThat(temp.toFile().list()).containsExactlyInAnyOrder(names);
+        }
+    }
+
+    @Test
+    void data12AnUpdateKeepsOtherFilesOfASubfolder() throws IOException {
+        Path base = Files.createDirectory(temp.resolve("base"));
+        Files.writeString(base.resolve("weights"), "old");
+        Files.writeString(base.resolve("notes"), "mine");
+        Files.writeString(Files.createDirectories(temp.resolve("draft/base")).resolve("weights"), "new");
+        var update = new FolderUpdate(temp);
+        update.commit(temp.resolve("draft"));
+        assertThat(update.locate("base/weights")).hasContent("new");
+        update.finish();
+        assertThat(base.resolve("weights")).hasContent("new");
+        assertThat(base.resolve("notes")).hasContent("mine");
+    }
+
+    @Test
     void data12ChangedLabelsOrWeightsAreNoticedButLineEndsAreNot() throws IOException {
         SavedModel model = train("species");
         ModelFolder.write(temp, model, LocalModels.CARD);
