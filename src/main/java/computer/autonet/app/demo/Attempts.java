@@ -1,5 +1,6 @@
 package computer.autonet.app.demo;
 
+import computer.autonet.codec.RefusalWording;
 import computer.autonet.base.Amount;
 import computer.autonet.cli.common.CliException;
 import computer.autonet.codec.SealedEntry;
@@ -102,7 +103,7 @@ final class Attempts {
         if (!why.isEmpty()) {
             throw CliException.ours(
                     "PROJECT_PAUSED",
-                    "the demo's project has paused: " + why,
+                    "the demo's project has paused: " + RefusalWording.plain(why),
                     "start a demo in another folder, with fewer adversaries or another --seed");
         }
         return Optional.empty();

@@ -1,5 +1,6 @@
 package computer.autonet.app.demo;
 
+import computer.autonet.codec.RefusalWording;
 import computer.autonet.app.node.Node;
 import computer.autonet.app.progress.Screen;
 import computer.autonet.base.Amount;
@@ -89,7 +90,7 @@ final class Citizens {
             throw new IllegalStateException(target + " took " + command);
         } catch (CompletionException e) {
             if (Causes.of(e) instanceof RefusedException refused) {
-                return refused.code() + ": " + refused.detail();
+                return refused.code() + ": " + RefusalWording.plain(refused.detail());
             }
             throw e;
         }
@@ -162,7 +163,7 @@ final class Citizens {
         if (!chains.isEmpty()) {
             act(name, proposal, new ProposalCommand.Represent(chains));
         }
-        say("    %-5s votes %s%s", name, choice == 0 ? "no" : "yes", chains.isEmpty() ? "" : ", also for others");
+        say("    %-5s votes %s%s", name, choice == 0 ? "no" : "yes", chains.isEmpty() ? "" : ", also as a delegate");
     }
 
     static DaoCommand.Propose proposal(String title, Measure... measures) {

@@ -150,7 +150,7 @@ final class GovernanceDemo {
     // What happens
 
     private ProcessId assembly(Citizens people) throws InterruptedException {
-        people.say("An organisation of those who lock ATN; votes weigh what is locked.");
+        people.say("An organisation whose votes are weighted by locked ATN.");
         var deposit = new Deposit(Asset.ATN, Amount.ofTokens(10));
         ProcessId dao = people.found(
                 "ann",
@@ -182,7 +182,7 @@ final class GovernanceDemo {
                 new ConstitutionCommand.ProposeAmendment(
                         "Governor", "The assembly may change the law.", "", Tables.empty(), Optional.of(dao)));
         people.act("ann", people.constitution(), new ConstitutionCommand.GiveOpinion(1, true, ""));
-        people.say("    the guardians let it change the law of the network");
+        people.say("    the guardians let it change the protocol parameters");
         return dao;
     }
 
@@ -212,7 +212,7 @@ final class GovernanceDemo {
         people.vote("eve", proposal, 0);
         ProposalState.Closed closed = people.until(proposal, ProposalState.Closed.class);
         people.say(
-                "    %s; the law and the payment took effect together",
+                "    %s; the new parameter and the payment took effect together",
                 closed.ending().name().toLowerCase(Locale.ROOT));
         return proposal;
     }
@@ -253,7 +253,7 @@ final class GovernanceDemo {
 
     private ProcessId circle(Citizens people) throws InterruptedException {
         people.say("");
-        people.say("A circle of the same five people, of whom three must sign; nobody else counts:");
+        people.say("A 3-of-5 multisig of the same people:");
         ProcessId dao = people.found(
                 "ann",
                 "circle",
@@ -271,7 +271,7 @@ final class GovernanceDemo {
         RollBook book = Citizens.await(
                 RollBook.read(people.node().client(), ((ProposalState.Put) people.state(proposal)).motion()));
         people.say(
-                "    agent signs with ann's row: %s",
+                "    agent signs with ann's membership proof: %s",
                 people.refusal(
                         "agent",
                         proposal,
@@ -287,7 +287,7 @@ final class GovernanceDemo {
     private String obey(Citizens people) throws InterruptedException {
         people.say("");
         people.say(
-                "The new law is in force after a notice of %d s, and the next round obeys it:", NOTICE_MILLIS / 1_000);
+                "The new parameter takes effect after a notice of %d s, and applies to the next round:", NOTICE_MILLIS / 1_000);
         long end = System.nanoTime() + PATIENCE_MILLIS * 1_000_000;
         while (System.nanoTime() < end) {
             Law now = Citizens.await(people.node().client().law());
@@ -364,7 +364,7 @@ final class GovernanceDemo {
         }
         say("");
         say(
-                "sums of one part tell %s of other digits apart, those of all parts %s",
+                "sums of one part classify %s of unseen digits correctly, those of all parts %s",
                 String.join(
                         ", ",
                         result.digits().parts().stream()

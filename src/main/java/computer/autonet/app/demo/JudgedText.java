@@ -67,7 +67,7 @@ final class JudgedText {
 
     Result judge() throws InterruptedException {
         people.say("");
-        people.say("A text to stand beside the principles needs people and judges: \"Say what you mean.\"");
+        people.say("An addition to the constitution needs the approval of guardians and a court: \"Say what you mean.\"");
         String judges = machines
                 ? models.stream().map(model -> model.judge().model()).distinct().collect(Collectors.joining(", "))
                 : "people";
@@ -87,7 +87,7 @@ final class JudgedText {
         awaitJurors(court);
         adopt("Judges", "They look at texts.", Optional.of(court));
         long number = adopt("Clarity", "Say what you mean.", Optional.empty());
-        people.say("    the guardian supports it; now it waits for their verdict");
+        people.say("    the guardian supports it; now it waits for the court's verdict");
         lock(
                 "ben",
                 court,
@@ -181,7 +181,7 @@ final class JudgedText {
                     juror, trial, new TrialCommand.Seal(Panel.seal(trial, state.round(), people.who(juror), 1, salt)));
         } else if (state.stage() == Stage.OPENING && seat.get().choice() == JurySeat.SILENT) {
             people.act(juror, trial, new TrialCommand.Reveal(1, salt, Optional.empty()));
-            people.say("    %-5s judges that it fits", juror);
+            people.say("    %-5s finds it consistent with the principles", juror);
         }
     }
 
@@ -194,9 +194,9 @@ final class JudgedText {
         people.say(
                 "    %s",
                 switch (verdict) {
-                    case ADOPTED -> "it stands beside the principles";
+                    case ADOPTED -> "it is added to the constitution";
                     case REJECTED -> "it violates a principle, and is rejected";
-                    default -> "judges did not agree: it goes on waiting, and people can judge it";
+                    default -> "judges did not agree: it stays pending, and human jurors can decide";
                 });
         return verdict.name().toLowerCase(Locale.ROOT);
     }

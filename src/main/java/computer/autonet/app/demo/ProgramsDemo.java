@@ -128,7 +128,7 @@ final class ProgramsDemo {
     }
 
     private TrainedModel train(OneRound round) throws InterruptedException {
-        say("%d solvers train a model of digits", OneRound.PARTICIPANTS);
+        say("%d solvers train a digit classifier", OneRound.PARTICIPANTS);
         OneRound.Trained trained = round.train(round.found(), () -> {});
         say("  test accuracy: %.1f%%", 100 * trained.accuracy());
         ModelSpec shape = round.lesson().model();
@@ -324,9 +324,9 @@ final class ProgramsDemo {
             say("%-8s %9d %12d %9d  %s", row.name(), row.messages(), row.gas(), row.balance(), row.id());
         }
         say("");
-        say("trades    %d; all balances together are %d, as at the beginning", result.trades(), result.supply());
+        say("trades    %d; the balances add up to %d, as at the beginning", result.trades(), result.supply());
         say(
-                "digits    the model read %d of %d rightly",
+                "digits    the model read %d of %d correctly",
                 result.digits().right(), result.digits().shown());
         say(
                 "log       every answer computed again and found %s: %s verify %s",

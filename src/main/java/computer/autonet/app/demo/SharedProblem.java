@@ -59,7 +59,7 @@ final class SharedProblem {
     Result solve() throws InterruptedException {
         people.say("");
         people.say(
-                "Three organisations add up images of digits, so that the sums tell others apart; one of them lies:");
+                "Three organisations build a digit classifier from sums of images; one of them lies:");
         ProcessId problem = pose();
         List<ProcessId> organisations = new ArrayList<>();
         for (String owner : OWNERS) {
@@ -67,7 +67,7 @@ final class SharedProblem {
         }
         Posed solved = answer(problem);
         people.say("    all three computed each part, and the majority's answer counts");
-        people.say("    %s's organisation gave other sums for one part, and lost what it had staked on that", LIAR);
+        people.say("    %s's organisation gave wrong sums for one part, and lost its stake on that part", LIAR);
         people.say(
                 "    treasuries of %s: %s ATN, from %s each",
                 String.join(", ", OWNERS),

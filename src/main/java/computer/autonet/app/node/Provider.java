@@ -1,5 +1,6 @@
 package computer.autonet.app.node;
 
+import computer.autonet.codec.RefusalWording;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigValueFactory;
 import computer.autonet.adapter.blob.ShardFolder;
@@ -141,7 +142,7 @@ public final class Provider implements AutoCloseable {
             }
             Refusal why = ProviderStake.against(account, network, beacon, now).orElseThrow();
             if (why.code() != Code.WRONG_PHASE || System.nanoTime() > deadline) {
-                throw new UserError(why.code().name(), own.brief() + ": " + why.detail(), why.remedy());
+                throw new UserError(why.code().name(), own.brief() + ": " + RefusalWording.plain(why.detail()), RefusalWording.plain(why.remedy()));
             }
             LockSupport.parkNanos(LOOK_FOR_PLACE.toNanos());
         }

@@ -1,5 +1,6 @@
 package computer.autonet.app.train;
 
+import computer.autonet.codec.RefusalWording;
 import computer.autonet.app.progress.Screen;
 import computer.autonet.app.settings.UserError;
 import computer.autonet.base.Amount;
@@ -126,7 +127,7 @@ record ProjectLauncher(Session session, SigningKey owner, Screen screen) {
         Law law = session.await(session.client().law());
         int samples = new SamplingBond(terms(name, job, offer, job.samples(), data), law).sufficientSamples();
         terms(name, job, offer, samples, data).unfit(law).ifPresent(refusal -> {
-            throw new UserError(refusal.code().name(), refusal.detail(), refusal.remedy());
+            throw new UserError(refusal.code().name(), RefusalWording.plain(refusal.detail()), RefusalWording.plain(refusal.remedy()));
         });
         Amount balance = session.await(session.client().account(owner.identity().address()))
                 .state()

@@ -1,5 +1,6 @@
 package computer.autonet.app.work;
 
+import computer.autonet.codec.RefusalWording;
 import computer.autonet.app.settings.UserError;
 import computer.autonet.base.ProcessId;
 import computer.autonet.client.NetworkClient;
@@ -21,7 +22,7 @@ record ParticipantStarter(NetworkClient client, WorkEngine engine, Keys keys, Pr
         SigningKey key = keys.signer(job.identity());
         if (!terms.admits(job.role(), key.identity())) {
             Refusal refusal = OwnerData.notAdmitted(new MemberKey(job.role(), key.identity()));
-            throw new UserError(refusal.code().name(), refusal.detail(), refusal.remedy());
+            throw new UserError(refusal.code().name(), RefusalWording.plain(refusal.detail()), RefusalWording.plain(refusal.remedy()));
         }
         return switch (job.role()) {
             case PROPOSER -> proposer(job, key, project, terms);

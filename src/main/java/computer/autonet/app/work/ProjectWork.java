@@ -1,5 +1,6 @@
 package computer.autonet.app.work;
 
+import computer.autonet.codec.RefusalWording;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Causes;
 import computer.autonet.base.Hash;
@@ -357,7 +358,7 @@ public final class ProjectWork implements AutoCloseable {
 
     private void pause(ProcessId project, String why) {
         paused.add(project);
-        listener.stopped(project, why);
+        listener.stopped(project, RefusalWording.plain(why));
     }
 
     private void count(ProcessId holder, Event event) {

@@ -251,7 +251,7 @@ public final class BlobCommands implements Runnable {
             @Mixin GatewayOptions gateway,
             @Parameters(paramLabel = "ID", description = "The blob.") String blob,
             @Mixin KeystoreOptions keystore,
-            @Option(names = "--out", required = true, paramLabel = "FILE", description = "Output folder.") Path out,
+            @Option(names = "--out", required = true, paramLabel = "FILE", description = "Output file.") Path out,
             @Option(
                             names = "--open-as",
                             paramLabel = "NAME",
@@ -320,7 +320,7 @@ public final class BlobCommands implements Runnable {
             @Mixin OutputOptions output,
             @Mixin GatewayOptions gateway,
             @Parameters(paramLabel = "ID", description = "The blob.") String blob,
-            @Option(names = "--car", required = true, paramLabel = "FILE", description = "Output folder.") Path car) {
+            @Option(names = "--car", required = true, paramLabel = "FILE", description = "Output file.") Path car) {
         BlobId id = Parse.blob(blob);
         try {
             Report exported = OutputFile.write(car, file -> {

@@ -134,7 +134,7 @@ public final class ModelCommands implements Runnable {
                                     "An earlier model of the project: only parts of 256 KiB that differ are fetched.")
                     @Nullable
                     Path base,
-            @Option(names = "--out", required = true, paramLabel = "FILE", description = "Output folder.") Path out) {
+            @Option(names = "--out", required = true, paramLabel = "FILE", description = "Output file.") Path out) {
         if (layer != null && base != null) {
             throw new ParameterException(spec.commandLine(), "give --layer or --base");
         }

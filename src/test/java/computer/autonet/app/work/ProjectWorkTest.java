@@ -224,7 +224,7 @@ class ProjectWorkTest {
             Local.await(client.submit(OWNER, project, new ProjectCommand.Attend(Role.PROPOSER, true)), SECONDS);
         }
         assertThat(network.tickNext()).isTrue();
-        await("paused round 1 came to nothing 10 times, last: too few proposed " + project);
+        await("paused round 1 failed 10 times, last: too few proposed " + project);
         Local.await(client.submit(OWNER, project, new ProjectCommand.Resume()), SECONDS);
         await("continues " + project);
     }
