@@ -1,8 +1,8 @@
 package computer.autonet.app.demo;
 
-import computer.autonet.codec.RefusalWording;
 import computer.autonet.base.Amount;
 import computer.autonet.cli.common.CliException;
+import computer.autonet.codec.RefusalWording;
 import computer.autonet.codec.SealedEntry;
 import computer.autonet.protocol.process.Event;
 import computer.autonet.protocol.project.Earning;

@@ -1,6 +1,5 @@
 package computer.autonet.app.demo;
 
-import computer.autonet.codec.RefusalWording;
 import computer.autonet.app.node.Node;
 import computer.autonet.app.progress.Screen;
 import computer.autonet.base.Amount;
@@ -13,6 +12,7 @@ import computer.autonet.base.ProcessId;
 import computer.autonet.base.Tables;
 import computer.autonet.client.RefusedException;
 import computer.autonet.client.RollBook;
+import computer.autonet.codec.RefusalWording;
 import computer.autonet.protocol.account.AccountCommand;
 import computer.autonet.protocol.account.Founding;
 import computer.autonet.protocol.charter.Alternative;

@@ -287,7 +287,8 @@ final class GovernanceDemo {
     private String obey(Citizens people) throws InterruptedException {
         people.say("");
         people.say(
-                "The new parameter takes effect after a notice of %d s, and applies to the next round:", NOTICE_MILLIS / 1_000);
+                "The new parameter takes effect after a notice of %d s, and applies to the next round:",
+                NOTICE_MILLIS / 1_000);
         long end = System.nanoTime() + PATIENCE_MILLIS * 1_000_000;
         while (System.nanoTime() < end) {
             Law now = Citizens.await(people.node().client().law());

@@ -67,7 +67,8 @@ final class JudgedText {
 
     Result judge() throws InterruptedException {
         people.say("");
-        people.say("An addition to the constitution needs the approval of guardians and a court: \"Say what you mean.\"");
+        people.say(
+                "An addition to the constitution needs the approval of guardians and a court: \"Say what you mean.\"");
         String judges = machines
                 ? models.stream().map(model -> model.judge().model()).distinct().collect(Collectors.joining(", "))
                 : "people";

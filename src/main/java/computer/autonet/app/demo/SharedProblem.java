@@ -58,8 +58,7 @@ final class SharedProblem {
 
     Result solve() throws InterruptedException {
         people.say("");
-        people.say(
-                "Three organisations build a digit classifier from sums of images; one of them lies:");
+        people.say("Three organisations build a digit classifier from sums of images; one of them lies:");
         ProcessId problem = pose();
         List<ProcessId> organisations = new ArrayList<>();
         for (String owner : OWNERS) {

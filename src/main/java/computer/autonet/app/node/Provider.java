@@ -1,6 +1,5 @@
 package computer.autonet.app.node;
 
-import computer.autonet.codec.RefusalWording;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigValueFactory;
 import computer.autonet.adapter.blob.ShardFolder;
@@ -14,6 +13,7 @@ import computer.autonet.cli.common.Program;
 import computer.autonet.client.GatewayApi;
 import computer.autonet.client.NetworkClient;
 import computer.autonet.client.Observed;
+import computer.autonet.codec.RefusalWording;
 import computer.autonet.engine.survival.PaidKeeping;
 import computer.autonet.gateway.TransportSettings;
 import computer.autonet.gateway.grpc.GrpcBinding;
@@ -142,7 +142,10 @@ public final class Provider implements AutoCloseable {
             }
             Refusal why = ProviderStake.against(account, network, beacon, now).orElseThrow();
             if (why.code() != Code.WRONG_PHASE || System.nanoTime() > deadline) {
-                throw new UserError(why.code().name(), own.brief() + ": " + RefusalWording.plain(why.detail()), RefusalWording.plain(why.remedy()));
+                throw new UserError(
+                        why.code().name(),
+                        own.brief() + ": " + RefusalWording.plain(why.detail()),
+                        RefusalWording.plain(why.remedy()));
             }
             LockSupport.parkNanos(LOOK_FOR_PLACE.toNanos());
         }

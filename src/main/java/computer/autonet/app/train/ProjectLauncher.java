@@ -1,6 +1,5 @@
 package computer.autonet.app.train;
 
-import computer.autonet.codec.RefusalWording;
 import computer.autonet.app.progress.Screen;
 import computer.autonet.app.settings.UserError;
 import computer.autonet.base.Amount;
@@ -11,6 +10,7 @@ import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
 import computer.autonet.base.ProcessId;
 import computer.autonet.cli.common.Session;
+import computer.autonet.codec.RefusalWording;
 import computer.autonet.codec.SealedEntry;
 import computer.autonet.engine.work.training.DatasetUpload;
 import computer.autonet.port.training.EncodedExamples;
@@ -127,7 +127,10 @@ record ProjectLauncher(Session session, SigningKey owner, Screen screen) {
         Law law = session.await(session.client().law());
         int samples = new SamplingBond(terms(name, job, offer, job.samples(), data), law).sufficientSamples();
         terms(name, job, offer, samples, data).unfit(law).ifPresent(refusal -> {
-            throw new UserError(refusal.code().name(), RefusalWording.plain(refusal.detail()), RefusalWording.plain(refusal.remedy()));
+            throw new UserError(
+                    refusal.code().name(),
+                    RefusalWording.plain(refusal.detail()),
+                    RefusalWording.plain(refusal.remedy()));
         });
         Amount balance = session.await(session.client().account(owner.identity().address()))
                 .state()

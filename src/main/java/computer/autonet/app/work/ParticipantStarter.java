@@ -1,9 +1,9 @@
 package computer.autonet.app.work;
 
-import computer.autonet.codec.RefusalWording;
 import computer.autonet.app.settings.UserError;
 import computer.autonet.base.ProcessId;
 import computer.autonet.client.NetworkClient;
+import computer.autonet.codec.RefusalWording;
 import computer.autonet.engine.work.Participant;
 import computer.autonet.engine.work.WorkEngine;
 import computer.autonet.engine.work.training.Duties;
@@ -22,7 +22,10 @@ record ParticipantStarter(NetworkClient client, WorkEngine engine, Keys keys, Pr
         SigningKey key = keys.signer(job.identity());
         if (!terms.admits(job.role(), key.identity())) {
             Refusal refusal = OwnerData.notAdmitted(new MemberKey(job.role(), key.identity()));
-            throw new UserError(refusal.code().name(), RefusalWording.plain(refusal.detail()), RefusalWording.plain(refusal.remedy()));
+            throw new UserError(
+                    refusal.code().name(),
+                    RefusalWording.plain(refusal.detail()),
+                    RefusalWording.plain(refusal.remedy()));
         }
         return switch (job.role()) {
             case PROPOSER -> proposer(job, key, project, terms);

@@ -1,6 +1,5 @@
 package computer.autonet.app.work;
 
-import computer.autonet.codec.RefusalWording;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Causes;
 import computer.autonet.base.Hash;
@@ -8,6 +7,7 @@ import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
 import computer.autonet.client.NetworkClient;
 import computer.autonet.client.Subscription;
+import computer.autonet.codec.RefusalWording;
 import computer.autonet.codec.SealedEntry;
 import computer.autonet.engine.work.Participant;
 import computer.autonet.engine.work.WorkEngine;

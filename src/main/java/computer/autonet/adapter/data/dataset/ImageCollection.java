@@ -6,7 +6,6 @@ import computer.autonet.adapter.data.image.ImageDecoder;
 import computer.autonet.adapter.data.image.ImageFolder;
 import computer.autonet.adapter.data.image.PixelGrid;
 import computer.autonet.port.training.GreyImages;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Locale;
@@ -33,9 +32,8 @@ sealed interface ImageCollection {
         if (DataSets.isIdx(path)) {
             return DataSets.at(path).test().map(images -> new Idx(path, images));
         }
-        return ImageFolder.HELD_OUT.stream()
+        return ImageFolder.heldOut(path).stream()
                 .map(path::resolve)
-                .filter(part -> Files.isDirectory(part) && ImageFolder.isSplit(path))
                 .map(ImageFolder::list)
                 .filter(part -> part.images().stream()
                         .noneMatch(image -> part.classOf(image).isEmpty()))

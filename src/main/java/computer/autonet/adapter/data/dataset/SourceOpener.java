@@ -8,6 +8,7 @@ import computer.autonet.adapter.data.dataset.Preprocessing.ImageInput;
 import computer.autonet.adapter.data.dataset.Preprocessing.TextInput;
 import computer.autonet.adapter.data.hub.ModelHub;
 import computer.autonet.adapter.data.hub.PretrainedModel;
+import computer.autonet.adapter.data.image.ImageFolder;
 import computer.autonet.adapter.data.table.Cells;
 import computer.autonet.adapter.data.table.TableFile;
 import java.nio.file.Path;
@@ -105,12 +106,16 @@ final class SourceOpener {
                 "leave out --label, --text, --ignore, --categorical, --decimal and --task");
         ClassTarget target = ClassTarget.of("class", images.classes(), path.toString());
         var input = new ImageInput(images.grid(options.imageSize()));
+        List<String> heldOut = ImageFolder.heldOut(path);
         return new DataAnalysis(
                 path,
                 images.scaledTo(input.size()),
                 Map.of(Preprocessing.FILE, new Preprocessing(input, target).toBytes()),
                 new DataSummary(
-                        images.summary() + ", read as " + input.schema(),
+                        images.summary() + ", read as " + input.schema()
+                                + (heldOut.isEmpty()
+                                        ? ""
+                                        : "; folders not used for training: " + String.join(", ", heldOut)),
                         List.of(DataSummary.classes("class", target.labels()))));
     }
 

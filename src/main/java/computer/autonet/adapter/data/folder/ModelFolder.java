@@ -156,9 +156,7 @@ public final class ModelFolder {
                                         blob.id())
                                 : readBlob(locate(folder, name), blob)));
         Map<String, byte[]> frozen = new HashMap<>();
-        manifest.frozen()
-                .forEach((name, blob) ->
-                        frozen.put(name, readBlob(locate(folder, BASE + "/" + name), blob)));
+        manifest.frozen().forEach((name, blob) -> frozen.put(name, readBlob(locate(folder, BASE + "/" + name), blob)));
         var layout =
                 ModelFamily.named(manifest.family()).open(manifest, frozen, 1).tensors();
         Path weights = locate(folder, WEIGHTS);

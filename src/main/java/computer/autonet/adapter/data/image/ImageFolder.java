@@ -25,7 +25,7 @@ import java.util.stream.Stream;
  */
 public record ImageFolder(Path root, List<Path> images, int skipped) {
     /** The usual names of the folders beside {@code train}, in the order of preference for testing. */
-    public static final List<String> HELD_OUT = List.of("test", "validation", "valid", "val");
+    private static final List<String> HELD_OUT = List.of("test", "validation", "valid", "val");
 
     private static final Set<String> SYSTEM_FILES =
             Set.of("thumbs.db", "ehthumbs.db", "desktop.ini", "__macosx", "@eadir");
@@ -48,6 +48,13 @@ public record ImageFolder(Path root, List<Path> images, int skipped) {
         } catch (IOException e) {
             throw DataException.unreadable(root.toString(), e);
         }
+    }
+
+    /** The names of the folders beside {@code train}; empty unless {@code root} is split. */
+    public static List<String> heldOut(Path root) {
+        return HELD_OUT.stream()
+                .filter(name -> Files.isDirectory(root.resolve(name)) && isSplit(root))
+                .toList();
     }
 
     /** Lists a folder, or takes a single image. */

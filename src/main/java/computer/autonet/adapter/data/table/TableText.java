@@ -90,7 +90,9 @@ final class TableText extends Reader {
                         .filter(format -> !TEXT_FORMATS.contains(format))
                         .map(FileFormat::description));
         if (other.isPresent()) {
-            throw DataException.malformed(name + " is " + other.get(), "give a table in CSV, TSV or JSON Lines");
+            throw DataException.malformed(
+                    name + " is " + other.get(),
+                    "give a table in CSV, TSV or JSON Lines, or an unpacked folder of images");
         }
         if (start.startsWith("\377\376\0\0") || start.startsWith("\0\0\376\377")) {
             return Charset.forName("UTF-32");

@@ -72,10 +72,12 @@ class ImageImportTest {
         for (String junk : List.of(".DS_Store", "0/Thumbs.db", "1/._a.jpg", "__MACOSX/0/a.png", "notes.txt")) {
             write("saved/train/" + junk, new byte[] {1});
         }
+        write("saved/val/1/b.png", noise(6, 5, "png"));
         write("saved/test/1/a.png", noise(5, 5, "png"));
         assertThat(fingerprint("saved")).isEqualTo(fingerprint("clean"));
         try (var importer = new DataImporter(ReadOptions.DEFAULTS, line -> {})) {
             DataAnalysis analysis = importer.analyze(temp.resolve("saved"), () -> temp);
+            assertThat(analysis.description().get(0)).endsWith("folders not used for training: test, val");
             assertThat(analysis.schema().input()).isEqualTo(new ExampleSchema.Pixels(3, 32, 32));
             assertThat(importer.split(analysis, Optional.empty(), 1, 3).testCount())
                     .isEqualTo(1);
