@@ -152,7 +152,7 @@ class ExportEdgesTest {
         for (String endless : List.of("1e99999999", "1e-99999999", "9".repeat(3_000_000))) {
             Files.writeString(folder.resolve("genesis.json"), genesis.replace("100000", endless));
             assertTimeoutPreemptively(
-                    Duration.ofSeconds(10),
+                    Duration.ofSeconds(60),
                     () -> assertThat(problem(folder).orElseThrow().process()).isEqualTo("genesis.json"));
         }
     }

@@ -3,6 +3,7 @@ package computer.autonet.app.demo;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import computer.autonet.base.Hash;
+import computer.autonet.codec.KnownVersions;
 import computer.autonet.testkit.IdxFiles;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -14,9 +15,18 @@ import org.junit.jupiter.api.io.TempDir;
 /** The id of a demo's project follows from that of its network, which follows from the images. */
 class TrainingScenarioTest {
     private static Hash network(String dataset) {
+        return network(dataset, KnownVersions.latest().rulesVersion());
+    }
+
+    private static Hash network(String dataset, long rulesVersion) {
         return new DemoParticipants(1, 3, 3, List.of())
-                .genesis(TrainingScenario.of(dataset, "mlp", "iid", 3, 1, 1), 1)
+                .genesis(TrainingScenario.of(dataset, "mlp", "iid", 3, 1, 1), rulesVersion)
                 .networkId();
+    }
+
+    @Test
+    void aDemoUnderRulesVersionOneKeepsItsReleasedNetworkId() {
+        assertThat(network("digits", 1).brief()).isEqualTo("c7ad69de");
     }
 
     @Test

@@ -53,6 +53,9 @@ class TrainFaultsTest {
                             TrainRuns.identity(cluster.network(""), "owner", "owner"),
                             "--budget",
                             600,
+                            // Each round waits out the deadlines of the lost node's participants.
+                            "--phase-seconds",
+                            20,
                             "--publish-data",
                             "--detach")
                     .get("project")
