@@ -1,16 +1,13 @@
 package computer.autonet.adapter.tensor;
 
-import org.jspecify.annotations.Nullable;
-
 /** A value in a pass of {@link CpuOps}, with its gradient. */
 public final class CpuTensor {
     private final FloatMatrix matrix;
-    private final boolean needsGradient;
-    private @Nullable FloatMatrix gradient;
+    private final GradientAccumulator accumulator;
 
     CpuTensor(FloatMatrix matrix, boolean needsGradient) {
         this.matrix = matrix;
-        this.needsGradient = needsGradient;
+        this.accumulator = new GradientAccumulator(matrix.rows(), matrix.columns(), needsGradient);
     }
 
     FloatMatrix matrix() {
@@ -30,29 +27,20 @@ public final class CpuTensor {
     }
 
     boolean needsGradient() {
-        return needsGradient;
+        return accumulator.isNeeded();
     }
 
-    /** The accumulator of the gradient, zero at first. */
+    GradientAccumulator accumulator() {
+        return accumulator;
+    }
+
+    /** The gradient so far, zero at first. */
     FloatMatrix gradient() {
-        if (gradient == null) {
-            gradient = FloatMatrix.zeros(rows(), columns());
-        }
-        return gradient;
+        return accumulator.sum();
     }
 
-    /** Adds to the gradient. The caller gives up {@code addend}, which may become the accumulator. */
+    /** Adds to the gradient. The caller gives up {@code addend}, which may become the sum. */
     void accumulate(float[] addend) {
-        if (!needsGradient) {
-            return;
-        }
-        if (gradient == null) {
-            gradient = new FloatMatrix(rows(), columns(), addend);
-            return;
-        }
-        float[] sum = gradient.values();
-        for (int i = 0; i < sum.length; i++) {
-            sum[i] += addend[i];
-        }
+        accumulator.add(addend);
     }
 }

@@ -12,12 +12,13 @@ final class ElementwiseOps {
         }
         FloatMatrix y = FloatMatrix.zeros(a.rows(), a.columns());
         addScaled(a.values(), b.values(), factor, y.values());
+        GradientAccumulator da = a.accumulator();
+        GradientAccumulator db = b.accumulator();
         return tape.record(y, List.of(a, b), dy -> {
-            if (b.needsGradient()) {
-                addScaled(
-                        b.gradient().values(), dy.values(), factor, b.gradient().values());
+            if (db.isNeeded()) {
+                addScaled(db.sum().values(), dy.values(), factor, db.sum().values());
             }
-            a.accumulate(dy.values());
+            da.add(dy.values());
         });
     }
 
@@ -47,10 +48,11 @@ final class ElementwiseOps {
         FloatMatrix y = FloatMatrix.zeros(x.rows(), x.columns());
         float[] slope = x.needsGradient() ? new float[size] : y.values();
         tape.loop().run(size, 4L * size, (from, to) -> tape.kernels().gelu(x.values(), y.values(), slope, from, to));
+        GradientAccumulator dx = x.accumulator();
         return tape.record(y, List.of(x), dy -> {
             float[] gradient = dy.values();
             tape.loop().run(size, size, (from, to) -> multiply(gradient, slope, gradient, from, to));
-            x.accumulate(gradient);
+            dx.add(gradient);
         });
     }
 

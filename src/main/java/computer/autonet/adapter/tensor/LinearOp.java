@@ -20,15 +20,17 @@ final class LinearOp {
         boolean frozen = !weight.needsGradient();
         Panels transposed = frozen ? weight.matrix().packedTranspose(kernels) : Panels.onDemand(kernels, w.transpose());
         Gemm.multiplyAdd(x.matrix().view(), transposed, y.view(), tape.loop());
+        GradientAccumulator dx = x.accumulator();
+        MatrixView savedInput = frozen ? null : x.matrix().view();
         return tape.record(y, bias == null ? List.of(x, weight) : List.of(x, weight, bias), dy -> {
-            if (x.needsGradient()) {
+            if (dx.isNeeded()) {
                 Panels panels = frozen ? weight.matrix().packed(kernels) : Panels.onDemand(kernels, w);
-                Gemm.multiplyAdd(dy.view(), panels, x.gradient().view(), tape.loop());
+                Gemm.multiplyAdd(dy.view(), panels, dx.sum().view(), tape.loop());
             }
-            if (weight.needsGradient()) {
+            if (savedInput != null) {
                 Gemm.multiplyAdd(
                         dy.view().transpose(),
-                        Panels.onDemand(kernels, x.matrix().view()),
+                        Panels.onDemand(kernels, savedInput),
                         weight.gradient().view(),
                         tape.loop());
             }

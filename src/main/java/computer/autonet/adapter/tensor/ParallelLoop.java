@@ -13,6 +13,9 @@ record ParallelLoop(int threads) {
     /** Waking a thread costs about as much as this many scalar operations. */
     private static final long MIN_COST_PER_THREAD = 100_000;
 
+    /** The other threads start late by the time that waking takes. A caller that slept meanwhile would lose that time again. */
+    private static final long SPIN_NANOS = 100_000;
+
     private static final Executor POOL = Executors.newCachedThreadPool(task -> {
         var thread = new Thread(task, "autonet-kernels");
         thread.setDaemon(true);
@@ -56,6 +59,10 @@ record ParallelLoop(int threads) {
             POOL.execute(worker);
         }
         worker.run();
+        long start = System.nanoTime();
+        while (finished.availablePermits() < parts && System.nanoTime() - start < SPIN_NANOS) {
+            Thread.onSpinWait();
+        }
         finished.acquireUninterruptibly(parts);
         if (failure.get() instanceof RuntimeException e) {
             throw e;

@@ -28,7 +28,8 @@ final class Tape {
     CpuTensor record(FloatMatrix result, List<CpuTensor> operands, Consumer<FloatMatrix> backward) {
         var tensor = new CpuTensor(result, operands.stream().anyMatch(CpuTensor::needsGradient));
         if (tensor.needsGradient()) {
-            steps.push(() -> backward.accept(tensor.gradient()));
+            GradientAccumulator gradient = tensor.accumulator();
+            steps.push(() -> backward.accept(gradient.sum()));
         }
         return tensor;
     }
