@@ -56,6 +56,10 @@ final class TrainingProgress implements WorkListener {
         if (round != project.round()) {
             round = project.round();
             trained.clear();
+            if (round == firstRound + 1) {
+                beganMillis = clockMillis.getAsLong();
+                expectedEndMillis = OptionalLong.empty();
+            }
             estimate();
         }
         if (!stage.equals(description)) {
@@ -87,21 +91,25 @@ final class TrainingProgress implements WorkListener {
         }
     }
 
+    /** The first round does not predict the others: a frozen encoder computes all its embeddings in it. */
     private void estimate() {
+        int from = Math.min(round, firstRound + 1);
+        int last = round == firstRound ? round : rounds;
         double done = round
-                - firstRound
+                - from
                 + TRAINING_SHARE
                         * trained.values().stream().mapToDouble(share -> share).sum()
                         / solvers;
         if (done > 0) {
             expectedEndMillis = OptionalLong.of(beganMillis
-                    + Math.round((clockMillis.getAsLong() - beganMillis) * (rounds + 1.0 - firstRound) / done));
+                    + Math.round((clockMillis.getAsLong() - beganMillis) * (last + 1.0 - from) / done));
         }
     }
 
     private void show() {
         long seconds = (expectedEndMillis.orElse(0) - clockMillis.getAsLong()) / 1_000;
         String left = seconds < 120 ? seconds + " s" : seconds / 60 + " min";
-        screen.status("round %d of %d%s: %s", round, rounds, seconds > 0 ? ", about " + left + " left" : "", activity);
+        String scope = round == firstRound ? " left in this round" : " left";
+        screen.status("round %d of %d%s: %s", round, rounds, seconds > 0 ? ", about " + left + scope : "", activity);
     }
 }
