@@ -63,6 +63,18 @@ final class BertNetwork implements NeuralNetwork {
         return NeuralNetwork.linear(ops, parameters, "head", pooled);
     }
 
+    /** A new model's head is zero and ignores the embeddings, so validating it needs no encoder pass (KERNEL-06). */
+    @Override
+    public <T> T infer(Ops<T> ops, Function<String, T> parameters, EncodedExamples examples, int[] indices) {
+        for (float weight : ops.values(parameters.apply("head.weight"))) {
+            if (weight != 0) {
+                return forward(ops, parameters, examples, indices);
+            }
+        }
+        T zeros = ops.constant(FloatMatrix.zeros(indices.length, encoder.shape().width()));
+        return NeuralNetwork.linear(ops, parameters, "head", zeros);
+    }
+
     private FloatMatrix cached(List<int[]> sequences, Function<List<int[]>, float[]> compute) {
         int width = encoder.shape().width();
         FloatMatrix rows = FloatMatrix.zeros(sequences.size(), width);

@@ -111,7 +111,7 @@ record CpuModel(NeuralNetwork network, Objective objective, float penalty, int t
         int width = objective.outputs();
         for (int[] part : network.microBatches(
                 examples, IntStream.range(0, examples.count()).toArray())) {
-            CpuTensor outputs = network.forward(ops, weights, examples, part);
+            CpuTensor outputs = network.infer(ops, weights, examples, part);
             float[] losses = ops.values(objective.losses(ops, outputs, examples, part));
             for (int i = 0; i < part.length; i++) {
                 visitor.visit(part[i], Arrays.copyOfRange(ops.values(outputs), i * width, (i + 1) * width), losses[i]);

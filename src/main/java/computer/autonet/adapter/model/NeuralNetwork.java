@@ -23,6 +23,11 @@ interface NeuralNetwork {
     /** The logits, or the standardized prediction, of each of these examples. */
     <T> T forward(Ops<T> ops, Function<String, T> parameters, EncodedExamples examples, int[] indices);
 
+    /** Like {@link #forward}, when no gradient is needed. */
+    default <T> T infer(Ops<T> ops, Function<String, T> parameters, EncodedExamples examples, int[] indices) {
+        return forward(ops, parameters, examples, indices);
+    }
+
     Optional<byte[]> toOnnx(Function<String, NamedTensor> parameters);
 
     /** Applies the layer that {@link ParameterLayout#addLayer} declared under this name. */

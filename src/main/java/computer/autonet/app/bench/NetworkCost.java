@@ -1,5 +1,6 @@
 package computer.autonet.app.bench;
 
+import computer.autonet.adapter.data.dataset.DataImporter;
 import computer.autonet.adapter.data.dataset.ImportedData;
 import computer.autonet.adapter.training.DispatchingTrainer;
 import computer.autonet.app.train.BenchmarkProject;
@@ -21,47 +22,51 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 
 /**
  * The processor time of a whole LoRA project, node included, relative to its solvers' training alone. It counts from
- * the first training to the last published model. The proportions are the defaults of {@code train}: one epoch per round,
- * a tenth of the data for validation, and three coordinators that each replay 2 of 24 segments.
+ * the first training to the last published model. The validation size, schedule and sampling are those that
+ * {@code train} chooses for the amount of data.
  */
 final class NetworkCost {
     private static final int SOLVERS = 3;
-    private static final int ROUNDS = 3;
-    private static final int SEGMENTS = 24;
 
+    private final AtomicLong replayedSteps = new AtomicLong();
+    private final AtomicLong validatedExamples = new AtomicLong();
     private long startNanos;
     private long endNanos;
     private long timedNanos;
     private long timedSteps;
 
-    Map<String, Object> measure(ModelFamily.Design design, Path folder, int segmentSteps) {
-        var plan = new TrainingPlan(
-                design.manifest(), 1, SEGMENTS * segmentSteps, TrainingWorkloads.BATCH, 1_000, segmentSteps);
-        int shardSize = plan.steps() * plan.batch();
+    Map<String, Object> measure(ModelFamily.Design design, Path folder, int shardSize) {
         List<EncodedExamples> shards = IntStream.rangeClosed(1, SOLVERS)
                 .mapToObj(seed -> TrainingWorkloads.texts(shardSize, seed))
                 .toList();
-        var data = new ImportedData(
-                shards, (long) SOLVERS * shardSize, TrainingWorkloads.texts(SOLVERS * shardSize / 9, 0), List.of(), 0);
+        long training = (long) SOLVERS * shardSize;
+        int heldOut = 0;
+        while (heldOut < DataImporter.validationSize(training + heldOut)) {
+            heldOut++;
+        }
+        var data = new ImportedData(shards, training, TrainingWorkloads.texts(heldOut, 0), List.of(), 0);
         Trainer shared = DispatchingTrainer.withThreads(1)
                 .withBlobs(BlobSource.of(design.frozen().values()));
         var initial = new SavedModel(
                 design.manifest(), design.frozen(), Map.of(), Parameters.of(shared.initial(design.manifest(), 1)));
-        new BenchmarkProject(initial, data, plan, ROUNDS)
-                .run(folder, role -> new ParticipantTrainer(shared), this::published);
-        return figures(plan);
+        var project = new BenchmarkProject(initial, data);
+        project.run(folder, role -> new ParticipantTrainer(shared), this::published);
+        return figures(project);
     }
 
-    private synchronized Map<String, Object> figures(TrainingPlan plan) {
-        double training = timedNanos / 1e9 / timedSteps * plan.steps() * SOLVERS * ROUNDS;
+    private synchronized Map<String, Object> figures(BenchmarkProject project) {
+        double stepSeconds = timedNanos / 1e9 / timedSteps;
+        double training = stepSeconds * project.steps() * SOLVERS * project.rounds();
         double total = (endNanos - startNanos) / 1e9;
         return Map.of(
                 "networkRoundSteps",
-                plan.steps(),
+                project.steps(),
+"networkReplayedSteps", replayedSteps.get(), "networkValidatedExamples", validatedExamples.get(),
                 "networkTrainingSeconds",
                 training,
                 "networkTotalSeconds",
@@ -83,7 +88,7 @@ final class NetworkCost {
 
     private synchronized void published(int round) {
         endNanos = TrainingBenchmark.processorNanos();
-        System.err.println("LoRA project: round " + round + " of " + ROUNDS);
+        System.err.println("LoRA project: round " + round + " published");
     }
 
     /** Times the segments between the points of one training, on the training thread's own clock. */
@@ -136,12 +141,14 @@ final class NetworkCost {
 
         @Override
         public CompletionStage<TrainedSegment> segment(TrainingPlan plan, TrainingPoint from, Examples examples) {
-            return shared.segment(plan, from, examples);
+            replayedSteps.addAndGet(plan.nextPoint(from.step()) - from.step());
+return shared.segment(plan, from, examples);
         }
 
         @Override
         public CompletionStage<Measured> measure(ModelDefinition model, float[] parameters, Examples examples) {
-            return shared.measure(model, parameters, examples);
+            validatedExamples.addAndGet(examples.count());
+return shared.measure(model, parameters, examples);
         }
 
         @Override

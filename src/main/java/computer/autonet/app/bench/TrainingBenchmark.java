@@ -15,6 +15,9 @@ final class TrainingBenchmark implements Benchmark {
     private static final int WARM_UP_RUNS = 12;
     private static final int MIN_RUNS = 5;
 
+    /** Texts per solver for every ten seconds requested. */
+    private static final int SHARD_SIZE = 384;
+
     /** One run of a workload. */
     interface TimedRun {
         double seconds() throws IOException;
@@ -29,7 +32,7 @@ final class TrainingBenchmark implements Benchmark {
     public SortedMap<String, Object> measure(Path scratch, int seconds) throws IOException {
         ModelFamily.Design design = TrainingWorkloads.encoder();
         SortedMap<String, Object> figures = kernels(design, scratch, seconds);
-        figures.putAll(new NetworkCost().measure(design, scratch.resolve("network"), Math.max(1, seconds / 10)));
+        figures.putAll(new NetworkCost().measure(design, scratch.resolve("network"), SHARD_SIZE * Math.max(1, seconds / 10)));
         return figures;
     }
 

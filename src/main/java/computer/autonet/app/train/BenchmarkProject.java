@@ -19,9 +19,22 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.IntConsumer;
 
-/** A project of {@code train} with three solvers, three coordinators and default sampling, run silently for measurements. */
-public record BenchmarkProject(SavedModel initial, ImportedData data, TrainingPlan plan, int rounds) {
-    private static final int PARTICIPANTS = 3;
+/** A project of {@code train} with its default options, run silently for measurements. */
+public final class BenchmarkProject {
+    private final TrainingJob job;
+
+    public BenchmarkProject(SavedModel initial, ImportedData data) {
+        this.job = new RecipeFlags().job(initial, data);
+    }
+
+    public int rounds() {
+        return job.rounds();
+    }
+
+    /** The steps of one solver in one round. */
+    public int steps() {
+        return job.plan().steps();
+    }
 
     /**
      * Runs it on an embedded network in an empty folder.
@@ -30,8 +43,6 @@ public record BenchmarkProject(SavedModel initial, ImportedData data, TrainingPl
      * @param published called with the number of each published round
      */
     public void run(Path folder, Function<Role, Trainer> trainers, IntConsumer published) {
-        var job = new TrainingJob(
-                initial, data, plan, rounds, PARTICIPANTS, PARTICIPANTS, Sampling.defaultSamples(plan.toRecipe()));
         var silent = new Screen(
                 new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8), false, () -> {});
         var ended = new CompletableFuture<Void>();

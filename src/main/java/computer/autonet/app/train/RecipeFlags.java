@@ -137,8 +137,10 @@ final class RecipeFlags {
                 steps, Math.min(Recipe.MAX_STEPS, (defaults.steps() * defaults.batch() + batchSize - 1) / batchSize));
         int rate =
                 learningRate == null ? defaults.learningRateMicros() : (int) Math.round(learningRate * Recipe.MICROS);
-        var plan = new TrainingPlan(manifest, seed, stepCount, batchSize, rate, Sampling.segmentSteps(stepCount));
-        boolean isShort = (double) stepCount * batchSize * manifest.costPerExample() < MIN_SAMPLED_COST;
+        long stepCost = batchSize * manifest.costPerExample();
+        int segmentSteps = Sampling.segmentSteps(stepCount, stepCost, manifest.parameterCount());
+        var plan = new TrainingPlan(manifest, seed, stepCount, batchSize, rate, segmentSteps);
+        boolean isShort = (double) stepCount * stepCost < MIN_SAMPLED_COST;
         return new TrainingJob(
                 initial,
                 data,

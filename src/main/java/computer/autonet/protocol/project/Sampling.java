@@ -10,11 +10,19 @@ public final class Sampling {
     /** Hashing and sending the optimiser's state would outweigh a shorter segment. */
     private static final int MIN_SEGMENT_STEPS = 4;
 
+    /** Forward multiply-adds per trainable parameter from which a single step far outweighs that hashing and sending. */
+    private static final long EXPENSIVE_STEP = 5_000;
+
     private Sampling() {}
 
     /** The default segment length for a training of this many steps. */
     public static int segmentSteps(int steps) {
         return Math.max(MIN_SEGMENT_STEPS, (steps + SEGMENTS - 1) / SEGMENTS);
+    }
+
+    /** The default segment length when a step's forward pass takes {@code stepCost} multiply-adds. */
+    public static int segmentSteps(int steps, long stepCost, int parameters) {
+        return stepCost >= EXPENSIVE_STEP * parameters ? (steps + SEGMENTS - 1) / SEGMENTS : segmentSteps(steps);
     }
 
     /** The default number of samples: 0, which means full replay, unless sampling saves at least five sixths of it. */

@@ -51,6 +51,24 @@ class ModelFamiliesTest {
                         slot.read(expected).values()));
     }
 
+    /** KERNEL-06 */
+    @ParameterizedTest
+    @CsvSource({"0", "0.5"})
+    void inferenceEqualsTheForwardPassWhetherOrNotTheHeadIsZero(float lastWeight) {
+        SampleModel sample = SampleModel.LORA_TEXT;
+        NeuralNetwork network = sample.open().network();
+        float[] parameters = sample.randomParameters();
+        var ops = new CpuOps(1);
+        var weights = network.layout().bind(slot -> ops.constant(slot.read(parameters)));
+        float[] head = ops.values(weights.apply("head.weight"));
+        Arrays.fill(head, 0);
+        head[head.length - 1] = lastWeight;
+        int[] batch = {0, 1, 2};
+
+        assertThat(ops.values(network.infer(ops, weights, sample.examples(3), batch)))
+                .containsExactly(ops.values(network.forward(ops, weights, sample.examples(3), batch)));
+    }
+
     /** KERNEL-05 */
     @ParameterizedTest
     @EnumSource

@@ -49,6 +49,7 @@ class TrainingBenchmarkTest {
         Map<String, Object> figures = new TrainingBenchmark().measure(folder, 1);
         System.out.println(figures);
         assertThat(figures).containsKeys("matmulSpeedRatio", "encoderStepRatio", "twoThreadSpeedup");
+        assertThat(figures).containsEntry("networkReplayedSteps", 3L * 3 * 3 * 2);
         assertThat(figures)
                 .hasEntrySatisfying(
                         "networkCostRatio", ratio -> assertThat((double) ratio).isGreaterThan(1 + 3 * 2 / 24.0));

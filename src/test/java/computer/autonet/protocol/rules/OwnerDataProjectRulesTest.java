@@ -263,6 +263,12 @@ class OwnerDataProjectRulesTest extends ProjectFixture {
     }
 
     @ParameterizedTest
+    @CsvSource({"24,499999,4", "24,500000,1", "25,500000,2", "240,500000,10"})
+    void owned12ExpensiveStepsGetShorterSegments(int steps, long stepCost, int segmentSteps) {
+        assertThat(Sampling.segmentSteps(steps, stepCost, 100)).isEqualTo(segmentSteps);
+    }
+
+    @ParameterizedTest
     @CsvSource({"1,0", "44,0", "45,2", "200000,2"})
     void owned12OnlyALongTrainingIsSampledByDefault(int steps, int samples) {
         assertThat(Sampling.defaultSamples(

@@ -90,7 +90,7 @@ public final class DataImporter implements AutoCloseable {
     }
 
     /** A fifth of a small data set and a tenth of a larger one, up to a size that coordinators can measure in every round. */
-    private static long validationSize(long count) {
+    public static long validationSize(long count) {
         return Math.max(Math.min(count / 5, SMALL_VALIDATION), Math.min(count / 10, MAX_VALIDATION));
     }
 
