@@ -66,7 +66,10 @@ final class NetworkCost {
         return Map.of(
                 "networkRoundSteps",
                 project.steps(),
-"networkReplayedSteps", replayedSteps.get(), "networkValidatedExamples", validatedExamples.get(),
+                "networkReplayedSteps",
+                replayedSteps.get(),
+                "networkValidatedExamples",
+                validatedExamples.get(),
                 "networkTrainingSeconds",
                 training,
                 "networkTotalSeconds",
@@ -142,13 +145,13 @@ final class NetworkCost {
         @Override
         public CompletionStage<TrainedSegment> segment(TrainingPlan plan, TrainingPoint from, Examples examples) {
             replayedSteps.addAndGet(plan.nextPoint(from.step()) - from.step());
-return shared.segment(plan, from, examples);
+            return shared.segment(plan, from, examples);
         }
 
         @Override
         public CompletionStage<Measured> measure(ModelDefinition model, float[] parameters, Examples examples) {
             validatedExamples.addAndGet(examples.count());
-return shared.measure(model, parameters, examples);
+            return shared.measure(model, parameters, examples);
         }
 
         @Override

@@ -32,7 +32,8 @@ final class TrainingBenchmark implements Benchmark {
     public SortedMap<String, Object> measure(Path scratch, int seconds) throws IOException {
         ModelFamily.Design design = TrainingWorkloads.encoder();
         SortedMap<String, Object> figures = kernels(design, scratch, seconds);
-        figures.putAll(new NetworkCost().measure(design, scratch.resolve("network"), SHARD_SIZE * Math.max(1, seconds / 10)));
+        figures.putAll(
+                new NetworkCost().measure(design, scratch.resolve("network"), SHARD_SIZE * Math.max(1, seconds / 10)));
         return figures;
     }
 

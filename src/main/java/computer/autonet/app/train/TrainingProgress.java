@@ -101,8 +101,8 @@ final class TrainingProgress implements WorkListener {
                         * trained.values().stream().mapToDouble(share -> share).sum()
                         / solvers;
         if (done > 0) {
-            expectedEndMillis = OptionalLong.of(beganMillis
-                    + Math.round((clockMillis.getAsLong() - beganMillis) * (last + 1.0 - from) / done));
+            expectedEndMillis = OptionalLong.of(
+                    beganMillis + Math.round((clockMillis.getAsLong() - beganMillis) * (last + 1.0 - from) / done));
         }
     }
 
