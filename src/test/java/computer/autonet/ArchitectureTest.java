@@ -700,6 +700,7 @@ class ArchitectureTest {
                     "ConstitutionGuard.LATEST",
                     "OwnerData.RULES_VERSION",
                     "ProjectTerms.USUAL_SHARE",
+                    "Sampling.EXPENSIVE_STEP",
                     "Sampling.MIN_SEGMENT_STEPS",
                     "Sampling.SAMPLES",
                     "Sampling.SEGMENTS"),
