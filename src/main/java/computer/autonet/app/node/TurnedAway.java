@@ -60,7 +60,7 @@ public final class TurnedAway {
         if (reason == CoordinatedShutdown.incompatibleConfigurationDetectedReason()) {
             return Optional.of(new UserError(
                     "NETWORK_DIFFERS",
-                    "the cluster at autonet.cluster.seeds belongs to another network or has incompatible "
+                    "the cluster at autonet.cluster.seeds belongs to another network or has different "
                             + "settings (see its node.log)",
                     "start with that network's genesis file"));
         }
