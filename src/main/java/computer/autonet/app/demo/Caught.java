@@ -14,13 +14,13 @@ final class Caught {
         var key = new MemberKey(player.role(), player.identity());
         if (any(rounds, round -> round.wrong().contains(key))) {
             return switch (player.role()) {
-                case SOLVER -> "training replay";
-                case PROPOSER -> "an outlier held-out set";
+                case SOLVER -> "its training, repeated";
+                case PROPOSER -> "a truth unlike the others'";
                 case COORDINATOR, AGGREGATOR -> "a false signature";
             };
         }
         if (any(rounds, round -> round.silent().contains(player.identity()))) {
-            return player.role() == Role.PROPOSER ? "a missing held-out set" : "silence";
+            return player.role() == Role.PROPOSER ? "a missing truth" : "silence";
         }
         if (player.role() == Role.SOLVER
                 && any(rounds, round -> round.rejected().contains(player.identity()))) {
@@ -34,7 +34,7 @@ final class Caught {
         if (!earned && !player.behaviour().comesInTime()) {
             return "never drawn";
         }
-        return player.role() == Role.COORDINATOR && !earned ? "mismatched evidence" : "nothing";
+        return player.role() == Role.COORDINATOR && !earned ? "evidence unlike the others'" : "nothing";
     }
 
     private static boolean any(List<RoundSummary> rounds, Predicate<RoundSummary> which) {

@@ -229,10 +229,10 @@ public final class JuryCommands implements Runnable {
     static String stage(TrialState.Opened state) {
         Instant until = Instant.ofEpochMilli(state.dueMillis());
         return switch (state.stage()) {
-            case HEARING -> "parties submit evidence until " + until;
-            case CONVENING, DRAWING -> "jurors are being drawn";
-            case SEALING -> "jurors commit to their votes until " + until;
-            case OPENING -> "jurors reveal their votes until " + until;
+            case HEARING -> "parties bring evidence until " + until;
+            case CONVENING, DRAWING -> "jurors are drawn";
+            case SEALING -> "jurors seal their votes until " + until;
+            case OPENING -> "jurors open their votes until " + until;
             case RULED -> "ruled, can be appealed until " + until;
             case OVER -> "over";
         };

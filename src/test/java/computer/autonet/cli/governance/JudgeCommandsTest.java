@@ -43,8 +43,7 @@ class JudgeCommandsTest extends AtAShell {
                 .get(0)
                 .get("trial")
                 .asText();
-        assertThat(ok("judge", "show", trial).out())
-                .contains("Is the logo as agreed?", "parties submit evidence until");
+        assertThat(ok("judge", "show", trial).out()).contains("Is the logo as agreed?", "parties bring evidence until");
         assertThat(shell.run("judge", "ask", "Is it?", "--as", "bob").exit()).isEqualTo(2);
     }
 
