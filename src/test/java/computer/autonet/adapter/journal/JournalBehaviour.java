@@ -98,13 +98,13 @@ abstract class JournalBehaviour {
 
     @Test
     void jrn14ASnapshotOfNineMebibytesIsStored() throws Exception {
-        ActorRef<Register.Command> register = register("large");
+        ActorRef<Register.Command> register = register("large snapshot");
         count(register, -9_216, 9_216);
         for (int i = 0; i < 10; i++) {
             count(register, 0, 0);
         }
         restart();
-        Register.Seen seen = numbers(register("large"));
+        Register.Seen seen = numbers(register("large snapshot"));
         assertThat(seen.numbers()).hasSize(9_216);
         assertThat(seen.replayed()).isEqualTo(1);
     }
