@@ -363,7 +363,7 @@ class ArchitectureTest {
     static final ArchRule work = only("adapter.work", "port", "base", DISK);
 
     @ArchTest
-    static final ArchRule training = only("adapter.training", "port", "base", "ai.djl");
+    static final ArchRule training = only("adapter.training", "port", "base", ROOT + "adapter.tensor", "ai.djl");
 
     @ArchTest
     static final ArchRule tensor = only("adapter.tensor", "jdk.incubator.vector", "com.sun.management");

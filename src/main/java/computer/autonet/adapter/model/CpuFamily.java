@@ -1,5 +1,6 @@
 package computer.autonet.adapter.model;
 
+import computer.autonet.adapter.tensor.Backend;
 import computer.autonet.port.training.BlobRef;
 import computer.autonet.port.training.ExampleSchema;
 import computer.autonet.port.training.ModelFamily;
@@ -39,7 +40,7 @@ abstract class CpuFamily implements ModelFamily {
                     + network.layout().size() + " parameters and a cost of " + network.costPerExample());
         }
         frozen.load(blobs);
-        return new CpuModel(network, Objective.of(manifest.schema()), penalty, threads);
+        return new CpuModel(network, Objective.of(manifest.schema()), penalty, Backend.cpu(threads));
     }
 
     final void requireSupported(ExampleSchema schema) {

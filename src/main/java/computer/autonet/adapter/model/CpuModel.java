@@ -1,8 +1,9 @@
 package computer.autonet.adapter.model;
 
 import computer.autonet.adapter.model.ParameterLayout.Slot;
-import computer.autonet.adapter.tensor.CpuOps;
-import computer.autonet.adapter.tensor.CpuTensor;
+import computer.autonet.adapter.tensor.Backend;
+import computer.autonet.adapter.tensor.BackendSwitchable;
+import computer.autonet.adapter.tensor.FloatMatrix;
 import computer.autonet.adapter.tensor.Ops;
 import computer.autonet.adapter.weights.NamedTensor;
 import computer.autonet.port.training.EncodedExamples;
@@ -18,13 +19,19 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 
 /**
- * Trains and evaluates a network on the {@code cpu-2} kernels (KERNEL-05, KERNEL-06).
+ * Trains and evaluates a network, by default on the {@code cpu-2} kernels (KERNEL-05, KERNEL-06).
  *
  * @param penalty the coefficient of the L2 penalty
  */
-record CpuModel(NeuralNetwork network, Objective objective, float penalty, int threads) implements TrainableModel {
+record CpuModel(NeuralNetwork network, Objective objective, float penalty, Backend backend)
+        implements TrainableModel, BackendSwitchable<TrainableModel> {
     private interface OutputVisitor {
         void visit(int index, float[] output, float loss);
+    }
+
+    @Override
+    public TrainableModel on(Backend other) {
+        return new CpuModel(network, objective, penalty, other);
     }
 
     @Override
@@ -43,11 +50,11 @@ record CpuModel(NeuralNetwork network, Objective objective, float penalty, int t
         float[] losses = new float[plan.nextPoint(from.step()) - from.step()];
         TrainingPoint point = from.copy();
         for (int i = 0; i < losses.length; i++) {
-            float[] gradient = new float[point.parameters().length];
+            float[] parameters = point.parameters();
+            float[] gradient = new float[parameters.length];
             double loss = 0;
             for (int[] part : network.microBatches(examples, sampler.batch(point.step(), plan.batch()))) {
-                loss += addGradient(
-                        new CpuOps(threads), point.parameters(), examples, part, 1f / plan.batch(), gradient);
+                loss += backend.run(ops -> addGradient(ops, parameters, examples, part, 1f / plan.batch(), gradient));
             }
             // Processors differ in the bits of a NaN that they compute.
             losses[i] = Double.isNaN(loss) ? Float.NaN : (float) (loss / plan.batch());
@@ -106,17 +113,24 @@ record CpuModel(NeuralNetwork network, Objective objective, float penalty, int t
     }
 
     private void infer(float[] parameters, EncodedExamples examples, OutputVisitor visitor) {
-        var ops = new CpuOps(threads);
-        Function<String, CpuTensor> weights = network.layout().bind(slot -> ops.constant(slot.read(parameters)));
+        Function<String, FloatMatrix> weights = network.layout().bind(slot -> slot.read(parameters));
         int width = objective.outputs();
         for (int[] part : network.microBatches(
                 examples, IntStream.range(0, examples.count()).toArray())) {
-            CpuTensor outputs = network.infer(ops, weights, examples, part);
-            float[] losses = ops.values(objective.losses(ops, outputs, examples, part));
+            Inferred result = backend.run(ops -> infer(ops, weights, examples, part));
             for (int i = 0; i < part.length; i++) {
-                visitor.visit(part[i], Arrays.copyOfRange(ops.values(outputs), i * width, (i + 1) * width), losses[i]);
+                visitor.visit(
+                        part[i], Arrays.copyOfRange(result.outputs(), i * width, (i + 1) * width), result.losses()[i]);
             }
         }
+    }
+
+    private record Inferred(float[] outputs, float[] losses) {}
+
+    private <T> Inferred infer(
+            Ops<T> ops, Function<String, FloatMatrix> weights, EncodedExamples examples, int[] part) {
+        T outputs = network.infer(ops, weights.andThen(ops::constant), examples, part);
+        return new Inferred(ops.values(outputs), ops.values(objective.losses(ops, outputs, examples, part)));
     }
 
     @Override

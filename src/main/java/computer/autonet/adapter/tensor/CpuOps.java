@@ -61,6 +61,11 @@ public final class CpuOps implements Ops<CpuTensor> {
     }
 
     @Override
+    public CpuTensor selectRows(CpuTensor x, int[] rows) {
+        return PoolingOps.select(tape, x, rows);
+    }
+
+    @Override
     public CpuTensor convolution(CpuTensor images, CpuTensor weight, CpuTensor bias, int height, int width) {
         return ConvolutionOp.apply(tape, images, weight, bias, height, width);
     }

@@ -37,6 +37,9 @@ public interface Ops<T> {
     /** The mean row of each sequence. */
     T meanPool(T x, int[] lengths);
 
+    /** The rows with these indices, which may repeat. The index -1 gives a row of zeros. */
+    T selectRows(T x, int[] rows);
+
     /** A 3×3 convolution with stride 1 and zero padding 1; weight is [out, in × 3 × 3], as in PyTorch. */
     T convolution(T images, T weight, T bias, int height, int width);
 

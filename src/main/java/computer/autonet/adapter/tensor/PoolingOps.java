@@ -3,7 +3,7 @@ package computer.autonet.adapter.tensor;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** Operators that merge rows. */
+/** Operators that merge or select rows. */
 final class PoolingOps {
     private PoolingOps() {}
 
@@ -19,6 +19,23 @@ final class PoolingOps {
         return tape.record(y, List.of(x), dy -> {
             for (int row = 0; row < sequenceOf.length; row++) {
                 addRow(dy, sequenceOf[row], 1f / lengths[sequenceOf[row]], x.gradient(), row);
+            }
+        });
+    }
+
+    static CpuTensor select(Tape tape, CpuTensor x, int[] rows) {
+        int columns = x.columns();
+        FloatMatrix y = FloatMatrix.zeros(rows.length, columns);
+        for (int row = 0; row < rows.length; row++) {
+            if (rows[row] >= 0) {
+                System.arraycopy(x.values(), rows[row] * columns, y.values(), row * columns, columns);
+            }
+        }
+        return tape.record(y, List.of(x), dy -> {
+            for (int row = 0; row < rows.length; row++) {
+                if (rows[row] >= 0) {
+                    addRow(dy, row, 1, x.gradient(), rows[row]);
+                }
             }
         });
     }

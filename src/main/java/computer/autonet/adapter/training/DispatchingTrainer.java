@@ -23,7 +23,12 @@ public final class DispatchingTrainer implements Trainer {
 
     /** A trainer whose model families may use {@code threads} threads. */
     public DispatchingTrainer(Trainer builtIn, int threads) {
-        this(builtIn, new OpenModels(threads), BlobSource.of(List.of()));
+        this(builtIn, threads, ComputeEngine.CPU);
+    }
+
+    /** With {@link ComputeEngine#DJL} it must do no work that is replayed. */
+    public DispatchingTrainer(Trainer builtIn, int threads, ComputeEngine engine) {
+        this(builtIn, new OpenModels(threads, engine), BlobSource.of(List.of()));
     }
 
     private DispatchingTrainer(Trainer builtIn, OpenModels models, BlobSource blobs) {

@@ -25,6 +25,7 @@ final class OpenModels {
     private static final long MAX_FROZEN_BYTES = Runtime.getRuntime().maxMemory() / 6;
 
     private final int threads;
+    private final ComputeEngine engine;
     private final Map<ModelManifest, CompletableFuture<TrainableModel>> models = new LinkedHashMap<>(MAX_OPEN, 1, true);
     private final ThreadPoolExecutor executor = new ThreadPoolExecutor(
             1, 1, 1, TimeUnit.MINUTES, new ArrayBlockingQueue<>(PyTorchTrainer.QUEUE_SIZE), work -> {
@@ -33,7 +34,8 @@ final class OpenModels {
                 return thread;
             });
 
-    OpenModels(int threads) {
+    OpenModels(int threads, ComputeEngine engine) {
+        this.engine = engine;
         this.threads = threads;
         executor.allowCoreThreadTimeOut(true);
     }
@@ -77,7 +79,7 @@ final class OpenModels {
                                         + count,
                                 "create the model again with train");
                     }
-                    return model;
+                    return engine.apply(model, threads);
                 }))
                 .toCompletableFuture();
     }

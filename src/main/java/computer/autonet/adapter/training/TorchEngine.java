@@ -45,13 +45,18 @@ final class TorchEngine {
      * start at once from both unpacking half a gigabyte.
      */
     static TorchEngine load(Path cache) {
+        return load(cache, 1);
+    }
+
+    /** The first call in a process fixes the number of threads. Class cpu-1 needs one. */
+    static TorchEngine load(Path cache, int threads) {
 
         try {
             Files.createDirectories(cache);
             System.setProperty("ai.djl.offline", "true");
             System.setProperty("DJL_CACHE_DIR", cache.toString());
             System.setProperty("ENGINE_CACHE_DIR", cache.toString());
-            System.setProperty("ai.djl.pytorch.num_threads", "1");
+            System.setProperty("ai.djl.pytorch.num_threads", Integer.toString(threads));
             System.setProperty("ai.djl.pytorch.num_interop_threads", "1");
             try (FileChannel channel = FileChannel.open(
                             cache.resolve("load.lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);

@@ -1,6 +1,7 @@
 package computer.autonet.app.data;
 
 import computer.autonet.adapter.data.folder.ModelFolder;
+import computer.autonet.adapter.training.ComputeEngine;
 import computer.autonet.cli.common.OutputOptions;
 import computer.autonet.cli.common.Report;
 import computer.autonet.cli.training.PredictionOptions;
@@ -11,6 +12,7 @@ import java.nio.file.Path;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code autonet predict}: runs a saved model on this machine. */
@@ -32,6 +34,13 @@ public final class PredictCommand implements Callable<Integer> {
     @Mixin
     PredictionOptions prediction = new PredictionOptions();
 
+    @Option(
+            names = "--engine",
+            paramLabel = "NAME",
+            description =
+                    "cpu, which gives the same bits on every machine, or djl for PyTorch (default: ${DEFAULT-VALUE}).")
+    ComputeEngine engine = ComputeEngine.CPU;
+
     @Parameters(index = "0", paramLabel = "MODEL", description = "The folder that train wrote.")
     Path folder = Path.of("");
 
@@ -44,8 +53,8 @@ public final class PredictCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         SavedModel saved = ModelFolder.read(folder);
-        TrainableModel model =
-                saved.open(Math.min(MAX_THREADS, Runtime.getRuntime().availableProcessors()));
+        int threads = Math.min(MAX_THREADS, Runtime.getRuntime().availableProcessors());
+        TrainableModel model = engine.apply(saved.open(threads), threads);
         float[] parameters = saved.parameters().toArray();
         prediction.run(
                 new Predictor(saved.manifest(), saved.preprocessing(), inputs -> model.predict(parameters, inputs)),

@@ -60,7 +60,7 @@ final class ProjectFollower {
     Finished follow(ProjectTerms terms) throws InterruptedException {
         Metric metric = ModelDefinition.of(terms.recipe()).schema().metric();
         screen.line("");
-        screen.line("round  %10s     loss  updates  paid ATN  model", metric.label());
+        screen.line("round%s     loss  updates  paid ATN  model", metricCell(metric, metric.label()));
         var entries = new LinkedBlockingQueue<SealedEntry>();
         try (Subscription watch = session.client().watch(project, 0, entries::add)) {
             long nextSlot = 0;
@@ -100,9 +100,13 @@ final class ProjectFollower {
         }
         rounds.add(round);
         screen.line(
-                "%5d  %10s  %7s  %7d  %8s  %s%s",
+                "%5d%s  %7s  %7d  %8s  %s%s",
                 round.round(),
-                round.report().map(report -> metric.format(report.value())).orElse("-"),
+                metricCell(
+                        metric,
+                        round.report()
+                                .map(report -> metric.format(report.value()))
+                                .orElse("-")),
                 round.report()
                         .map(report -> String.format(Locale.ROOT, "%.4f", report.loss()))
                         .orElse("-"),
@@ -110,6 +114,11 @@ final class ProjectFollower {
                 rounded(round.earned()),
                 round.model().orElseThrow().hash().brief(),
                 remarks);
+    }
+
+    /** The loss has a column already. */
+    private static String metricCell(Metric metric, String text) {
+        return metric == Metric.LOSS ? "" : String.format(Locale.ROOT, "  %10s", text);
     }
 
     /** ATN to two decimals. */

@@ -57,6 +57,9 @@ public final class EncodedExamples implements Examples {
     private void checkTarget() {
         if (schema.target() instanceof ExampleSchema.Classes classes) {
             require(Integer.compareUnsigned(bytes.getInt(), classes.count()) < 0, "a label is out of range");
+        } else if (schema.target() instanceof ExampleSchema.Unlabelled) {
+            // Any other value would give a copied example a new hash.
+            require(bytes.getInt() == 0, "an unlabelled example has a target");
         } else {
             require(Float.isFinite(bytes.getFloat()), "a target is not finite");
         }

@@ -98,6 +98,14 @@ public record ExampleSchema(Input input, Target target) {
         }
     }
 
+    /** No target: a self-supervised encoder learns embeddings of its inputs. Examples hold 0. */
+    public record Unlabelled() implements Target {
+        @Override
+        public String toString() {
+            return "embeddings";
+        }
+    }
+
     /** A number. Examples hold {@code (value - mean) / scale}; predictions and the RMSE are in the original unit. */
     public record Regression(double mean, double scale) implements Target {
         public Regression {
@@ -123,7 +131,10 @@ public record ExampleSchema(Input input, Target target) {
 
     /** The metric reported for this target. */
     public Metric metric() {
-        return target instanceof Classes ? Metric.ACCURACY : Metric.RMSE;
+        if (target instanceof Classes) {
+            return Metric.ACCURACY;
+        }
+        return target instanceof Regression ? Metric.RMSE : Metric.LOSS;
     }
 
     byte[] toBytes() {
@@ -143,6 +154,8 @@ public record ExampleSchema(Input input, Target target) {
         }
         if (target instanceof Classes classes) {
             out.put((byte) 'C').putInt(classes.count());
+        } else if (target instanceof Unlabelled) {
+            out.put((byte) 'U');
         } else if (target instanceof Regression regression) {
             out.put((byte) 'R').putDouble(regression.mean()).putDouble(regression.scale());
         }
@@ -163,6 +176,7 @@ public record ExampleSchema(Input input, Target target) {
         };
         Target target = switch (in.get()) {
             case 'C' -> new Classes(in.getInt());
+            case 'U' -> new Unlabelled();
             case 'R' -> new Regression(in.getDouble(), in.getDouble());
             default -> throw TrainingException.recipeInvalid("unknown kind of target", "upgrade Autonet");
         };

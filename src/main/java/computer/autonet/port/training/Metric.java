@@ -8,7 +8,9 @@ public enum Metric {
     /** The share of examples classified correctly, from 0 to 1. */
     ACCURACY,
     /** Root mean squared error, in the target's original unit. */
-    RMSE;
+    RMSE,
+    /** The mean held-out loss of a model that learns without labels. */
+    LOSS;
 
     /** The key in JSON and the heading in tables. */
     public String label() {

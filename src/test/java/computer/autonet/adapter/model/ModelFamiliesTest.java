@@ -15,6 +15,7 @@ import computer.autonet.port.training.Trainer;
 import computer.autonet.port.training.TrainingException;
 import computer.autonet.port.training.TrainingPlan;
 import computer.autonet.port.training.TrainingPoint;
+import computer.autonet.testkit.FloatAssertions;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
@@ -45,7 +46,7 @@ class ModelFamiliesTest {
         model.network()
                 .layout()
                 .slots()
-                .forEach(slot -> DjlOps.assertClose(
+                .forEach(slot -> FloatAssertions.assertClose(
                         slot.name(),
                         slot.read(actual).values(),
                         slot.read(expected).values()));

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import computer.autonet.adapter.training.DjlOps;
+import computer.autonet.testkit.FloatAssertions;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -42,6 +43,7 @@ class CpuOpsTest {
             case "layerNorm" -> ops.layerNorm(random.apply(301, 203), random.apply(1, 203), random.apply(1, 203), 0.1f);
             case "attention" ->
                 ops.attention(random.apply(100, 39), random.apply(100, 39), random.apply(100, 39), 3, LENGTHS);
+            case "selectRows" -> ops.selectRows(random.apply(5, 7), new int[] {4, -1, 0, 4});
             case "meanPool" -> ops.meanPool(random.apply(100, 7), LENGTHS);
             case "convolution" ->
                 ops.convolution(random.apply(9 * 23 * 22, 5), random.apply(7, 45), random.apply(1, 7), 23, 22);
@@ -82,7 +84,7 @@ class CpuOpsTest {
         try (var djl = new DjlOps()) {
             List<float[]> expected = run(name, djl);
             for (int i = 0; i < expected.size(); i++) {
-                DjlOps.assertClose(i == 0 ? "the value" : "gradient " + i, actual.get(i), expected.get(i));
+                FloatAssertions.assertClose(i == 0 ? "the value" : "gradient " + i, actual.get(i), expected.get(i));
             }
         }
     }

@@ -1,7 +1,5 @@
 package computer.autonet.adapter.training;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import ai.djl.engine.Engine;
 import ai.djl.ndarray.NDArray;
 import ai.djl.ndarray.NDArrays;
@@ -15,6 +13,8 @@ import ai.djl.nn.pooling.Pool;
 import ai.djl.training.GradientCollector;
 import computer.autonet.adapter.tensor.FloatMatrix;
 import computer.autonet.adapter.tensor.Ops;
+import java.util.Arrays;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -32,29 +32,32 @@ public final class DjlOps implements Ops<NDArray>, AutoCloseable {
     private final NDManager manager = Engine.getEngine("PyTorch").newBaseManager();
     private final GradientCollector collector = manager.getEngine().newGradientCollector();
 
-    /** Asserts equality up to rounding, relative to the largest expected value. */
-    public static void assertClose(String what, float[] actual, float[] expected) {
-        float largest = 0;
-        for (float value : expected) {
-            largest = Math.max(largest, Math.abs(value));
-        }
-        assertThat(largest).as("largest of %s", what).isPositive().isFinite();
-        assertThat(actual).as(what).hasSameSizeAs(expected);
-        float error = 0;
-        for (int i = 0; i < expected.length; i++) {
-            error = Math.max(error, Math.abs(actual[i] - expected[i]));
-        }
-        assertThat(error / largest).as("relative error of %s", what).isLessThan(2e-5f);
+    private final Function<FloatMatrix, Optional<NDArray>> resident;
+
+    public DjlOps() {
+        this(values -> Optional.empty());
+    }
+
+    /** The function {@code resident} finds constants that are already on the device. */
+    DjlOps(Function<FloatMatrix, Optional<NDArray>> resident) {
+        this.resident = resident;
     }
 
     @Override
     public NDArray constant(FloatMatrix values) {
+        Optional<NDArray> kept = resident.apply(values);
+        // A result belongs to the manager of its operand, so this pass borrows the array until it ends.
+        kept.filter(array -> !array.getManager().equals(manager)).ifPresent(array -> array.tempAttach(manager));
+        return kept.orElseGet(() -> copy(values));
+    }
+
+    private NDArray copy(FloatMatrix values) {
         return manager.create(values.values(), new Shape(values.rows(), values.columns()));
     }
 
     @Override
     public NDArray parameter(FloatMatrix values) {
-        NDArray array = constant(values);
+        NDArray array = copy(values);
         array.setRequiresGradient(true);
         return array;
     }
@@ -89,19 +92,33 @@ public final class DjlOps implements Ops<NDArray>, AutoCloseable {
     @Override
     public NDArray attention(NDArray queries, NDArray keys, NDArray values, int heads, int[] lengths) {
         long size = queries.size(1) / heads;
-        return perSequence(lengths, rows -> {
-            UnaryOperator<NDArray> byHead =
-                    x -> x.get(rows).reshape(-1, heads, size).swapAxes(0, 1);
-            NDArray scores = byHead.apply(queries).matMul(byHead.apply(keys).swapAxes(1, 2));
-            NDArray weights =
-                    scores.div(manager.create((float) Math.sqrt((double) size))).softmax(2);
-            return weights.matMul(byHead.apply(values)).swapAxes(0, 1).reshape(-1, heads * size);
-        });
+        if (Arrays.stream(lengths).allMatch(length -> length == lengths[0])) {
+            return attend(queries, keys, values, new Shape(lengths.length, lengths[0], heads, size));
+        }
+        return perSequence(
+                lengths,
+                rows -> attend(queries.get(rows), keys.get(rows), values.get(rows), new Shape(1, -1, heads, size)));
+    }
+
+    /** Attention over sequences of equal length; {@code split} is [sequences, tokens, heads, head size]. */
+    private NDArray attend(NDArray queries, NDArray keys, NDArray values, Shape split) {
+        UnaryOperator<NDArray> byHead = x -> x.reshape(split).swapAxes(1, 2);
+        NDArray scores = byHead.apply(queries).matMul(byHead.apply(keys).swapAxes(2, 3));
+        NDArray weights = scores.div(manager.create((float) Math.sqrt((double) split.get(3))))
+                .softmax(3);
+        return weights.matMul(byHead.apply(values)).swapAxes(1, 2).reshape(queries.getShape());
     }
 
     @Override
     public NDArray meanPool(NDArray x, int[] lengths) {
         return perSequence(lengths, rows -> x.get(rows).mean(new int[] {0}, true));
+    }
+
+    @Override
+    public NDArray selectRows(NDArray x, int[] rows) {
+        NDArray padded = manager.zeros(new Shape(1, x.size(1))).concat(x);
+        long[] indices = Arrays.stream(rows).mapToLong(row -> row + 1L).toArray();
+        return padded.gather(manager.create(indices).reshape(-1, 1).broadcast(rows.length, x.size(1)), 0);
     }
 
     private static NDArray perSequence(int[] lengths, Function<String, NDArray> ofRows) {
