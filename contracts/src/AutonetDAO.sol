@@ -14,6 +14,8 @@ import {IVotes} from "@openzeppelin/contracts/governance/utils/IVotes.sol";
 import {Strings} from "@openzeppelin/contracts/utils/Strings.sol";
 import {AutonetTimelock} from "./AutonetTimelock.sol";
 import {DaoTerms, IAutonetDAO} from "./interfaces/IAutonetDAO.sol";
+import {IParticipantStaking} from "./interfaces/IParticipantStaking.sol";
+import {Role} from "./types/Staking.sol";
 
 /// @title AutonetDAO
 /// @notice Decides on parameters, treasury, upgrades and the constitution by votes of ATN. It acts through its timelock.
@@ -28,7 +30,7 @@ contract AutonetDAO is
     GovernorTimelockControl,
     GovernorPreventLateQuorum
 {
-    /// @notice Ten-thousandths of the supply that must vote for an amendment. No proposal can change it.
+    /// @notice Ten-thousandths of the supply outside the treasury that must vote for an amendment.
     uint256 public constant AMENDMENT_BPS = 9500;
 
     /// @inheritdoc IAutonetDAO
@@ -37,6 +39,9 @@ contract AutonetDAO is
     mapping(uint256 proposalId => bytes32 verdict) public verdictOf;
     /// @inheritdoc IAutonetDAO
     mapping(uint256 proposalId => bool amends) public isAmendment;
+    /// @notice The stakes that vote beside delegated tokens.
+    IParticipantStaking public staking;
+    address private immutable _deployer;
 
     constructor(IVotes token_, DaoTerms memory terms, bytes32 constitution_)
         Governor("AutonetDAO")
@@ -47,6 +52,14 @@ contract AutonetDAO is
         GovernorPreventLateQuorum(terms.lateQuorumSeconds)
     {
         _setConstitution(constitution_);
+        _deployer = msg.sender;
+        AutonetTimelock(payable(timelock())).abstain(token_);
+    }
+
+    /// @notice Names the staking contract, which needs the timelock's address first. Once, by the deployer.
+    function connect(IParticipantStaking staking_) external {
+        if (msg.sender != _deployer || address(staking) != address(0)) revert CannotConnect(msg.sender);
+        staking = staking_;
     }
 
     /// @inheritdoc IAutonetDAO
@@ -139,10 +152,33 @@ contract AutonetDAO is
         proposalId = super._propose(targets, values, calldatas, description, proposer);
         // `amendConstitution` accepts only calls that a proposal makes directly, so that none hides in another call.
         for (uint256 i = 0; i < targets.length; ++i) {
-            if (targets[i] == address(this) && bytes4(calldatas[i]) == IAutonetDAO.amendConstitution.selector) {
+            if (_amends(targets[i], calldatas[i])) {
                 isAmendment[proposalId] = true;
                 return proposalId;
             }
+        }
+    }
+
+    /// @dev A call that could replace the governor replaces its constitution too: any call of the timelock, and a relay,
+    /// which acts with the governor's roles in the timelock.
+    function _amends(address target, bytes memory data) private view returns (bool) {
+        if (target != address(this)) return target == timelock();
+        bytes4 selector = bytes4(data);
+        return selector == this.amendConstitution.selector || selector == this.updateTimelock.selector
+            || selector == this.relay.selector;
+    }
+
+    function _getVotes(address account, uint256 timepoint, bytes memory params)
+        internal
+        view
+        override(Governor, GovernorVotes)
+        returns (uint256 votes)
+    {
+        // The token refuses a timepoint that is not in the past, so the cast below cuts nothing off.
+        votes = super._getVotes(account, timepoint, params);
+        if (address(staking) == address(0)) return votes;
+        for (uint256 role = 0; role <= uint256(type(Role).max); ++role) {
+            votes += staking.pastStake(account, Role(role), uint48(timepoint));
         }
     }
 
@@ -179,16 +215,20 @@ contract AutonetDAO is
         return super._cancel(targets, values, calldatas, descriptionHash);
     }
 
-    /// @dev An amendment needs 95 % of the supply in votes for it alone; abstentions do not carry it.
+    /// @dev An amendment needs the ordinary quorum, and 95 % of the supply outside the treasury in votes for it;
+    /// abstentions do not carry it.
     function _quorumReached(uint256 proposalId)
         internal
         view
         override(Governor, GovernorCountingSimple)
         returns (bool)
     {
-        if (!isAmendment[proposalId]) return super._quorumReached(proposalId);
+        if (!super._quorumReached(proposalId)) return false;
+        if (!isAmendment[proposalId]) return true;
         (, uint256 forVotes,) = proposalVotes(proposalId);
-        return forVotes * 10_000 >= token().getPastTotalSupply(proposalSnapshot(proposalId)) * AMENDMENT_BPS;
+        uint256 snapshot = proposalSnapshot(proposalId);
+        uint256 votableWei = token().getPastTotalSupply(snapshot) - token().getPastVotes(address(token()), snapshot);
+        return forVotes * 10_000 >= votableWei * AMENDMENT_BPS;
     }
 
     function _executor() internal view override(Governor, GovernorTimelockControl) returns (address) {

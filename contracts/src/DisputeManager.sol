@@ -17,7 +17,7 @@ import {Dispute, DisputeTerms, Phase, Verdict} from "./types/Disputes.sol";
 import {Role, SlashReason} from "./types/Staking.sol";
 
 /// @title DisputeManager
-/// @notice Bonded disputes about the claims of other contracts, dissected 32 ways down to one step.
+/// @notice Bonded disputes about the claims of other contracts. See `IDisputeManager`.
 /// @dev Storage: `_disputes` by id, never deleted; votes by id and attempt, because a failed defence starts a new game;
 /// `owed` is paid on demand. The balance of this contract is at least the bonds of open disputes and all that is owed.
 contract DisputeManager is IDisputeManager, ICommittee, Ownable, ReentrancyGuardTransient {
@@ -47,11 +47,16 @@ contract DisputeManager is IDisputeManager, ICommittee, Ownable, ReentrancyGuard
     mapping(uint256 id => mapping(address account => bool failed)) public barred;
     /// @notice Whether an account was punished for a claim.
     mapping(address target => mapping(bytes32 subject => mapping(address account => bool done))) public punished;
+    /// @notice Whether challenges of a target go straight to the referees.
+    mapping(address target => bool) public isDirect;
 
     Dispute[] private _disputes;
     mapping(address target => DisputeTerms terms) private _terms;
     mapping(uint256 id => mapping(uint256 attempt => uint256[4] weights)) private _weights;
     mapping(uint256 id => mapping(uint256 attempt => mapping(address voter => bool voted))) private _voted;
+    /// @dev The id, plus one, of the only dispute about a subject of a direct target.
+    mapping(address target => mapping(bytes32 subject => uint256)) private _directDispute;
+    Seat[] private _refereeSeats;
 
     constructor(address owner_, IParticipantStaking staking_) Ownable(owner_) {
         if (address(staking_) == address(0)) revert AddressZero();
@@ -76,19 +81,21 @@ contract DisputeManager is IDisputeManager, ICommittee, Ownable, ReentrancyGuard
         _await(dispute, Phase.AwaitingDefender, terms.joinSeconds);
         dispute.claim = IDisputable(target).disputeOpened(subject);
         emit DisputeOpened(id, target, subject, msg.sender, terms.bondWei);
+        if (isDirect[target]) _openDirect(id, dispute);
         token.safeTransferFrom(msg.sender, address(this), terms.bondWei);
     }
 
     /// @inheritdoc IDisputeManager
     function defend(uint256 id, uint64 steps, bytes32 batch, bytes calldata proof) external nonReentrant {
         Dispute storage dispute = _inPhase(id, Phase.AwaitingDefender);
-        if (block.timestamp > dispute.deadline) revert DeadlinePassed(dispute.deadline);
+        _requireInTime(dispute);
         if (msg.sender == dispute.challenger) revert OwnChallenge();
         if (barred[id][msg.sender]) revert DefenderBarred(msg.sender);
         _requireNotMoot(dispute);
         bytes32 extent = extentOf(steps, batch);
         if (extent != dispute.claim.extent) revert ExtentMismatch(extent, dispute.claim.extent);
-        Role role = _requireAnswerable(dispute, msg.sender, proof);
+        (bool answers, Role role) = _callerAnswers(dispute, proof);
+        if (!answers) revert NotAnswerable(msg.sender);
 
         dispute.defender = msg.sender;
         dispute.defenderClock = dispute.terms.clockSeconds;
@@ -139,8 +146,8 @@ contract DisputeManager is IDisputeManager, ICommittee, Ownable, ReentrancyGuard
         Dispute storage dispute = _open(id);
         _requireNotMoot(dispute);
         if (dispute.phase == Phase.AwaitingDefender) {
-            if (block.timestamp <= dispute.deadline) revert DeadlineNotPassed(dispute.deadline);
-            _decide(id, dispute, Verdict.Undecided);
+            _requireOverdue(dispute);
+            _callReferees(id, dispute);
         } else if (dispute.phase == Phase.DefenderMoves) {
             _requireExpired(dispute, dispute.defenderClock);
             _dropDefender(id, dispute, false);
@@ -156,10 +163,19 @@ contract DisputeManager is IDisputeManager, ICommittee, Ownable, ReentrancyGuard
 
     /// @inheritdoc IDisputeManager
     function rule(uint256 id, Verdict verdict, Certificate calldata certificate) external {
-        Dispute storage dispute = _inPhase(id, Phase.AwaitingReferees);
-        if (block.timestamp > dispute.deadline) revert DeadlinePassed(dispute.deadline);
-        if (verdict == Verdict.Undecided) revert VerdictInvalid();
-        _requireNotMoot(dispute);
+        Dispute storage dispute = _existing(id);
+        if (dispute.defender == address(0)) {
+            if (dispute.phase != Phase.Voting) _inPhase(id, Phase.AwaitingReferees);
+            if (verdict == Verdict.Misplayed) revert VerdictInvalid();
+        } else {
+            _inPhase(id, Phase.AwaitingReferees);
+            _requireInTime(dispute);
+        }
+        // The signers of a false checkpoint do not escape by having its parent rejected first.
+        if (!_isDirect(id, dispute)) {
+            if (verdict == Verdict.Undecided) revert VerdictInvalid();
+            _requireNotMoot(dispute);
+        }
         certificate.requireQuorum(referees, rulingDigest(id, verdict));
         _decide(id, dispute, verdict);
     }
@@ -167,7 +183,7 @@ contract DisputeManager is IDisputeManager, ICommittee, Ownable, ReentrancyGuard
     /// @inheritdoc IDisputeManager
     function openVote(uint256 id) external {
         Dispute storage dispute = _inPhase(id, Phase.AwaitingReferees);
-        if (block.timestamp <= dispute.deadline) revert DeadlineNotPassed(dispute.deadline);
+        _requireOverdue(dispute);
         _await(dispute, Phase.Voting, dispute.terms.voteSeconds);
         emit VoteOpened(id, dispute.deadline);
     }
@@ -175,9 +191,11 @@ contract DisputeManager is IDisputeManager, ICommittee, Ownable, ReentrancyGuard
     /// @inheritdoc IDisputeManager
     function vote(uint256 id, Verdict verdict) external {
         Dispute storage dispute = _inPhase(id, Phase.Voting);
-        if (block.timestamp > dispute.deadline) revert DeadlinePassed(dispute.deadline);
+        _requireInTime(dispute);
         if (verdict == Verdict.Undecided) revert VerdictInvalid();
-        if (msg.sender == dispute.challenger || msg.sender == dispute.defender) revert PartyCannotVote(msg.sender);
+        if (verdict == Verdict.Misplayed && dispute.defender == address(0)) revert VerdictInvalid();
+        (bool answers,) = _callerAnswers(dispute, "");
+        if (answers || msg.sender == dispute.challenger) revert PartyCannotVote(msg.sender);
         if (_voted[id][dispute.attempt][msg.sender]) revert AlreadyVoted(msg.sender);
         uint48 snapshot = uint48(dispute.openedAt - 1);
         uint256 weightWei = 0;
@@ -193,19 +211,28 @@ contract DisputeManager is IDisputeManager, ICommittee, Ownable, ReentrancyGuard
     /// @inheritdoc IDisputeManager
     function tally(uint256 id) external {
         Dispute storage dispute = _inPhase(id, Phase.Voting);
-        if (block.timestamp <= dispute.deadline) revert DeadlineNotPassed(dispute.deadline);
+        _requireOverdue(dispute);
         _requireNotMoot(dispute);
-        _decide(id, dispute, _outcome(id, dispute));
+        Verdict verdict = _outcome(id, dispute);
+        if (_isDirect(id, dispute)) {
+            if (verdict == Verdict.Undecided) return _callReferees(id, dispute);
+            // Voters need not have replayed the logs: they can reject a checkpoint, but not slash its signers.
+            if (verdict == Verdict.Upheld) verdict = Verdict.Undecided;
+        } else if (verdict == Verdict.Undecided) {
+            verdict = Verdict.Dismissed;
+        }
+        _decide(id, dispute, verdict);
     }
 
     /// @inheritdoc IDisputeManager
     function settleMoot(uint256 id) external {
         Dispute storage dispute = _open(id);
-        if (!IDisputable(dispute.target).isMoot(dispute.subject)) revert SubjectNotMoot();
+        if (!_isMoot(dispute)) revert SubjectNotMoot();
+        if (_isDirect(id, dispute)) _requireOverdue(dispute);
         _refund(dispute);
         dispute.phase = Phase.Closed;
         emit DisputeMoot(id);
-        IDisputable(dispute.target).disputeClosed(dispute.subject, false);
+        _finish(id, dispute, false);
     }
 
     // ---------------------------------------------------------------- stake
@@ -233,13 +260,7 @@ contract DisputeManager is IDisputeManager, ICommittee, Ownable, ReentrancyGuard
     function release(uint256 id, address[] calldata accounts) external {
         Dispute storage dispute = _inPhase(id, Phase.Closed);
         for (uint256 i = 0; i < accounts.length; ++i) {
-            address account = accounts[i];
-            uint256 mark = frozen[id][account];
-            if (mark == 0) revert AccountNotFrozen(account);
-            delete frozen[id][account];
-            Role role = Role((mark & 0xff) - 1);
-            if (dispute.verdict == Verdict.Upheld) _punish(id, dispute, account, role);
-            staking.unfreeze(account, role);
+            _release(id, dispute, accounts[i]);
         }
     }
 
@@ -270,10 +291,21 @@ contract DisputeManager is IDisputeManager, ICommittee, Ownable, ReentrancyGuard
     }
 
     /// @inheritdoc IDisputeManager
+    function setDirect(address target, bool direct) external onlyOwner {
+        isDirect[target] = direct;
+        emit DirectSet(target, direct);
+    }
+
+    /// @inheritdoc IDisputeManager
     function setReferees(Seat[] calldata seats) external onlyOwner {
-        CommitteeCertificates.validate(seats);
-        referees = CommitteeCertificates.hashOf(seats);
-        emit RefereesSet(referees, seats);
+        Seat[] memory named = seats;
+        CommitteeCertificates.validate(named);
+        referees = CommitteeCertificates.hashOf(named);
+        delete _refereeSeats;
+        for (uint256 i = 0; i < named.length; ++i) {
+            _refereeSeats.push(named[i]);
+        }
+        emit RefereesSet(referees, named);
     }
 
     // ---------------------------------------------------------------- views
@@ -281,6 +313,17 @@ contract DisputeManager is IDisputeManager, ICommittee, Ownable, ReentrancyGuard
     /// @inheritdoc IDisputeManager
     function disputeOf(uint256 id) external view returns (Dispute memory) {
         return _existing(id);
+    }
+
+    /// @inheritdoc IDisputeManager
+    function disputeAbout(address target, bytes32 subject) external view returns (bool exists, uint256 id) {
+        uint256 stored = _directDispute[target][subject];
+        return stored == 0 ? (false, 0) : (true, stored - 1);
+    }
+
+    /// @inheritdoc IDisputeManager
+    function refereeSeats() external view returns (Seat[] memory) {
+        return _refereeSeats;
     }
 
     /// @inheritdoc IDisputeManager
@@ -305,7 +348,7 @@ contract DisputeManager is IDisputeManager, ICommittee, Ownable, ReentrancyGuard
                 uint256(dispute.attempt),
                 uint256(dispute.low),
                 dispute.lowPoint,
-                dispute.highPoint,
+                dispute.defender == address(0) ? dispute.subject : dispute.highPoint,
                 uint256(verdict)
             )
         );
@@ -330,6 +373,23 @@ contract DisputeManager is IDisputeManager, ICommittee, Ownable, ReentrancyGuard
 
     // ---------------------------------------------------------------- inside
 
+    function _openDirect(uint256 id, Dispute storage dispute) private {
+        uint256 earlier = _directDispute[dispute.target][dispute.subject];
+        if (earlier != 0) revert AlreadyDisputed(earlier - 1);
+        _directDispute[dispute.target][dispute.subject] = id + 1;
+        _callReferees(id, dispute);
+        (address[] memory accounts, Role role) = _answerable(dispute, "");
+        for (uint256 i = 0; i < accounts.length; ++i) {
+            _freeze(id, dispute, accounts[i], role);
+        }
+    }
+
+    /// @dev With a defender they judge the step `low`, without one the whole claim.
+    function _callReferees(uint256 id, Dispute storage dispute) private {
+        _await(dispute, Phase.AwaitingReferees, dispute.terms.refereeSeconds);
+        emit RefereesCalled(id, dispute.low, dispute.deadline);
+    }
+
     function _narrow(
         uint256 id,
         Dispute storage dispute,
@@ -344,8 +404,7 @@ contract DisputeManager is IDisputeManager, ICommittee, Ownable, ReentrancyGuard
         dispute.highPoint = highPoint;
         emit Narrowed(id, low, high, lowPoint, highPoint);
         if (high - low == 1) {
-            _await(dispute, Phase.AwaitingReferees, dispute.terms.refereeSeconds);
-            emit RefereesCalled(id, low, dispute.deadline);
+            _callReferees(id, dispute);
         } else {
             dispute.phase = Phase.DefenderMoves;
             dispute.movedAt = uint64(block.timestamp);
@@ -360,15 +419,24 @@ contract DisputeManager is IDisputeManager, ICommittee, Ownable, ReentrancyGuard
         dispute.phase = Phase.Closed;
         dispute.verdict = verdict;
         bool stands = verdict == Verdict.Dismissed;
-        if (verdict == Verdict.Undecided) {
-            _refund(dispute);
+        if (dispute.defender == address(0)) {
+            owed[stands ? staking.treasury() : dispute.challenger] += dispute.terms.bondWei;
         } else {
             address winner = stands ? dispute.defender : dispute.challenger;
             owed[winner] += dispute.terms.bondWei;
             _forfeit(dispute, winner);
         }
         emit DisputeClosed(id, verdict, stands);
+        _finish(id, dispute, stands);
+    }
+
+    function _finish(uint256 id, Dispute storage dispute, bool stands) private {
         IDisputable(dispute.target).disputeClosed(dispute.subject, stands);
+        if (!_isDirect(id, dispute)) return;
+        (address[] memory accounts,) = _answerable(dispute, "");
+        for (uint256 i = 0; i < accounts.length; ++i) {
+            _release(id, dispute, accounts[i]);
+        }
     }
 
     function _dropDefender(uint256 id, Dispute storage dispute, bool misplayed) private {
@@ -380,6 +448,10 @@ contract DisputeManager is IDisputeManager, ICommittee, Ownable, ReentrancyGuard
         _forfeit(dispute, dispute.challenger);
         _await(dispute, Phase.AwaitingDefender, dispute.terms.joinSeconds);
         emit DefenceFailed(id, defender, misplayed, dispute.deadline);
+        // All defenders together get the time of one game, so that taking turns does not prolong the dispute.
+        if (block.timestamp - dispute.openedAt > dispute.terms.joinSeconds + 2 * uint256(dispute.terms.clockSeconds)) {
+            _callReferees(id, dispute);
+        }
         if (misplayed) _punish(id, dispute, defender, Role((frozen[id][defender] & 0xff) - 1));
     }
 
@@ -400,8 +472,18 @@ contract DisputeManager is IDisputeManager, ICommittee, Ownable, ReentrancyGuard
         uint256 present = frozen[id][account];
         if (present == mark) return;
         frozen[id][account] = mark;
+        if (!_isFreezer()) return;
         if (present != 0) staking.unfreeze(account, role); // a freeze lapses in time: each attempt renews it
         staking.freeze(account, role);
+    }
+
+    function _release(uint256 id, Dispute storage dispute, address account) private {
+        uint256 mark = frozen[id][account];
+        if (mark == 0) revert AccountNotFrozen(account);
+        delete frozen[id][account];
+        Role role = Role((mark & 0xff) - 1);
+        if (dispute.verdict == Verdict.Upheld) _punish(id, dispute, account, role);
+        if (_isFreezer()) staking.unfreeze(account, role);
     }
 
     function _punish(uint256 id, Dispute storage dispute, address account, Role role) private {
@@ -409,7 +491,7 @@ contract DisputeManager is IDisputeManager, ICommittee, Ownable, ReentrancyGuard
         punished[dispute.target][dispute.subject][account] = true;
         bool own = account == dispute.challenger;
         uint256 amountWei = Math.min(dispute.terms.slashWei, staking.slashableStake(account, role));
-        uint256 takenWei = amountWei == 0
+        uint256 takenWei = amountWei == 0 || staking.slasher(SlashReason.Verdict) != address(this)
             ? 0
             : staking.slash(
                 account,
@@ -454,24 +536,45 @@ contract DisputeManager is IDisputeManager, ICommittee, Ownable, ReentrancyGuard
         view
         returns (address[] memory accounts, Role role)
     {
-        (accounts, role) = IDisputable(dispute.target).answerable(dispute.subject, proof);
+        (accounts, role) = _answerable(dispute, proof);
         if (from > to || to > accounts.length) revert RangeInvalid(from, to, accounts.length);
     }
 
-    function _requireAnswerable(Dispute storage dispute, address account, bytes calldata proof)
-        private
-        view
-        returns (Role)
-    {
-        (address[] memory accounts, Role role) = IDisputable(dispute.target).answerable(dispute.subject, proof);
+    function _answerable(Dispute storage dispute, bytes memory proof) private view returns (address[] memory, Role) {
+        return IDisputable(dispute.target).answerable(dispute.subject, proof);
+    }
+
+    function _callerAnswers(Dispute storage dispute, bytes memory proof) private view returns (bool, Role) {
+        (address[] memory accounts, Role role) = _answerable(dispute, proof);
         for (uint256 i = 0; i < accounts.length; ++i) {
-            if (accounts[i] == account) return role;
+            if (accounts[i] == msg.sender) return (true, role);
         }
-        revert NotAnswerable(account);
+        return (false, role);
+    }
+
+    function _isDirect(uint256 id, Dispute storage dispute) private view returns (bool) {
+        return _directDispute[dispute.target][dispute.subject] == id + 1;
+    }
+
+    /// @dev Once the timelock has named another freezer or slasher, disputes still end, without touching stakes.
+    function _isFreezer() private view returns (bool) {
+        return staking.freezer() == address(this);
+    }
+
+    function _isMoot(Dispute storage dispute) private view returns (bool) {
+        return IDisputable(dispute.target).isMoot(dispute.subject);
+    }
+
+    function _requireInTime(Dispute storage dispute) private view {
+        if (block.timestamp > dispute.deadline) revert DeadlinePassed(dispute.deadline);
+    }
+
+    function _requireOverdue(Dispute storage dispute) private view {
+        if (block.timestamp <= dispute.deadline) revert DeadlineNotPassed(dispute.deadline);
     }
 
     function _requireNotMoot(Dispute storage dispute) private view {
-        if (IDisputable(dispute.target).isMoot(dispute.subject)) revert SubjectMoot();
+        if (_isMoot(dispute)) revert SubjectMoot();
     }
 
     function _requireExpired(Dispute storage dispute, uint32 clock) private view {

@@ -19,8 +19,8 @@ contract ModelShardRegistry is IModelShardRegistry, Ownable, ReentrancyGuardTran
 
     /// @notice A chunk is at most so long, so that an answer fits in a transaction.
     uint256 public constant MAX_CHUNK_BYTES = 4096;
-    /// @notice So many audits of one holding can be open at once, so that a provider is not flooded. To fill them and keep
-    /// others out costs a sham auditor the treasury's half of that many fees in each answer time.
+    /// @notice Beyond this many open audits of a holding, each auditor gets only one per answer time, and the provider
+    /// one more answer time per this many. So a provider is not flooded, and cannot lock auditors out by auditing itself.
     uint32 public constant MAX_OPEN_AUDITS = 32;
     /// @notice What the auditor gets of a lost stake, in ten-thousandths; the rest is the treasury's.
     uint256 public constant AUDITOR_BPS = 2500;
@@ -39,6 +39,7 @@ contract ModelShardRegistry is IModelShardRegistry, Ownable, ReentrancyGuardTran
     mapping(bytes32 model => mapping(uint16 shard => mapping(address provider => Holding))) private _holdings;
     mapping(bytes32 model => mapping(uint16 shard => uint256 count)) private _providers;
     Audit[] private _audits;
+    mapping(bytes32 holdingAndAuditor => uint64 deadline) private _lastDeadline;
 
     constructor(address owner_, IERC20 token_, address treasury_, ShardTerms memory terms_) Ownable(owner_) {
         if (address(token_) == address(0) || treasury_ == address(0)) revert AddressZero();
@@ -100,11 +101,9 @@ contract ModelShardRegistry is IModelShardRegistry, Ownable, ReentrancyGuardTran
         if (holding.releaseAt != 0 && block.timestamp > holding.releaseAt) {
             revert NotAnnounced(model, shard, provider);
         }
-        if (holding.openAudits >= MAX_OPEN_AUDITS) revert TooManyAudits(MAX_OPEN_AUDITS);
-        ++holding.openAudits;
+        uint64 deadline = _admit(holding, keccak256(abi.encode(model, shard, provider, msg.sender)));
         audit = _audits.length;
-        bytes32 seed = sha256(abi.encode(AnchorTags.AUDIT, block.chainid, address(this), audit, block.prevrandao));
-        uint64 deadline = uint64(block.timestamp) + terms.answerSeconds;
+        bytes32 seed = _seed(audit);
         uint128 feeWei = terms.feeWei;
         _audits.push(Audit(model, provider, msg.sender, shard, deadline, true, holding.generation, feeWei, seed));
         emit AuditOpened(audit, provider, model, shard, seed, deadline);
@@ -213,6 +212,21 @@ contract ModelShardRegistry is IModelShardRegistry, Ownable, ReentrancyGuardTran
         ) revert TermsInvalid();
         terms = terms_;
         emit TermsSet(terms_);
+    }
+
+    function _admit(Holding storage holding, bytes32 key) private returns (uint64 deadline) {
+        uint32 backlog = holding.openAudits++ / MAX_OPEN_AUDITS;
+        if (backlog != 0 && block.timestamp <= _lastDeadline[key]) revert TooManyAudits(MAX_OPEN_AUDITS);
+        deadline = uint64(block.timestamp) + terms.answerSeconds * (1 + backlog);
+        _lastDeadline[key] = deadline;
+    }
+
+    /// @dev `prevrandao` is a constant on some rollups, so the last block's hash and the auditor enter too.
+    function _seed(uint256 audit) private view returns (bytes32) {
+        bytes32 parent = blockhash(block.number - 1);
+        return sha256(
+            abi.encode(AnchorTags.AUDIT, block.chainid, address(this), audit, block.prevrandao, parent, msg.sender)
+        );
     }
 
     function _leave(bytes32 model, uint16 shard) private {

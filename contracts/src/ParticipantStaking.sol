@@ -23,6 +23,8 @@ contract ParticipantStaking is IParticipantStaking, Ownable, ReentrancyGuardTran
     uint256 public constant MAX_BENEFICIARY_BPS = 5_000;
     /// @notice The largest part of a stake that one silence costs.
     uint256 public constant MAX_SILENCE_BPS = 100;
+    /// @notice A stake stays eligible down to this part of the role's minimum, so that one silence evicts nobody.
+    uint256 public constant ELIGIBLE_BPS = 9_000;
     uint256 private constant BPS = 10_000;
 
     /// @inheritdoc IParticipantStaking
@@ -174,7 +176,7 @@ contract ParticipantStaking is IParticipantStaking, Ownable, ReentrancyGuardTran
     /// @inheritdoc IParticipantStaking
     function eligibleStake(address account, Role role) external view returns (uint256) {
         uint256 activeWei = _positions[account][role].activeWei;
-        return activeWei < terms[role].minimumWei ? 0 : activeWei;
+        return activeWei * BPS < terms[role].minimumWei * ELIGIBLE_BPS ? 0 : activeWei;
     }
 
     /// @inheritdoc IParticipantStaking

@@ -7,10 +7,13 @@ import {SafeERC20} from "@openzeppelin/contracts/token/ERC20/utils/SafeERC20.sol
 import {ReentrancyGuardTransient} from "@openzeppelin/contracts/utils/ReentrancyGuardTransient.sol";
 import {SignatureChecker} from "@openzeppelin/contracts/utils/cryptography/SignatureChecker.sol";
 import {SafeCast} from "@openzeppelin/contracts/utils/math/SafeCast.sol";
+import {Vesting} from "./libraries/Vesting.sol";
 import {ProjectToken} from "./ProjectToken.sol";
+import {Roster} from "./Roster.sol";
 import {IncomeSplit, InferenceRequest, IProject} from "./interfaces/IProject.sol";
 import {IResultsRewards} from "./interfaces/IResultsRewards.sol";
 import {Commitments} from "./libraries/Commitments.sol";
+import {Role} from "./types/Staking.sol";
 import {ModelCertificate} from "./types/Tasks.sol";
 
 /// @notice What a project is created with.
@@ -40,11 +43,14 @@ struct ProjectTerms {
 contract Project is IProject, Ownable, ReentrancyGuardTransient {
     using SafeCast for uint256;
     using SafeERC20 for IERC20;
+    using Vesting for Vesting.Schedule;
 
     /// @notice The most seats of a kind in a round.
     uint8 public constant MAX_SEATS = 16;
     /// @notice The fewest coordinators in a round.
     uint8 public constant MIN_COORDINATORS = 3;
+    /// @notice Rounds can spend a tenth of an investment at once, and another tenth in each of these challenge windows.
+    uint64 public constant VESTING_WINDOWS = 9;
     uint256 private constant BPS = 10_000;
 
     /// @notice What everything is paid in.
@@ -83,6 +89,9 @@ contract Project is IProject, Ownable, ReentrancyGuardTransient {
 
     uint256 private _liabilitiesWei;
     InferenceRequest[] private _requests;
+    Vesting.Schedule private _investments;
+    bytes32 private _lastTask;
+    mapping(bytes32 taskId => bytes32 next) private _nextTask;
 
     constructor(ProjectTerms memory terms) Ownable(terms.owner) {
         if (address(terms.atn) == address(0) || terms.tasks == address(0) || address(terms.rewards) == address(0)) {
@@ -110,6 +119,7 @@ contract Project is IProject, Ownable, ReentrancyGuardTransient {
         if (tokens == 0 || tokens < minimumTokens) revert TooFewTokens(tokens, minimumTokens);
         uint256 issued = token.totalSupply() + tokens;
         if (issued > tokenCap) revert TokenCapExceeded(issued, tokenCap);
+        _acceptInvestment(amountWei);
         emit Invested(msg.sender, amountWei, tokens);
         atn.safeTransferFrom(msg.sender, address(this), amountWei);
         token.mint(msg.sender, tokens);
@@ -128,12 +138,14 @@ contract Project is IProject, Ownable, ReentrancyGuardTransient {
     }
 
     /// @inheritdoc IProject
-    function openRound(bytes32 taskId) external nonReentrant returns (uint256, uint8, uint8) {
+    function openRound(bytes32 taskId) external virtual nonReentrant returns (uint256, uint8, uint8) {
         if (msg.sender != tasks) revert NotTasks(msg.sender);
         uint256 budgetWei = roundBudgetWei;
         if (budgetWei == 0) revert NoBudget();
-        uint256 availableWei = escrowWei();
+        uint256 availableWei = escrowWei() - unvestedWei();
         if (budgetWei > availableWei) revert EscrowTooLow(budgetWei, availableWei);
+        _nextTask[_lastTask] = taskId;
+        _lastTask = taskId;
         emit RoundOpened(taskId, budgetWei);
         atn.safeTransfer(address(rewards), budgetWei);
         return (budgetWei, solverSeats, coordinatorSeats);
@@ -145,8 +157,7 @@ contract Project is IProject, Ownable, ReentrancyGuardTransient {
         onlyOwner
     {
         if (version <= modelVersion) revert VersionNotNewer(version, modelVersion);
-        if (!rewards.isFinal(taskId) || rewards.projectOf(taskId) != address(this)) revert ResultNotFinal(taskId);
-        rewards.requireCertified(taskId, Commitments.matureModel(address(this), version, blobId), certificate);
+        _requireMature(version, blobId, taskId, certificate);
         modelVersion = version;
         matureModelId = blobId;
         emit MatureModelSet(version, blobId, taskId);
@@ -244,6 +255,40 @@ contract Project is IProject, Ownable, ReentrancyGuardTransient {
     /// @inheritdoc IProject
     function escrowWei() public view returns (uint256) {
         return atn.balanceOf(address(this)) - _liabilitiesWei;
+    }
+
+    /// @inheritdoc IProject
+    function unvestedWei() public view returns (uint256) {
+        return _investments.locked();
+    }
+
+    /// @dev An owner that fills every seat can pay itself a round's budget, so investments become spendable slowly.
+    function _acceptInvestment(uint256 amountWei) internal virtual {
+        uint64 windowSeconds = Roster(tasks).staking().challengeWindowSeconds();
+        _investments.add(amountWei * VESTING_WINDOWS / (VESTING_WINDOWS + 1), VESTING_WINDOWS * windowSeconds);
+    }
+
+    function _requireMature(uint64 version, bytes32 blobId, bytes32 taskId, ModelCertificate calldata certificate)
+        internal
+        view
+        virtual
+    {
+        if (!rewards.isFinal(taskId) || rewards.projectOf(taskId) != address(this)) revert ResultNotFinal(taskId);
+        rewards.requireCertified(taskId, Commitments.matureModel(address(this), version, blobId), certificate);
+        if (blobId != rewards.rewardOf(taskId).modelId) _requireCurrentCommittee(taskId, certificate.signers);
+    }
+
+    /// @dev Any blob but the task's own model was never open to a dispute, and rests on the signers' word alone.
+    function _requireCurrentCommittee(bytes32 taskId, uint256 signers) private view {
+        for (bytes32 later = _nextTask[taskId]; later != 0; later = _nextTask[later]) {
+            if (rewards.isFinal(later)) revert TaskSuperseded(later);
+        }
+        uint256 first = rewards.ballotOf(taskId).first;
+        for (uint256 i = 0; signers >> i != 0; ++i) {
+            if ((signers >> i) & 1 == 0) continue;
+            address signer = rewards.seatOf(taskId, first + i).coordinator;
+            if (Roster(tasks).staking().eligibleStake(signer, Role.Coordinator) == 0) revert SignerNotStaked(signer);
+        }
     }
 
     function _open(uint256 requestId) private view returns (InferenceRequest storage request) {

@@ -8,6 +8,7 @@ import {SafeERC20} from "@openzeppelin/contracts/token/ERC20/utils/SafeERC20.sol
 import {ReentrancyGuardTransient} from "@openzeppelin/contracts/utils/ReentrancyGuardTransient.sol";
 import {Math} from "@openzeppelin/contracts/utils/math/Math.sol";
 import {IProjectToken} from "./interfaces/IProjectToken.sol";
+import {Vesting} from "./libraries/Vesting.sol";
 
 /// @title ProjectToken
 /// @notice A project's token, whose holders share its income. See `IProjectToken`.
@@ -15,7 +16,10 @@ import {IProjectToken} from "./interfaces/IProjectToken.sol";
 /// What rounding leaves over joins the next distribution.
 contract ProjectToken is IProjectToken, ERC20, ERC20Permit, ReentrancyGuardTransient {
     using SafeERC20 for IERC20;
+    using Vesting for Vesting.Schedule;
 
+    /// @notice Income reaches the holders over this time, so that holding tokens for one transaction earns nothing.
+    uint64 public constant STREAM_SECONDS = 7 days;
     uint256 private constant SCALE = 1 << 96;
 
     /// @notice The project that issues the token.
@@ -24,7 +28,9 @@ contract ProjectToken is IProjectToken, ERC20, ERC20Permit, ReentrancyGuardTrans
     IERC20 public immutable income;
 
     uint256 private _perToken;
-    uint256 private _carryWei;
+    /// @dev Income that `_perToken` does not include yet.
+    uint256 private _unassignedWei;
+    Vesting.Schedule private _stream;
     mapping(address holder => uint256) private _bookedAt;
     mapping(address holder => uint256) private _bookedWei;
 
@@ -47,19 +53,22 @@ contract ProjectToken is IProjectToken, ERC20, ERC20Permit, ReentrancyGuardTrans
     }
 
     /// @inheritdoc IProjectToken
+    function burn(address from, uint256 amount) external onlyProject {
+        _burn(from, amount);
+    }
+
+    /// @inheritdoc IProjectToken
     function distribute(uint256 amountWei) external onlyProject {
-        uint256 supply = totalSupply();
-        if (supply == 0) revert NoHolders();
-        uint256 allWei = amountWei + _carryWei;
-        uint256 perToken = Math.mulDiv(allWei, SCALE, supply);
-        _perToken += perToken;
-        _carryWei = allWei - Math.mulDiv(perToken, supply, SCALE, Math.Rounding.Ceil);
+        if (totalSupply() == 0) revert NoHolders();
+        _unassignedWei += amountWei;
+        _stream.add(amountWei, STREAM_SECONDS);
         emit Distributed(amountWei);
         income.safeTransferFrom(msg.sender, address(this), amountWei);
     }
 
     /// @inheritdoc IProjectToken
     function claim() external nonReentrant returns (uint256 amountWei) {
+        _assign();
         _book(msg.sender);
         amountWei = _bookedWei[msg.sender];
         if (amountWei == 0) revert NothingToClaim(msg.sender);
@@ -70,22 +79,34 @@ contract ProjectToken is IProjectToken, ERC20, ERC20Permit, ReentrancyGuardTrans
 
     /// @inheritdoc IProjectToken
     function claimable(address holder) external view returns (uint256) {
-        return _bookedWei[holder] + _earned(holder);
+        return _bookedWei[holder] + _earned(holder, _perToken + _releasedPerToken());
     }
 
     function _update(address from, address to, uint256 value) internal override {
+        _assign();
         if (from != address(0)) _book(from);
         if (to != address(0)) _book(to);
         super._update(from, to, value);
     }
 
+    function _assign() private {
+        uint256 perToken = _releasedPerToken();
+        _perToken += perToken;
+        _unassignedWei -= Math.mulDiv(perToken, totalSupply(), SCALE, Math.Rounding.Ceil);
+    }
+
+    function _releasedPerToken() private view returns (uint256) {
+        uint256 supply = totalSupply();
+        return supply == 0 ? 0 : Math.mulDiv(_unassignedWei - _stream.locked(), SCALE, supply);
+    }
+
     function _book(address holder) private {
-        uint256 earnedWei = _earned(holder);
+        uint256 earnedWei = _earned(holder, _perToken);
         if (earnedWei != 0) _bookedWei[holder] += earnedWei;
         _bookedAt[holder] = _perToken;
     }
 
-    function _earned(address holder) private view returns (uint256) {
-        return Math.mulDiv(balanceOf(holder), _perToken - _bookedAt[holder], SCALE);
+    function _earned(address holder, uint256 perToken) private view returns (uint256) {
+        return Math.mulDiv(balanceOf(holder), perToken - _bookedAt[holder], SCALE);
     }
 }

@@ -9,12 +9,12 @@ import {Role} from "./types/Staking.sol";
 
 /// @title Roster
 /// @notice Who is ready to serve a project, and draws among them. See `IRoster`.
-/// @dev A member drawn with a weight that its stake no longer covers is passed over and weighs nothing from then on.
+/// @dev A drawn member whose stake covers less than 90 % of its weight is passed over and weighed again.
 abstract contract Roster is IRoster {
     using Draw for Draw.Tree;
     using SafeCast for uint256;
 
-    /// @notice How many members without stake one draw passes over; `refresh` clears more.
+    /// @notice How many members with a stale weight one draw passes over; `refresh` clears more.
     uint256 public constant MAX_PASSED_OVER = 16;
 
     struct Members {
@@ -83,12 +83,13 @@ abstract contract Roster is IRoster {
         return (members.accounts.length, members.tree.total());
     }
 
-    /// @dev Whether the seed that draws coordinators of `project` is known and not used up.
-    function _coordinatorsLocked(address project) internal view virtual returns (bool);
+    /// @dev When the coordinators and aggregators of `project` were fixed for the draws of its task; 0 if they are not.
+    function _lockedAt(address project) internal view virtual returns (uint256);
 
     /// @dev Draws at most `most` members with stake, none of `barred`.
     /// @return accounts who was drawn, in order
-    /// @return stakesWei their stakes of now
+    /// @return stakesWei their stakes when the rosters were locked, or else now: a member that knows the seed cannot
+    /// change the draw by staking or unbonding
     function _draw(address project, Role role, bytes32 seed, uint256 most, address[] memory barred)
         internal
         returns (address[] memory accounts, uint96[] memory stakesWei)
@@ -100,7 +101,7 @@ abstract contract Roster is IRoster {
             if (m.place != 0) members.tree.exclude(taken, m.place - 1, m.weightWei);
         }
         address[] memory passed;
-        (accounts, stakesWei, passed) = _take(members, role, taken, most);
+        (accounts, stakesWei, passed) = _take(project, role, taken, most);
         // Only now: a weight that changed during the draw would move the line under it.
         for (uint256 i = 0; i < passed.length; ++i) {
             _weigh(project, role, passed[i]);
@@ -122,7 +123,7 @@ abstract contract Roster is IRoster {
         if (m.weightWei == 0) _weigh(project, role, account);
     }
 
-    function _take(Members storage members, Role role, Draw.Taken memory taken, uint256 most)
+    function _take(address project, Role role, Draw.Taken memory taken, uint256 most)
         private
         view
         returns (address[] memory accounts, uint96[] memory stakesWei, address[] memory passed)
@@ -133,9 +134,7 @@ abstract contract Roster is IRoster {
         uint256 passedCount = 0;
         uint256 drawn = 0;
         while (drawn < most && taken.leftWei != 0 && passedCount < MAX_PASSED_OVER) {
-            (uint256 place,) = members.tree.next(taken);
-            address account = members.accounts[place];
-            uint96 stakeWei = staking.eligibleStake(account, role).toUint96();
+            (address account, uint96 stakeWei) = _next(project, role, taken);
             if (stakeWei == 0) {
                 passed[passedCount++] = account;
             } else {
@@ -149,6 +148,17 @@ abstract contract Roster is IRoster {
             mstore(stakesWei, drawn)
             mstore(passed, passedCount)
         }
+    }
+
+    /// @dev Draws one member. Its stake is given as 0 if its weight is stale.
+    function _next(address project, Role role, Draw.Taken memory taken) private view returns (address, uint96) {
+        Members storage members = _rosters[project][role];
+        (uint256 place, uint256 weightWei) = members.tree.next(taken);
+        address account = members.accounts[place];
+        uint256 lockedAt = _lockedAt(project);
+        uint256 stakeWei =
+            lockedAt == 0 ? staking.eligibleStake(account, role) : staking.pastStake(account, role, uint48(lockedAt));
+        return (account, stakeWei * 10 < weightWei * 9 ? 0 : stakeWei.toUint96());
     }
 
     function _isEnrolled(address project, Role role, address account) internal view returns (bool) {
@@ -168,6 +178,6 @@ abstract contract Roster is IRoster {
     }
 
     function _requireOpen(address project, Role role) private view {
-        if (role == Role.Coordinator && _coordinatorsLocked(project)) revert RosterLocked(project);
+        if (role >= Role.Coordinator && _lockedAt(project) != 0) revert RosterLocked(project);
     }
 }

@@ -3,6 +3,7 @@ pragma solidity 0.8.37;
 
 import {Ownable} from "@openzeppelin/contracts/access/Ownable.sol";
 import {IERC20} from "@openzeppelin/contracts/token/ERC20/IERC20.sol";
+import {Blockhash} from "@openzeppelin/contracts/utils/Blockhash.sol";
 import {ReentrancyGuardTransient} from "@openzeppelin/contracts/utils/ReentrancyGuardTransient.sol";
 import {SafeCast} from "@openzeppelin/contracts/utils/math/SafeCast.sol";
 import {Roster} from "./Roster.sol";
@@ -61,6 +62,8 @@ contract TaskContract is ITaskContract, Roster, Ownable, ReentrancyGuardTransien
     mapping(bytes32 taskId => SolverSeat[]) private _solvers;
     mapping(bytes32 taskId => address[]) private _aggregators;
     mapping(bytes32 taskId => address[]) private _silentCoordinators;
+    /// @dev The block whose hash enters the draw of coordinators. Every other input is fixed before that hash exists.
+    mapping(bytes32 taskId => uint256) private _entropyBlock;
 
     constructor(IParticipantStaking staking_, address owner_, PhaseSeconds memory phases)
         Roster(staking_)
@@ -155,9 +158,18 @@ contract TaskContract is ITaskContract, Roster, Ownable, ReentrancyGuardTransien
     /// @inheritdoc ITaskContract
     function drawCoordinators(bytes32 taskId) external nonReentrant {
         Task storage task = _during(taskId, TaskPhase.DrawDue);
+        if (block.number <= _entropyBlock[taskId]) revert DrawTooEarly();
+        bytes32 entropy = Blockhash.blockHash(_entropyBlock[taskId]);
+        if (entropy == 0) {
+            // The hash has expired, and a draw without it could be computed in advance.
+            _entropyBlock[taskId] = block.number;
+            return;
+        }
+        task.seed ^= entropy;
         (address[] memory accounts, uint96[] memory stakesWei) =
             _draw(task.project, Role.Coordinator, task.seed, task.coordinatorSeats, _barredCoordinators(taskId, task));
         if (accounts.length < MIN_COORDINATORS) revert TooFewCoordinators(accounts.length, MIN_COORDINATORS);
+        _capBelowHalf(stakesWei);
         _enter(taskId, task, TaskPhase.Voting, uint256(task.phases.seal) + task.phases.open);
         rewards.seat(taskId, accounts, stakesWei, (block.timestamp + task.phases.seal).toUint64(), task.deadline);
     }
@@ -198,8 +210,10 @@ contract TaskContract is ITaskContract, Roster, Ownable, ReentrancyGuardTransien
             _charge(silent[i], Role.Coordinator);
         }
         SolverSeat[] storage seats = _solvers[taskId];
-        for (uint256 i = 0; unreadable >> i != 0; ++i) {
-            if ((unreadable >> i) & 1 == 1) _charge(seats[i].solver, Role.Solver);
+        for (uint256 i = 0; i < seats.length; ++i) {
+            // Only a decided vote shows that the recipe could be used, and so that not committing was a solver's fault.
+            bool idle = outcome == Outcome.Decided && seats[i].commitment == bytes32(0);
+            if (idle || (unreadable >> i) & 1 == 1) _charge(seats[i].solver, Role.Solver);
         }
         if (outcome == Outcome.Decided) {
             (_aggregators[taskId],) = _draw(
@@ -317,7 +331,19 @@ contract TaskContract is ITaskContract, Roster, Ownable, ReentrancyGuardTransien
         }
     }
 
-    /// @dev From what nobody knew before commitments closed: the truth's salt and what the solvers committed to.
+    /// @dev Keeps every seat below half of the committee's weight, so that none decides or certifies alone.
+    function _capBelowHalf(uint96[] memory stakesWei) private pure {
+        uint256 totalWei = 0;
+        for (uint256 i = 0; i < stakesWei.length; ++i) {
+            totalWei += stakesWei[i];
+        }
+        for (uint256 i = 0; i < stakesWei.length; ++i) {
+            uint256 othersWei = totalWei - stakesWei[i];
+            if (stakesWei[i] >= othersWei) stakesWei[i] = uint96(othersWei - 1);
+        }
+    }
+
+    /// @dev The participants' part of the seed: the truth's salt and what the solvers committed to.
     function _committeeSeed(bytes32 taskId, Task storage task) private view returns (bytes32) {
         SolverSeat[] storage seats = _solvers[taskId];
         bytes32[] memory closed = new bytes32[](2 * uint256(task.committed));
@@ -347,14 +373,18 @@ contract TaskContract is ITaskContract, Roster, Ownable, ReentrancyGuardTransien
 
     function _closeCommitments(bytes32 taskId, Task storage task) private {
         task.closedAt = block.timestamp.toUint64();
-        SolverSeat[] storage seats = _solvers[taskId];
-        if (task.committed != seats.length) {
-            for (uint256 i = 0; i < seats.length; ++i) {
-                if (seats[i].commitment == bytes32(0)) _charge(seats[i].solver, Role.Solver);
-            }
+        if (task.committed != 0) {
+            _enter(taskId, task, TaskPhase.TruthDue, task.phases.truth);
+            return;
         }
-        if (task.committed == 0) _void(taskId, task, VoidReason.NoCommitment);
-        else _enter(taskId, task, TaskPhase.TruthDue, task.phases.truth);
+        // Either the recipe or the solvers failed. Both sides pay, the solvers together no more than the proposer.
+        _progress[task.project].defaulter = task.proposer;
+        SolverSeat[] storage seats = _solvers[taskId];
+        uint256 eachWei = _charge(task.proposer, Role.Proposer) / seats.length;
+        for (uint256 i = 0; i < seats.length; ++i) {
+            _slash(seats[i].solver, Role.Solver, eachWei, address(0));
+        }
+        _void(taskId, task, VoidReason.NoCommitment);
     }
 
     /// @dev The solvers that committed worked for nothing: they share half of what the proposer is charged.
@@ -366,16 +396,8 @@ contract TaskContract is ITaskContract, Roster, Ownable, ReentrancyGuardTransien
         for (uint256 i = 0; i < seats.length; ++i) {
             if (seats[i].commitment != bytes32(0)) committed[count++] = seats[i].solver;
         }
-        uint256 before = token.balanceOf(address(rewards));
-        staking.slash(
-            task.proposer,
-            Role.Proposer,
-            SlashReason.Silence,
-            type(uint256).max,
-            address(rewards),
-            COMPENSATION_BPS
-        );
-        rewards.compensate(taskId, token.balanceOf(address(rewards)) - before, committed);
+        uint256 takenWei = _slash(task.proposer, Role.Proposer, type(uint256).max, address(rewards));
+        rewards.compensate(taskId, takenWei * COMPENSATION_BPS / 10_000, committed);
         _void(taskId, task, VoidReason.NoTruth);
     }
 
@@ -416,12 +438,20 @@ contract TaskContract is ITaskContract, Roster, Ownable, ReentrancyGuardTransien
     function _enter(bytes32 taskId, Task storage task, TaskPhase phase, uint256 seconds_) private {
         task.phase = phase;
         task.deadline = (block.timestamp + seconds_).toUint64();
+        if (phase == TaskPhase.DrawDue) _entropyBlock[taskId] = block.number;
         emit PhaseEntered(taskId, phase, task.deadline);
     }
 
     /// @dev Silence costs what the staking contract allows: 1 % of the stake.
-    function _charge(address account, Role role) private {
-        staking.slash(account, role, SlashReason.Silence, type(uint256).max, address(0), 0);
+    function _charge(address account, Role role) private returns (uint256) {
+        return _slash(account, role, type(uint256).max, address(0));
+    }
+
+    /// @dev Once the timelock has named another slasher, tasks still end, without charges.
+    function _slash(address account, Role role, uint256 amountWei, address beneficiary) private returns (uint256) {
+        if (staking.slasher(SlashReason.Silence) != address(this)) return 0;
+        uint256 shareBps = beneficiary == address(0) ? 0 : COMPENSATION_BPS;
+        return staking.slash(account, role, SlashReason.Silence, amountWei, beneficiary, shareBps);
     }
 
     function _setPhaseSeconds(PhaseSeconds memory p) private {
@@ -451,8 +481,8 @@ contract TaskContract is ITaskContract, Roster, Ownable, ReentrancyGuardTransien
     }
 
     /// @inheritdoc Roster
-    function _coordinatorsLocked(address project) internal view override returns (bool) {
-        TaskPhase phase = _tasks[_progress[project].lastTask].phase;
-        return phase >= TaskPhase.TruthDue && phase <= TaskPhase.Voting;
+    function _lockedAt(address project) internal view override returns (uint256) {
+        Task storage task = _tasks[_progress[project].lastTask];
+        return task.phase <= TaskPhase.Voting ? task.closedAt : 0;
     }
 }

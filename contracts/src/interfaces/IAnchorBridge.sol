@@ -7,10 +7,19 @@ import {Certificate, Seat} from "../types/Committee.sol";
 /// @title IAnchorBridge
 /// @notice The chain's end of the log. A committee certifies one checkpoint per epoch; after a challenge window, and
 /// after its parent, a checkpoint becomes final; against its withdrawal root deposits are paid out. The bridge holds
-/// deposits and never mints.
+/// deposits and never mints. If checkpoints stop, anyone closes it, and accounts exit with a Merkle proof.
 interface IAnchorBridge {
     /// @notice A certified checkpoint was accepted; until `challengeableUntil` it can be challenged.
     event CheckpointAccepted(bytes32 indexed id, uint64 indexed epoch, bytes32 parent, uint64 challengeableUntil);
+    /// @notice The fields of an accepted checkpoint, for watchers and verifiers.
+    event CheckpointRoots(
+        bytes32 indexed id,
+        uint64 indexed epoch,
+        bytes32 logRoot,
+        bytes32 stateRoot,
+        bytes32 withdrawalRoot,
+        bytes32 batchHash
+    );
     /// @notice The checkpoint is final.
     event CheckpointFinalized(bytes32 indexed id, uint64 indexed epoch);
     /// @notice A dispute about the checkpoint began; `open` are open now.
@@ -33,10 +42,16 @@ interface IAnchorBridge {
     event DepositMinimumSet(address indexed asset, uint256 minimum);
     /// @notice `disputes` decides challenges from now on.
     event DisputesSet(address disputes);
+    /// @notice The bridge closed permanently at the final checkpoint of `epoch`.
+    event Closed(uint64 indexed epoch, bytes32 exitRoot, uint64 creditedDeposits);
+    /// @notice The balance at `index` of the exit tree was paid.
+    event Exited(uint64 indexed index, address indexed recipient, uint256 amount);
+    /// @notice A deposit that the cluster never credited was returned.
+    event DepositRefunded(uint64 indexed number, address indexed to, uint256 amount);
 
     /// @notice An address in the constructor is zero.
     error AddressZero();
-    /// @notice The challenge window must be longer than nothing, and the silence limit longer than the window.
+    /// @notice The challenge window must be positive, and shorter than both the silence limit and the unbonding time.
     error WindowInvalid(uint64 challengeSeconds, uint64 silenceSeconds);
     /// @notice The next epoch is `expected`.
     error EpochNotNext(uint64 given, uint64 expected);
@@ -84,22 +99,43 @@ interface IAnchorBridge {
     error WithdrawalProofInvalid(bytes32 root);
     /// @notice Only `held` of the asset are deposited.
     error DepositsExceeded(address asset, uint256 amount, uint256 held);
+    /// @notice `signer` has less coordinator stake than its seat's weight, `stakeWei`.
+    error SeatNotBonded(address signer, uint256 stakeWei);
+    /// @notice A checkpoint was rejected: the timelock must seat a committee first.
+    error CommitteeIsDiscredited();
+    /// @notice The bridge is closed: only withdrawals, exits and refunds remain.
+    error BridgeClosed();
+    /// @notice Exits and refunds need a closed bridge.
+    error BridgeNotClosed();
+    /// @notice The bridge can be closed only after `closableAfter`.
+    error CloseTooEarly(uint64 closableAfter);
+    /// @notice The checkpoint of `epoch` can be finalized, and has newer balances.
+    error FinalizeFirst(uint64 epoch);
+    /// @notice The arguments are not the preimage of the last final checkpoint's batch hash.
+    error BatchMismatch(bytes32 given, bytes32 expected);
+    /// @notice The balance was paid before.
+    error AlreadyExited(uint64 index);
+    /// @notice The path does not lead from this balance to the exit root.
+    error ExitProofInvalid(bytes32 root);
+    /// @notice The deposit is unknown, credited or already refunded.
+    error DepositNotRefundable(uint64 number);
 
-    /// @notice Accepts the next checkpoint with the certificate of the present committee.
+    /// @notice Accepts the next checkpoint with the certificate of the present committee. Each signer must be bonded.
     function submit(Checkpoint calldata checkpoint, Certificate calldata certificate) external returns (bytes32 id);
 
     /// @notice Makes the oldest pending checkpoint final once its window has passed and no dispute is open.
     function finalize(uint64 epoch) external;
 
-    /// @notice Seats another committee, by certificate of the present one.
+    /// @notice Seats another committee, by certificate of the present one. Each new seat must be bonded; a signer of the
+    /// certificate may be unbonding.
     function rotate(Seat[] calldata seats, Certificate calldata certificate) external;
 
     /// @notice Seats another committee when the present one was silent for the silence limit or certified what was
     /// rejected. Only the timelock.
     function recoverCommittee(Seat[] calldata seats) external;
 
-    /// @notice Charges a signer who signed two checkpoints of one epoch on one parent, neither of them rejected. The
-    /// reporter gets a part.
+    /// @notice Charges a signer who signed two checkpoints of one epoch on one parent, unless one was rejected and the
+    /// signer was seated again afterwards. The reporter gets a part.
     /// @dev Signatures are given as in certificates.
     function proveEquivocation(
         Checkpoint calldata first,
@@ -118,6 +154,17 @@ interface IAnchorBridge {
     /// @param treeSize how many leaves its withdrawal tree has
     /// @param path the siblings from the leaf up
     function withdraw(uint64 epoch, Withdrawal calldata withdrawal, uint256 treeSize, bytes32[] calldata path) external;
+
+    /// @notice Closes the bridge permanently, after `closableAfter`. Anyone.
+    /// @dev The arguments are the preimage of the last final checkpoint's batch hash. They are ignored if only the genesis
+    /// is final: then every deposit is refundable.
+    function close(bytes32 certificateId, bytes32 exitRoot_, uint64 credited) external;
+
+    /// @notice Pays an ATN balance of the exit tree, once. Anyone may bring the proof.
+    function exit(uint64 index, address recipient, uint256 amount, uint256 treeSize, bytes32[] calldata path) external;
+
+    /// @notice Returns a deposit that the last final checkpoint had not credited to its sender. Anyone, after `close`.
+    function refundDeposit(uint64 number) external;
 
     /// @notice Opens, changes or closes (with 0) deposits of an asset. Only the timelock.
     function setDepositMinimum(address asset, uint128 minimum) external;
@@ -148,4 +195,32 @@ interface IAnchorBridge {
 
     /// @notice Whether the withdrawal was paid.
     function isWithdrawn(uint64 index) external view returns (bool);
+
+    /// @notice Whether the checkpoint of `epoch` is final and has `leaf`, given unhashed, at `index` of its tree.
+    function proves(uint64 epoch, bytes calldata leaf, uint256 index, uint256 treeSize, bytes32[] calldata path)
+        external
+        view
+        returns (bool);
+
+    /// @notice The seats of the present committee.
+    function committeeSeats() external view returns (Seat[] memory);
+
+    /// @notice Whether the active coordinator stake of `signer` covers a seat of weight `stakeWei`.
+    function isBonded(address signer, uint256 stakeWei) external view returns (bool);
+
+    /// @notice Twice the silence limit after the last final checkpoint was submitted, or after the first deposit if that
+    /// is later. A bridge that never took a deposit cannot be closed.
+    function closableAfter() external view returns (uint64);
+
+    /// @notice A checkpoint's batch hash.
+    /// @param certificateId the cluster's certificate from which the checkpoint was built
+    /// @param exitRoot_ RFC 6962 root over the `exitLeaf` of every account
+    /// @param credited deposits with a lower number are included in those balances
+    function batchHashOf(bytes32 certificateId, bytes32 exitRoot_, uint64 credited) external pure returns (bytes32);
+
+    /// @notice The RFC 6962 leaf hash of index, chain id, this contract, recipient and amount, 32 bytes each.
+    function exitLeaf(uint64 index, address recipient, uint256 amount) external view returns (bytes32);
+
+    /// @notice Whether the balance at `index` of the exit tree was paid.
+    function hasExited(uint64 index) external view returns (bool);
 }

@@ -19,7 +19,8 @@ struct DaoTerms {
 
 /// @title IAutonetDAO
 /// @notice What Autonet's DAO adds to an OpenZeppelin governor with timelock: proposals carry the verdict of the
-/// constitution's judges, and the constitution changes only with the votes of 95 % of the supply.
+/// constitution's judges, active stake votes too, and the constitution and the timelock change only with the votes of
+/// 95 % of the supply outside the treasury.
 interface IAutonetDAO {
     /// @notice The judges' opinion on the proposal has this hash.
     event VerdictAttached(uint256 indexed proposalId, bytes32 indexed verdict, bool amendment);
@@ -30,6 +31,8 @@ interface IAutonetDAO {
     error VerdictRequired();
     /// @notice The hash of a constitution is not zero and not the present one.
     error ConstitutionInvalid(bytes32 next);
+    /// @notice `caller` may not connect the staking contract, or it is connected.
+    error CannotConnect(address caller);
 
     /// @notice Proposes calls, with the hash of the judges' verdict on them. The verdict becomes part of the description
     /// and so of the proposal's id.
@@ -54,6 +57,6 @@ interface IAutonetDAO {
     /// @notice The verdict that a proposal carries.
     function verdictOf(uint256 proposalId) external view returns (bytes32);
 
-    /// @notice Whether a proposal amends the constitution.
+    /// @notice Whether a proposal amends the constitution, or could replace the governor.
     function isAmendment(uint256 proposalId) external view returns (bool);
 }

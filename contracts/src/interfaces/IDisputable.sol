@@ -23,7 +23,7 @@ interface IDisputable {
     function isMoot(bytes32 subject) external view returns (bool);
 
     /// @notice Who answers for the claim with stake, and in which role.
-    /// @param proof what shows it, in a form that each contract defines
+    /// @param proof what shows it, in a form that each contract defines; an empty proof is always accepted
     /// @return accounts always the same ones in the same order
     function answerable(bytes32 subject, bytes calldata proof)
         external

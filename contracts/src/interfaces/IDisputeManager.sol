@@ -8,6 +8,8 @@ import {Dispute, DisputeTerms, Phase, Verdict} from "../types/Disputes.sol";
 /// @notice Disputes about claims of other contracts. Both sides put up a bond; the defender states what the log looked
 /// like at 31 places, the challenger picks the part in which they differ, until one step is left. Referees judge that
 /// step by certificate; where they are silent, the stakes vote, and the vote runs its whole time.
+/// A claim never falls by default: if nobody defends it, the referees judge all of it. The claims of a direct target, which
+/// the bridge is, have no defence at all: there is one dispute each, which freezes the signers and goes to the referees.
 interface IDisputeManager {
     /// @notice A challenge of `subject` began.
     event DisputeOpened(
@@ -19,7 +21,7 @@ interface IDisputeManager {
     event Dissected(uint256 indexed id, uint64 low, uint64 high, bytes32[] midpoints);
     /// @notice The sides differ in this range.
     event Narrowed(uint256 indexed id, uint64 low, uint64 high, bytes32 lowPoint, bytes32 highPoint);
-    /// @notice One step is left: the referees have until `until`.
+    /// @notice The referees judge `step`, or the whole claim if it has no defender. After `until` a vote can be opened.
     event RefereesCalled(uint256 indexed id, uint64 step, uint64 until);
     /// @notice The referees were silent: the stakes vote until `until`.
     event VoteOpened(uint256 indexed id, uint64 until);
@@ -37,6 +39,8 @@ interface IDisputeManager {
     event Paid(address indexed account, uint256 amountWei);
     /// @notice These are the terms of new disputes about claims of `target`; a bond of 0 closes them.
     event TermsSet(address indexed target, DisputeTerms terms);
+    /// @notice Whether new challenges of `target` go straight to the referees.
+    event DirectSet(address indexed target, bool direct);
     /// @notice `referees` judge from now on.
     event RefereesSet(bytes32 indexed referees, Seat[] seats);
 
@@ -47,6 +51,8 @@ interface IDisputeManager {
     /// @notice Every duration, the bond and a quorum of 1 to 10,000 are needed, and one round must end within the longest
     /// freeze of stake.
     error TermsInvalid();
+    /// @notice The subject has had its one dispute, `id`.
+    error AlreadyDisputed(uint256 id);
     /// @notice There is no such dispute.
     error DisputeUnknown(uint256 id);
     /// @notice The dispute is in phase `actual`, and this belongs to `expected`.
@@ -75,13 +81,13 @@ interface IDisputeManager {
     error MidpointsMismatch();
     /// @notice The range has only `segments` parts.
     error SegmentOutOfRange(uint256 segment, uint256 segments);
-    /// @notice Referees and voters say Upheld, Dismissed or Misplayed.
+    /// @notice Misplayed needs a defender. Only referees say Undecided, and only in a direct dispute.
     error VerdictInvalid();
     /// @notice The claim was undone already: call `settleMoot`.
     error SubjectMoot();
     /// @notice The claim was not undone for another reason.
     error SubjectNotMoot();
-    /// @notice The two sides of a dispute do not vote on it.
+    /// @notice The challenger and the accounts that answer for the claim do not vote.
     error PartyCannotVote(address account);
     /// @notice The account had no stake when the dispute began.
     error NoVotingStake(address account);
@@ -115,7 +121,8 @@ interface IDisputeManager {
     /// @notice Ends a wait whose time has passed: nobody defended, or the side to move let its clock run out.
     function claimTimeout(uint256 id) external;
 
-    /// @notice Judges the one step that is left, by certificate of the referees.
+    /// @notice Judges by certificate of the referees: one step until their deadline, a whole claim until the dispute ends.
+    /// A direct dispute's slashes and unfreezes happen in this call.
     function rule(uint256 id, Verdict verdict, Certificate calldata certificate) external;
 
     /// @notice Opens the vote of the stakes after the referees were silent.
@@ -124,11 +131,12 @@ interface IDisputeManager {
     /// @notice Votes with the stake that the caller had, in all roles, just before the dispute began.
     function vote(uint256 id, Verdict verdict) external;
 
-    /// @notice Counts after the whole time of the vote. Without quorum or majority the claim does not stand and nobody is
-    /// punished: what nobody would vouch for moves no money.
+    /// @notice Counts after the whole time of the vote. Without a quorum or a majority the challenge is dismissed; a
+    /// direct dispute instead returns to the referees, and keeps its votes.
     function tally(uint256 id) external;
 
-    /// @notice Ends a dispute about a claim that was undone for another reason; the bonds go back.
+    /// @notice Ends a dispute about a claim that was undone for another reason; the bonds go back. A direct dispute
+    /// waits for its deadline first.
     function settleMoot(uint256 id) external;
 
     /// @notice Freezes the stakes of those who answer for the claim, from place `from` to before `to`.
@@ -145,6 +153,9 @@ interface IDisputeManager {
 
     /// @notice Sets the terms of new disputes. Only the timelock.
     function setTerms(address target, DisputeTerms calldata terms) external;
+
+    /// @notice Sets whether new challenges of `target` go straight to the referees. Only the timelock.
+    function setDirect(address target, bool direct) external;
 
     /// @notice Names the referees. Only the timelock.
     function setReferees(Seat[] calldata seats) external;
@@ -169,4 +180,10 @@ interface IDisputeManager {
 
     /// @notice The terms of new disputes about claims of `target`.
     function termsOf(address target) external view returns (DisputeTerms memory);
+
+    /// @notice The dispute about a subject of a direct target.
+    function disputeAbout(address target, bytes32 subject) external view returns (bool exists, uint256 id);
+
+    /// @notice The referees.
+    function refereeSeats() external view returns (Seat[] memory);
 }

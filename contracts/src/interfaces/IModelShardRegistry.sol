@@ -58,7 +58,7 @@ interface IModelShardRegistry {
     error StillBound(uint64 releaseAt);
     /// @notice `open` audits wait for an answer.
     error AuditsOpen(uint32 open);
-    /// @notice A shard can have at most `limit` open audits for one provider.
+    /// @notice The holding has `limit` or more open audits, and the deadline of the caller's last one has not passed.
     error TooManyAudits(uint32 limit);
     /// @notice There is no such audit.
     error AuditUnknown(uint256 audit);

@@ -125,7 +125,7 @@ interface IParticipantStaking {
     /// @notice The whole record.
     function position(address account, Role role) external view returns (Position memory);
 
-    /// @notice The active stake, or 0 where it is below the role's minimum.
+    /// @notice The active stake, or 0 where slashes took it below 90 % of the role's minimum.
     function eligibleStake(address account, Role role) external view returns (uint256);
 
     /// @notice Active and unbonding stake: all that a slash can reach.

@@ -31,7 +31,8 @@ struct InferenceRequest {
 
 /// @title IProject
 /// @notice One AI project: its escrow, its budget for each round of training, its published model, and the sale of that
-/// model's answers. Money leaves the escrow only as a round's budget; no key can draw on it.
+/// model's answers. Money leaves the escrow as a round's budget. The owner sets that budget and may take part in
+/// rounds, so investors trust it with what has vested.
 interface IProject {
     /// @notice `from` added to the escrow.
     event Funded(address indexed from, uint256 amountWei);
@@ -64,7 +65,7 @@ interface IProject {
     error AddressZero();
     /// @notice `caller` is not the task contract.
     error NotTasks(address caller);
-    /// @notice The escrow holds only `escrowWei`.
+    /// @notice Only `escrowWei` of the escrow can be spent now.
     error EscrowTooLow(uint256 neededWei, uint256 escrowWei);
     /// @notice The project has no budget for rounds.
     error NoBudget();
@@ -78,6 +79,10 @@ interface IProject {
     error VersionNotNewer(uint64 version, uint64 current);
     /// @notice The task is not of this project, or its result is not final.
     error ResultNotFinal(bytes32 taskId);
+    /// @notice The later task `taskId` is final: ask its coordinators.
+    error TaskSuperseded(bytes32 taskId);
+    /// @notice `signer` is no longer staked as a coordinator.
+    error SignerNotStaked(address signer);
     /// @notice The shares are above 10,000 together.
     error SplitInvalid(uint256 bps);
     /// @notice The timeout is zero.
@@ -115,7 +120,8 @@ interface IProject {
         returns (uint256 budgetWei, uint8 solverSeats, uint8 coordinatorSeats);
 
     /// @notice Names the model that answers from now on. Only the owner, and only with a certificate of the coordinators
-    /// of a final task of this project.
+    /// of a final task of this project. A blob other than that task's model needs the newest final task, and signers that
+    /// are still staked.
     function setMatureModel(uint64 version, bytes32 blobId, bytes32 taskId, ModelCertificate calldata certificate)
         external;
 
@@ -139,4 +145,7 @@ interface IProject {
 
     /// @notice What can be spent on rounds: what is here less what is owed and what is put up for questions.
     function escrowWei() external view returns (uint256);
+
+    /// @notice The invested part of the escrow that rounds cannot spend yet.
+    function unvestedWei() external view returns (uint256);
 }

@@ -4,8 +4,8 @@ pragma solidity 0.8.37;
 import {IERC20} from "@openzeppelin/contracts/token/ERC20/IERC20.sol";
 
 /// @title IProjectToken
-/// @notice A project's token. Who holds a part of it when income arrives can claim that part of the income, whatever
-/// happens to the token later.
+/// @notice A project's token. Income is streamed to its holders, each of which earns for the time that it holds the
+/// token and keeps those earnings after a transfer.
 interface IProjectToken is IERC20 {
     /// @notice `amountWei` of income were added for the holders.
     event Distributed(uint256 amountWei);
@@ -22,7 +22,10 @@ interface IProjectToken is IERC20 {
     /// @notice Creates tokens. Only the project.
     function mint(address to, uint256 amount) external;
 
-    /// @notice Takes income from the project and adds it for the holders of now. Only the project.
+    /// @notice Destroys tokens that their holder redeems. Only the project.
+    function burn(address from, uint256 amount) external;
+
+    /// @notice Takes income from the project and adds it to the stream. Only the project.
     function distribute(uint256 amountWei) external;
 
     /// @notice Pays the caller its part of all income so far.

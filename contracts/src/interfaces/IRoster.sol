@@ -34,7 +34,7 @@ interface IRoster {
     error NotEnrolled(address account, Role role);
     /// @notice A capacity is at least one, and one for every role but the solver's.
     error CapacityInvalid(uint16 capacity);
-    /// @notice Coordinators neither come nor go while the seed that draws them is known and not used.
+    /// @notice Coordinators and aggregators are fixed from the close of commitments to the end of the vote.
     error RosterLocked(address project);
 
     /// @notice Makes the caller ready for a project.

@@ -30,7 +30,7 @@ interface ITaskContract {
     event SolverSeated(bytes32 indexed taskId, uint256 indexed seat, address indexed solver);
     /// @notice A solver committed.
     event SolutionCommitted(bytes32 indexed taskId, uint256 indexed seat, bytes32 commitment);
-    /// @notice The truth is known, and the seed with it.
+    /// @notice The truth is known, and with it the participants' part of the seed.
     event TruthRevealed(
         bytes32 indexed taskId, bytes32 ciphertextId, bytes32 plaintextId, bytes32 salt, bytes32 seed
     );
@@ -56,7 +56,7 @@ interface ITaskContract {
     error PhaseSecondsInvalid(uint256 totalSeconds, uint256 maximumSeconds);
     /// @notice The project has a task under way.
     error TaskUnderWay(bytes32 taskId);
-    /// @notice The caller left this round's truth unrevealed: another proposes now.
+    /// @notice The caller's last task got no commitment or no truth: another proposes now.
     error ProposerDefaulted(address proposer);
     /// @notice A commitment is not zero.
     error CommitmentZero();
@@ -68,6 +68,8 @@ interface ITaskContract {
     error NoSolverFree(address project);
     /// @notice Only `drawn` coordinators can be drawn.
     error TooFewCoordinators(uint256 drawn, uint256 needed);
+    /// @notice The draw needs the hash of the block in which it became due: repeat in the next block.
+    error DrawTooEarly();
     /// @notice The task is in phase `actual`.
     error WrongPhase(TaskPhase actual, TaskPhase needed);
     /// @notice The phase ended at `deadline`: advance the task.
@@ -105,7 +107,8 @@ interface ITaskContract {
     /// @notice Reveals a solution. Only whose seat it is.
     function revealSolution(bytes32 taskId, uint256 seat, SolutionOpening calldata opening) external;
 
-    /// @notice Draws the coordinators and opens their vote. Anybody.
+    /// @notice Draws the coordinators and opens their vote. Anybody, from the block after the draw became due. If the
+    /// chain no longer serves the hash of that block, the call only selects the present block: call again.
     function drawCoordinators(bytes32 taskId) external;
 
     /// @notice Moves a task on whose phase is over, and charges who was silent. Anybody.

@@ -20,6 +20,10 @@ library AnchorTags {
     bytes32 internal constant EXTENT = 0x81bb6f37b1e6fc86662a73203ef3453b3109c9d3b3fa127264474acb3f407c2d;
     /// @dev autonet/ruling/1
     bytes32 internal constant RULING = 0xf42add5e63626420d70dfb2380384f82f6f9ac9a884e08c9502d9e00b673f4ba;
+    /// @dev autonet/batch/1
+    bytes32 internal constant BATCH = 0x71683711e5aaf1aff00fb3ef9d9694b0e5328591da3ec002897b0b778872d41b;
+    /// @dev autonet/round/1
+    bytes32 internal constant ROUND = 0x79b47953d885c3c4009d70010066d261d064067208fae47cbea63719eb341bc6;
     /// @dev autonet/shards/1
     bytes32 internal constant SHARDS = 0x8c13242dda795e78610cd50eeb5aec93e1ea5a3045836da1724fd6047826372f;
     /// @dev autonet/audit/1

@@ -8,7 +8,7 @@ import {AnchorTags} from "./AnchorTags.sol";
 
 /// @title CommitteeCertificates
 /// @notice Certificates of a committee: a bitmap over at most 100 seats, one secp256k1 signature for each set bit, and
-/// two thirds of the seated stake. Storage holds only the hash of the committee; its seats come in calldata.
+/// two thirds of the seated stake. A certificate brings the seats in calldata, and they are checked against a hash.
 library CommitteeCertificates {
     /// @dev With 100 seats a certificate costs about 700,000 gas, which fits in any block.
     uint256 internal constant MAX_SEATS = 100;
@@ -32,7 +32,7 @@ library CommitteeCertificates {
 
     /// @notice The seats of `committee` that are marked in `signers`, in their order.
     /// @param encoded `abi.encode(Seat[])`
-    function signersOf(bytes calldata encoded, bytes32 committee, uint256 signers)
+    function signersOf(bytes memory encoded, bytes32 committee, uint256 signers)
         internal
         pure
         returns (address[] memory accounts)

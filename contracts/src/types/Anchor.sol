@@ -6,8 +6,8 @@ pragma solidity 0.8.37;
 /// @param parent id of the checkpoint before it
 /// @param logRoot root over the heads of all logs
 /// @param stateRoot root over the state of all processes
-/// @param withdrawalRoot RFC 6962 SHA-256 root over all withdrawals so far
-/// @param batchHash commitment to the entries between the parent and this checkpoint: how many, and the blob they are in
+/// @param withdrawalRoot RFC 6962 SHA-256 root over all withdrawals and round records so far
+/// @param batchHash commitment to the cluster's certificate, the exit root and the credited deposits: see `batchHashOf`
 struct Checkpoint {
     uint64 epoch;
     bytes32 parent;
@@ -34,7 +34,7 @@ enum CheckpointStatus {
 /// @param parent id of the checkpoint before it
 /// @param withdrawalRoot against which withdrawals are proven
 /// @param point commitment to the three roots: the state that a dispute ends in
-/// @param batchHash commitment to the entries of the epoch
+/// @param batchHash as in the checkpoint
 /// @param committee hash of the committee that certified it
 /// @param signers which of its seats signed
 struct CheckpointRecord {
@@ -64,4 +64,30 @@ struct Withdrawal {
     address recipient;
     address asset;
     uint256 amount;
+}
+
+/// @notice A deposit, kept so that it can be refunded if the bridge closes before the cluster credits it.
+struct Deposit {
+    address from;
+    bool refunded;
+    address asset;
+    uint128 amount;
+}
+
+/// @notice A final round of the cluster: a leaf of the same tree as the withdrawals.
+/// @param index position in the tree
+/// @param project the project's id in the cluster
+/// @param round the round's number
+/// @param baseModel the model that the round started from
+/// @param model the model that it produced
+/// @param paidWei what this round paid
+/// @param slashedWei what this round slashed
+struct RoundRecord {
+    uint64 index;
+    bytes32 project;
+    uint64 round;
+    bytes32 baseModel;
+    bytes32 model;
+    uint256 paidWei;
+    uint256 slashedWei;
 }

@@ -18,7 +18,7 @@ enum SlashReason {
 }
 
 /// @notice What a role asks of its holder.
-/// @param minimumWei least active stake with which the role may be played
+/// @param minimumWei least active stake with which the role may be taken up
 /// @param lockSeconds time after the last stake during which unbonding cannot begin
 struct RoleTerms {
     uint128 minimumWei;

@@ -68,7 +68,7 @@ struct PhaseSeconds {
 /// @param recipeId the training recipe's blob
 /// @param truthCommitment what the proposer committed to
 /// @param truthSalt the salt of the truth, when it is revealed
-/// @param seed draws the coordinators, known when the truth is
+/// @param seed draws the coordinators: set with the truth, and XORed with a block hash at the draw
 struct Task {
     address project;
     uint32 round;

@@ -21,7 +21,7 @@ contract RoundFuzzTest is World {
         project.setBudget(budgetWei, 5, 5);
         uint256 escrow = project.escrowWei();
         bytes32 taskId = _reveal(seed);
-        tasks.drawCoordinators(taskId);
+        draw(taskId);
         _vote(taskId, seed);
         rewards.finalise(taskId);
         if (tasks.taskOf(taskId).phase != TaskPhase.Aggregating) {

@@ -30,19 +30,32 @@ contract AnchorGasTest is DisputeFixture {
         vm.snapshotGasLastCall(BRIDGE, "finalize");
         bridge.withdraw(1, w, 1 << 20, path);
         vm.snapshotGasLastCall(BRIDGE, "withdraw: path of 20");
-        Seat[] memory seats = committee("next", 7, 9).seats;
+        Seat[] memory seats = bonded("next", 7, 9).seats;
         given = certificate(seated, 0x1f, bridge.rotationDigest(hashOf(seats)));
         bridge.rotate(seats, given);
         vm.snapshotGasLastCall(BRIDGE, "rotate: 5 of 7 seats sign");
     }
 
     function test_aHundredSeats() public {
-        Committee memory hundred = committee("hundred", 100, 9);
+        Committee memory hundred = bonded("hundred", 100, 9);
         AnchorBridge big = new AnchorBridge(address(this), staking, WINDOW, SILENCE, genesis, hundred.seats);
         Checkpoint memory next = checkpointOn(big.checkpointAt(0), 1, genesis.withdrawalRoot, 0);
         Certificate memory given = certificate(hundred, (1 << 67) - 1, big.checkpointId(next));
         big.submit(next, given);
         vm.snapshotGasLastCall(BRIDGE, "submit: 67 of 100 seats sign");
+    }
+
+    /// @dev Both calls touch every signer's stake, and must fit in one transaction (EIP-7825: 2^24 gas).
+    function test_aDirectDisputeWithAHundredSigners() public {
+        judgeDirectly();
+        Committee memory hundred = bonded("hundred", 100, 9);
+        bridge.rotate(hundred.seats, certificate(seated, 0x7f, bridge.rotationDigest(hashOf(hundred.seats))));
+        _keep(seated, hundred);
+        vm.warp(block.timestamp + 1);
+        uint256 id = open(submitNext(0));
+        vm.assertLt(vm.snapshotGasLastCall(DISPUTES, "challenge: checkpoint of 100 signers"), 1 << 24);
+        rule(id, Verdict.Upheld);
+        vm.assertLt(vm.snapshotGasLastCall(DISPUTES, "rule: slashes 100 signers"), 1 << 24);
     }
 
     function test_equivocation() public {

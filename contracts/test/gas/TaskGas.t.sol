@@ -15,6 +15,7 @@ contract TaskGasTest is World {
 
     address private _user;
     uint256 private _userKey;
+    uint256 private _totalGas;
 
     function setUp() public {
         deploy();
@@ -55,6 +56,7 @@ contract TaskGasTest is World {
         _as("TaskContract", "enroll", _user, address(tasks), abi.encodeCall(tasks.enroll, (address(project), Role.Solver, 1)));
         _as("TaskContract", "refresh", _user, address(tasks), abi.encodeCall(tasks.refresh, (address(project), Role.Solver, _user)));
         _as("TaskContract", "resign", _user, address(tasks), abi.encodeCall(tasks.resign, (address(project), Role.Solver)));
+        _totalGas = 0;
         bytes32 commitment = truthCommitment(address(project), 0, proposers[0]);
         _as("TaskContract", "propose (8 solvers)", proposers[0], address(tasks), abi.encodeCall(tasks.propose, (address(project), "recipe", commitment)));
         (bytes32 taskId,,) = tasks.progressOf(address(project));
@@ -67,17 +69,17 @@ contract TaskGasTest is World {
         for (uint256 i = 0; i < 8; ++i) {
             _as("TaskContract", i == 7 ? "revealSolution (last)" : "revealSolution", seats[i].solver, address(tasks), abi.encodeCall(tasks.revealSolution, (taskId, i, opening(taskId, seats[i].solver))));
         }
+        mine("entropy");
         _as("TaskContract", "drawCoordinators (11)", stranger, address(tasks), abi.encodeCall(tasks.drawCoordinators, (taskId)));
         _voteMeasured(taskId);
         uint256 gas = _as("ResultsRewards", "finalise (8 solvers, 11 coordinators)", stranger, address(rewards), abi.encodeCall(rewards.finalise, (taskId)));
         vm.assertLt(gas, FINALISE_LIMIT);
         ModelCertificate memory c_ = certificate(taskId, modelDigest(taskId));
         _as("TaskContract", "publish (11 signatures)", tasks.aggregatorsOf(taskId)[0], address(tasks), abi.encodeCall(tasks.publish, (taskId, "model", "extent", c_)));
-        _as("ResultsRewards", "exposeSolution", stranger, address(rewards), abi.encodeCall(rewards.exposeSolution, (taskId, 0, opening(taskId, seats[0].solver))));
+        uint256 exposeGas = _as("ResultsRewards", "exposeSolution", stranger, address(rewards), abi.encodeCall(rewards.exposeSolution, (taskId, 0, opening(taskId, seats[0].solver))));
         vm.warp(block.timestamp + CHALLENGE_WINDOW);
-        _as("ResultsRewards", "claim (proposer)", proposers[0], address(rewards), abi.encodeCall(rewards.claim, (taskId, Share.Proposer, 0)));
-        _as("ResultsRewards", "claim (solver)", seats[3].solver, address(rewards), abi.encodeCall(rewards.claim, (taskId, Share.Solver, 3)));
-        _as("ResultsRewards", "claim (coordinator)", rewards.seatOf(taskId, 4).coordinator, address(rewards), abi.encodeCall(rewards.claim, (taskId, Share.Coordinator, 4)));
+        _claimMeasured(taskId);
+        vm.snapshotValue("StandaloneRound", "whole round", _totalGas - exposeGas);
     }
 
     /// @dev The dearest case: every solver in another word of bonds, all eleven coordinators paid for the first time.
@@ -148,9 +150,9 @@ contract TaskGasTest is World {
         _as("Project", "fulfil", stranger, address(project), abi.encodeCall(project.fulfil, (0, "out", _user, answer)));
         _as("Project", "withdraw", _user, address(project), abi.encodeCall(project.withdraw, ()));
         address token = address(project.token());
+        vm.warp(block.timestamp + 1 hours);
         _as("ProjectToken", "claim", _user, token, abi.encodeWithSignature("claim()"));
         _as("ProjectToken", "transfer", _user, token, abi.encodeWithSignature("transfer(address,uint256)", stranger, 1));
-        vm.warp(block.timestamp + 1 hours);
         _as("Project", "refund", _user, address(project), abi.encodeCall(project.refund, (1)));
     }
 
@@ -168,13 +170,24 @@ contract TaskGasTest is World {
         commitAll(taskId);
         revealTruth(taskId);
         revealAll(taskId);
-        tasks.drawCoordinators(taskId);
+        draw(taskId);
         voteAll(taskId);
         bytes memory consent = signature(keys[decoy], trap);
         _as("ForcedErrorRegistry", "open (11 slashes)", _user, address(traps), abi.encodeCall(traps.open, (taskId, 0, "salt", consent)));
         vm.warp(block.timestamp + 30 days);
         _as("ForcedErrorRegistry", "reclaim", _user, address(traps), abi.encodeCall(traps.reclaim, ("unused")));
         _as("ForcedErrorRegistry", "withdraw", _user, address(traps), abi.encodeCall(traps.withdraw, ()));
+    }
+
+    function _claimMeasured(bytes32 taskId) private {
+        _as("ResultsRewards", "claim (proposer)", proposers[0], address(rewards), abi.encodeCall(rewards.claim, (taskId, Share.Proposer, 0)));
+        _as("ResultsRewards", "claim (aggregator)", tasks.aggregatorsOf(taskId)[0], address(rewards), abi.encodeCall(rewards.claim, (taskId, Share.Aggregator, 0)));
+        for (uint256 i = 0; i < 8; ++i) {
+            _as("ResultsRewards", "claim (solver)", tasks.solversOf(taskId)[i].solver, address(rewards), abi.encodeCall(rewards.claim, (taskId, Share.Solver, i)));
+        }
+        for (uint256 i = 0; i < 11; ++i) {
+            _as("ResultsRewards", "claim (coordinator)", rewards.seatOf(taskId, i).coordinator, address(rewards), abi.encodeCall(rewards.claim, (taskId, Share.Coordinator, i)));
+        }
     }
 
     function _voteMeasured(bytes32 taskId) private {
@@ -195,7 +208,7 @@ contract TaskGasTest is World {
     /// @dev Makes the call as a transaction and writes its gas to the snapshot.
     function _as(string memory group, string memory name, address from, address to, bytes memory data)
         private
-        returns (uint256)
+        returns (uint256 used)
     {
         vm.prank(from);
         (bool done, bytes memory why) = to.call(data);
@@ -204,6 +217,7 @@ contract TaskGasTest is World {
                 revert(add(why, 0x20), mload(why))
             }
         }
-        return vm.snapshotGasLastCall(group, name);
+        used = vm.snapshotGasLastCall(group, name);
+        _totalGas += used;
     }
 }

@@ -30,9 +30,11 @@ contract AnchorActors is DisputeFixture {
         super.setUp();
         for (uint256 i = 0; i < 7; ++i) {
             fund(seated.seats[i].signer, 1_000_000 ether, address(disputes));
+            stakeAs(_voter(i), Role.Solver, 1000 ether);
         }
         fund(CHALLENGER, 1_000_000 ether, address(disputes));
         fund(address(this), 0, address(bridge));
+        vm.warp(block.timestamp + 1);
     }
 
     function wait(uint256 time) external {
@@ -49,6 +51,7 @@ contract AnchorActors is DisputeFixture {
     }
 
     function certify(uint256 salt) external {
+        if (bridge.committeeDiscredited()) reseat();
         uint64 epoch = bridge.lastEpoch() + 1;
         submit(checkpointOn(bridge.checkpointAt(epoch - 1), epoch, MerkleTree.root(_leaves), salt));
         _treeSize[epoch] = _leaves.length;
@@ -123,7 +126,7 @@ contract AnchorActors is DisputeFixture {
     function vote(uint256 id, uint256 seat, uint256 verdict) external {
         id = within(id, 0, disputeCount - 1);
         bool late = block.timestamp > disputes.disputeOf(id).deadline;
-        vm.prank(seated.seats[seat % 7].signer);
+        vm.prank(_voter(seat % 7));
         disputes.vote(id, Verdict(1 + verdict % 3));
         if (late) ++lateVotes;
     }
@@ -202,6 +205,10 @@ contract AnchorActors is DisputeFixture {
         }
     }
 
+    function _voter(uint256 i) private pure returns (address) {
+        return address(uint160(0x700 + i));
+    }
+
     function _clockRanOut(Dispute memory d) private view returns (bool) {
         uint32 clock = d.phase == Phase.DefenderMoves ? d.defenderClock : d.challengerClock;
         return block.timestamp > d.movedAt + clock;
@@ -218,7 +225,7 @@ contract AnchorActors is DisputeFixture {
         for (uint256 i = 0; i < 7; ++i) {
             address signer = seated.seats[i].signer;
             due += disputes.owed(signer);
-            stakes += staking.slashableStake(signer, Role.Coordinator);
+            stakes += staking.slashableStake(signer, Role.Coordinator) + staking.slashableStake(_voter(i), Role.Solver);
         }
         for (uint256 id = 0; id < disputeCount; ++id) {
             Dispute memory d = disputes.disputeOf(id);
@@ -267,7 +274,7 @@ contract AnchorActors is DisputeFixture {
             if (d.verdict == Verdict.Upheld) {
                 vm.assertTrue(bridge.statusOf(d.subject) == CheckpointStatus.Rejected, "an upheld dispute rejects");
             }
-            if (d.phase == Phase.AwaitingReferees || d.phase == Phase.Voting) {
+            if (d.defender != address(0) && (d.phase == Phase.AwaitingReferees || d.phase == Phase.Voting)) {
                 vm.assertEq(d.high, d.low + 1, "only one step is judged");
             }
         }

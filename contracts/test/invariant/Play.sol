@@ -92,7 +92,7 @@ contract Play is World {
         } else if (task.phase == TaskPhase.SolutionsDue) {
             revealSeat(taskId, choice % tasks.solversOf(taskId).length);
         } else if (task.phase == TaskPhase.DrawDue) {
-            tasks.drawCoordinators(taskId);
+            draw(taskId);
         } else {
             publish(taskId);
             ++published;

@@ -131,6 +131,27 @@ abstract contract AnchorFixture is Committees {
         staking.stake(role, amountWei);
     }
 
+    /// @dev A committee whose members have staked.
+    function bonded(string memory name, uint256 count, uint96 weightWei) internal returns (Committee memory made) {
+        made = committee(name, count, weightWei);
+        for (uint256 i = 0; i < count; ++i) {
+            stakeAs(made.seats[i].signer, Role.Coordinator, 500 ether);
+        }
+    }
+
+    /// @dev After a rejection: the same signers bond again, and the timelock seats them.
+    function reseat() internal {
+        bridge.recoverCommittee(bonded("seat", 7, 500 ether).seats);
+    }
+
+    /// @dev The bridge's terms in a deployment. Without this call, checkpoints serve as claims to test dissection on.
+    function judgeDirectly() internal {
+        DisputeTerms memory terms = disputeTerms();
+        terms.slashWei = type(uint128).max;
+        disputes.setTerms(address(bridge), terms);
+        disputes.setDirect(address(bridge), true);
+    }
+
     function _keep(Committee storage to, Committee memory from) internal {
         delete to.seats;
         delete to.keys;

@@ -23,6 +23,7 @@ interface Vm {
     function stopPrank() external;
     function warp(uint256 timestamp) external;
     function roll(uint256 height) external;
+    function setBlockhash(uint256 height, bytes32 hash) external;
     function deal(address account, uint256 weiAmount) external;
     function etch(address target, bytes calldata code) external;
     function chainId(uint256 id) external;

@@ -196,13 +196,25 @@ abstract contract World is T {
         }
     }
 
+    /// @dev Ends the present block, which gets this hash.
+    function mine(bytes32 hash) internal {
+        uint256 height = block.number;
+        vm.roll(height + 1);
+        vm.setBlockhash(height, hash);
+    }
+
+    function draw(bytes32 taskId) internal {
+        mine(keccak256(abi.encode(block.number)));
+        tasks.drawCoordinators(taskId);
+    }
+
     /// @dev To the point where the coordinators vote.
     function toVote(address proposer) internal returns (bytes32 taskId) {
         taskId = propose(proposer);
         commitAll(taskId);
         revealTruth(taskId);
         revealAll(taskId);
-        tasks.drawCoordinators(taskId);
+        draw(taskId);
     }
 
     function voteSalt(bytes32 taskId, uint256 seat) internal pure returns (bytes32) {

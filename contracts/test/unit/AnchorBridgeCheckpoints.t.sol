@@ -44,6 +44,8 @@ contract AnchorBridgeCheckpointsTest is AnchorFixture {
         new AnchorBridge(address(this), staking, 0, SILENCE, genesis, seats);
         vm.expectRevert(abi.encodeWithSelector(IAnchorBridge.WindowInvalid.selector, WINDOW, WINDOW));
         new AnchorBridge(address(this), staking, WINDOW, WINDOW, genesis, seats);
+        vm.expectRevert(abi.encodeWithSelector(IAnchorBridge.WindowInvalid.selector, 21 days, SILENCE));
+        new AnchorBridge(address(this), staking, 21 days, SILENCE, genesis, seats); // as long as unbonding
     }
 
     function test_aGenesisOfAnotherEpochOrWithParentIsRefused() public {
@@ -291,6 +293,7 @@ contract AnchorBridgeCheckpointsTest is AnchorFixture {
         bytes32 bad = submitNext(0);
         bridge.disputeOpened(bad);
         bridge.disputeClosed(bad, false);
+        reseat();
         bytes32 good = submitNext(1);
         vm.assertEq(bridge.checkpointAt(1), good);
         vm.warp(block.timestamp + WINDOW + 1);
@@ -334,7 +337,7 @@ contract AnchorBridgeCheckpointsTest is AnchorFixture {
     // ---------------------------------------------------------------- committees
 
     function test_aCommitteeHandsOverByCertificate() public {
-        Committee memory next = committee("next", 4, 9);
+        Committee memory next = bonded("next", 4, 9);
         bytes32 hash = hashOf(next.seats);
         bytes32 digest = bridge.rotationDigest(hash);
         vm.assertEq(
@@ -369,7 +372,7 @@ contract AnchorBridgeCheckpointsTest is AnchorFixture {
     }
 
     function test_rotationNeedsAQuorumAndAValidCommittee() public {
-        Committee memory next = committee("next", 4, 9);
+        Committee memory next = bonded("next", 4, 9);
         Certificate memory given = certificate(seated, 0x0f, bridge.rotationDigest(hashOf(next.seats)));
         vm.expectPartialRevert(ICommittee.QuorumMissed.selector);
         bridge.rotate(next.seats, given);
@@ -381,7 +384,7 @@ contract AnchorBridgeCheckpointsTest is AnchorFixture {
 
     function test_theTimelockReplacesASilentCommittee() public {
         submitNext(0);
-        Seat[] memory seats = committee("next", 4, 9).seats;
+        Seat[] memory seats = bonded("next", 4, 9).seats;
         uint64 from = uint64(block.timestamp) + SILENCE;
         vm.warp(from);
         vm.expectRevert(abi.encodeWithSelector(IAnchorBridge.CommitteeStillTrusted.selector, from));
@@ -396,10 +399,12 @@ contract AnchorBridgeCheckpointsTest is AnchorFixture {
         bridge.disputeOpened(id);
         bridge.disputeClosed(id, false);
         // A discredited committee cannot clear itself by handing over.
-        Committee memory next = committee("next", 4, 9);
-        bridge.rotate(next.seats, certificate(seated, 0x7f, bridge.rotationDigest(hashOf(next.seats))));
+        Committee memory next = bonded("next", 4, 9);
+        Certificate memory given = certificate(seated, 0x7f, bridge.rotationDigest(hashOf(next.seats)));
+        vm.expectRevert(IAnchorBridge.CommitteeIsDiscredited.selector);
+        bridge.rotate(next.seats, given);
         vm.assertTrue(bridge.committeeDiscredited());
-        Seat[] memory seats = committee("recovered", 4, 9).seats;
+        Seat[] memory seats = bonded("recovered", 4, 9).seats;
         bridge.recoverCommittee(seats);
         vm.assertFalse(bridge.committeeDiscredited());
         vm.expectPartialRevert(IAnchorBridge.CommitteeStillTrusted.selector);
@@ -407,7 +412,7 @@ contract AnchorBridgeCheckpointsTest is AnchorFixture {
     }
 
     function test_onlyTheTimelockGoverns() public {
-        Seat[] memory seats = committee("next", 4, 9).seats;
+        Seat[] memory seats = bonded("next", 4, 9).seats;
         bytes memory refused = abi.encodeWithSelector(Ownable.OwnableUnauthorizedAccount.selector, STRANGER);
         vm.startPrank(STRANGER);
         vm.expectRevert(refused);
@@ -470,6 +475,7 @@ contract AnchorBridgeCheckpointsTest is AnchorFixture {
         bytes32 id = submit(bad);
         bridge.disputeOpened(id);
         bridge.disputeClosed(id, false);
+        reseat();
         Checkpoint memory good = nextCheckpoint(2);
         (bytes32[2] memory r, bytes32[2] memory vs) = _evidence(bad, good, 3);
         address signer = seated.seats[3].signer;

@@ -14,6 +14,8 @@ contract AnchorTagsTest is T {
         vm.assertEq(AnchorTags.EQUIVOCATION, sha256("autonet/equivocation/1"));
         vm.assertEq(AnchorTags.EXTENT, sha256("autonet/extent/1"));
         vm.assertEq(AnchorTags.RULING, sha256("autonet/ruling/1"));
+        vm.assertEq(AnchorTags.BATCH, sha256("autonet/batch/1"));
+        vm.assertEq(AnchorTags.ROUND, sha256("autonet/round/1"));
         vm.assertEq(AnchorTags.SHARDS, sha256("autonet/shards/1"));
         vm.assertEq(AnchorTags.AUDIT, sha256("autonet/audit/1"));
     }

@@ -10,6 +10,8 @@ import {UUPSUpgradeable} from "@openzeppelin/contracts/proxy/utils/UUPSUpgradeab
 import {AutonetDAO} from "../../src/AutonetDAO.sol";
 import {AutonetTimelock} from "../../src/AutonetTimelock.sol";
 import {IAutonetDAO} from "../../src/interfaces/IAutonetDAO.sol";
+import {ParticipantStaking} from "../../src/ParticipantStaking.sol";
+import {Role, RoleTerms} from "../../src/types/Staking.sol";
 import {DaoFixture} from "../support/DaoFixture.sol";
 
 /// @notice A contract behind a proxy, whose owner decides on upgrades.
@@ -238,6 +240,45 @@ contract AutonetDAOTest is DaoFixture {
         vm.assertEq(uint256(dao.state(id)), uint256(IGovernor.ProposalState.Defeated));
     }
 
+    function test_stakeVotesAndTheTreasuryDoesNotCountSoExactlyNinetyFivePercentAmend() public {
+        RoleTerms[4] memory roles;
+        ParticipantStaking staking = new ParticipantStaking(atn, address(timelock), address(timelock), roles, 2, 1, 1);
+        vm.prank(BOB);
+        vm.expectPartialRevert(IAutonetDAO.CannotConnect.selector);
+        dao.connect(staking);
+        dao.connect(staking);
+        vm.expectPartialRevert(IAutonetDAO.CannotConnect.selector);
+        dao.connect(staking);
+        vm.startPrank(BOB);
+        atn.transfer(address(timelock), 200_000 ether);
+        atn.approve(address(staking), 60_000 ether);
+        staking.stake(Role.Aggregator, 60_000 ether);
+        vm.stopPrank();
+        uint256 id = propose(proposal(address(dao), abi.encodeCall(dao.amendConstitution, (keccak256("x"))), "amend"));
+        toVote(id);
+        vote(id, ANN, 1);
+        vote(id, BOB, 1); // 760,000 of 800,000
+        close(id);
+        vm.assertEq(uint256(dao.state(id)), uint256(IGovernor.ProposalState.Succeeded));
+    }
+
+    function test_anOrdinaryMajorityCannotReplaceTheGovernor() public {
+        bytes memory grant = abi.encodeCall(timelock.grantRole, (timelock.PROPOSER_ROLE(), ANN));
+        bytes memory schedule = abi.encodeCall(timelock.schedule, (address(timelock), 0, grant, 0, 0, 3 days));
+        Proposal[3] memory coups = [
+            proposal(address(timelock), grant, "grant"),
+            proposal(address(dao), abi.encodeCall(dao.relay, (address(timelock), 0, schedule)), "relay"),
+            proposal(address(dao), abi.encodeCall(dao.updateTimelock, (TimelockController(payable(ANN)))), "move")
+        ];
+        for (uint256 i = 0; i < coups.length; ++i) {
+            uint256 id = propose(coups[i]);
+            toVote(id);
+            vote(id, ANN, 1);
+            close(id);
+            vm.assertEq(uint256(dao.state(id)), uint256(IGovernor.ProposalState.Defeated));
+        }
+    }
+
     function test_anAmendmentHiddenAmongOthersIsOneStill() public {
         Proposal memory p;
         p.targets = new address[](2);
@@ -252,11 +293,13 @@ contract AutonetDAOTest is DaoFixture {
     }
 
     function test_theTimelockItselfCannotAmendAroundAVote() public {
-        // Even with the proposer's role, won by an ordinary vote, the direct way stays shut.
+        // Even with the proposer's role, the direct way stays shut.
         bytes32 proposer = timelock.PROPOSER_ROLE();
         bytes32 executor = timelock.EXECUTOR_ROLE();
-        pass(proposal(address(timelock), abi.encodeCall(timelock.grantRole, (proposer, BOB)), "trust Bob"));
-        pass(proposal(address(timelock), abi.encodeCall(timelock.grantRole, (executor, BOB)), "trust Bob more"));
+        vm.startPrank(address(timelock));
+        timelock.grantRole(proposer, BOB);
+        timelock.grantRole(executor, BOB);
+        vm.stopPrank();
         bytes memory call = abi.encodeCall(dao.amendConstitution, (keccak256("x")));
         vm.startPrank(BOB);
         timelock.schedule(address(dao), 0, call, bytes32(0), bytes32(0), 3 days);

@@ -13,6 +13,7 @@ import {DisputeFixture} from "../support/DisputeFixture.sol";
 contract DisputeJudgementTest is DisputeFixture {
     address private constant VOTER = address(0x701);
     address private constant OTHER = address(0x702);
+    address private constant THIRD = address(0x703);
 
     bytes32 private _subject;
     bytes32 private _child;
@@ -22,6 +23,7 @@ contract DisputeJudgementTest is DisputeFixture {
         super.setUp();
         stakeAs(VOTER, Role.Aggregator, 3000 ether);
         stakeAs(OTHER, Role.Solver, 1000 ether);
+        stakeAs(THIRD, Role.Proposer, 1000 ether);
         vm.warp(block.timestamp + 1);
         _subject = submitNext(0);
         _child = submitNext(0);
@@ -149,9 +151,7 @@ contract DisputeJudgementTest is DisputeFixture {
         _openVote();
         _vote(VOTER, Verdict.Dismissed);
         _vote(OTHER, Verdict.Upheld);
-        for (uint256 i = 1; i < 4; ++i) {
-            _vote(seated.seats[i].signer, Verdict.Upheld);
-        }
+        _vote(THIRD, Verdict.Upheld);
         _tally();
         vm.assertEq(uint256(disputes.disputeOf(_id).verdict), uint256(Verdict.Dismissed));
         vm.assertEq(uint256(bridge.statusOf(_subject)), uint256(CheckpointStatus.Pending));
@@ -161,10 +161,8 @@ contract DisputeJudgementTest is DisputeFixture {
         _openVote();
         _vote(VOTER, Verdict.Misplayed);
         _tally();
-        vm.assertEq(uint256(disputes.disputeOf(_id).phase), uint256(Phase.AwaitingDefender));
+        vm.assertEq(uint256(disputes.disputeOf(_id).phase), uint256(Phase.AwaitingReferees));
         // The next vote begins from nothing, and those who voted can vote again.
-        defend(_id, 1);
-        toOneStep(_id);
         _openVote();
         vm.assertEq(disputes.votesFor(_id, Verdict.Misplayed), 0);
         _vote(VOTER, Verdict.Dismissed);
@@ -172,20 +170,19 @@ contract DisputeJudgementTest is DisputeFixture {
         vm.assertEq(uint256(disputes.disputeOf(_id).verdict), uint256(Verdict.Dismissed));
     }
 
-    function test_withoutQuorumTheClaimFallsAndNobodyIsPunished() public {
+    function test_withoutQuorumTheClaimStandsAndTheChallengerPays() public {
         _openVote();
-        _vote(OTHER, Verdict.Dismissed); // 1000 of 7500 is less than a fifth
+        _vote(OTHER, Verdict.Upheld); // 1000 of 8500 is less than a fifth
         _tally();
-        _assertUndecided();
+        _assertDismissed();
     }
 
-    function test_withoutMajorityTheClaimFallsAndNobodyIsPunished() public {
+    function test_withoutMajorityTheClaimStandsAndTheChallengerPays() public {
         _openVote();
         _vote(OTHER, Verdict.Dismissed);
-        _vote(seated.seats[1].signer, Verdict.Upheld);
-        _vote(seated.seats[2].signer, Verdict.Misplayed);
+        _vote(THIRD, Verdict.Upheld);
         _tally();
-        _assertUndecided();
+        _assertDismissed();
     }
 
     function test_nobodyVotesTwiceOrWithoutStakeOrInItsOwnCause() public {
@@ -425,11 +422,10 @@ contract DisputeJudgementTest is DisputeFixture {
         disputes.tally(_id);
     }
 
-    function _assertUndecided() private view {
-        vm.assertEq(uint256(disputes.disputeOf(_id).verdict), uint256(Verdict.Undecided));
-        vm.assertEq(uint256(bridge.statusOf(_subject)), uint256(CheckpointStatus.Rejected));
-        vm.assertEq(disputes.owed(CHALLENGER), BOND);
-        vm.assertEq(disputes.owed(seated.seats[0].signer), BOND);
-        vm.assertEq(disputes.owed(TREASURY), 0);
+    function _assertDismissed() private view {
+        vm.assertEq(uint256(disputes.disputeOf(_id).verdict), uint256(Verdict.Dismissed));
+        vm.assertEq(uint256(bridge.statusOf(_subject)), uint256(CheckpointStatus.Pending));
+        vm.assertEq(disputes.owed(CHALLENGER), 0);
+        vm.assertEq(disputes.owed(seated.seats[0].signer), BOND + BOND / 2);
     }
 }

@@ -137,15 +137,15 @@ contract DisputeManagerTest is DisputeFixture {
         disputes.defend(id, STEPS, BATCH, proof);
     }
 
-    function test_whatNobodyDefendsFallsWithoutPunishment() public {
+    function test_whatNobodyDefendsGoesToTheReferees() public {
         bytes32 subject = submitNext(0);
         uint256 id = open(subject);
         vm.warp(block.timestamp + 1 days + 1);
         vm.expectEmit(address(disputes));
-        emit IDisputeManager.DisputeClosed(id, Verdict.Undecided, false);
+        emit IDisputeManager.RefereesCalled(id, 0, uint64(block.timestamp) + 3 days);
         disputes.claimTimeout(id);
-        vm.assertEq(uint256(bridge.statusOf(subject)), uint256(CheckpointStatus.Rejected));
-        vm.assertEq(disputes.owed(CHALLENGER), BOND);
+        vm.assertEq(uint256(bridge.statusOf(subject)), uint256(CheckpointStatus.Challenged));
+        vm.assertEq(disputes.owed(CHALLENGER), 0);
         bytes memory proof = abi.encode(seated.seats);
         vm.expectRevert(abi.encodeWithSelector(IDisputeManager.NotUpheld.selector, id));
         disputes.punish(id, proof, 0, 7);
@@ -322,6 +322,31 @@ contract DisputeManagerTest is DisputeFixture {
         toOneStep(id);
         rule(id, Verdict.Dismissed);
         vm.assertEq(uint256(bridge.statusOf(subject)), uint256(CheckpointStatus.Pending));
+    }
+
+    function test_defendersWhoStallInTurnShareOneTimeLimit() public {
+        uint256 id = open(submitNext(0));
+        uint256 stalled = 0;
+        while (disputes.disputeOf(id).phase == Phase.AwaitingDefender) {
+            vm.warp(block.timestamp + 1 days);
+            defend(id, stalled++);
+            vm.warp(block.timestamp + 2 days + 1);
+            disputes.claimTimeout(id);
+        }
+        vm.assertEq(stalled, 2); // of seven signers
+        rule(id, Verdict.Upheld);
+        disputes.punish(id, "", 0, 7);
+        vm.assertEq(atn.balanceOf(TREASURY), 7 * SLASH / 2);
+    }
+
+    function test_theChallengerGetsANewClockAgainstEachDefender() public {
+        uint256 id = open(submitNext(0));
+        defend(id, 0);
+        dissectHonestly(id);
+        vm.warp(block.timestamp + 1 days);
+        toOneStep(id);
+        rule(id, Verdict.Misplayed);
+        vm.assertEq(disputes.disputeOf(id).challengerClock, 2 days);
     }
 
     function test_aChallengerWhoseClockRunsOutLoses() public {

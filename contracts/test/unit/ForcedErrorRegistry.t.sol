@@ -203,7 +203,7 @@ contract ForcedErrorRegistryTest is World {
         commitAll(taskId);
         revealTruth(taskId);
         revealAll(taskId);
-        tasks.drawCoordinators(taskId);
+        draw(taskId);
     }
 
     function _trap(bytes32 taskId, address decoy) private view returns (bytes32) {

@@ -161,7 +161,9 @@ contract ModelShardRegistryTest is ShardFixture {
                 block.chainid,
                 uint256(uint160(address(registry))),
                 uint256(0),
-                uint256(77)
+                uint256(77),
+                blockhash(block.number - 1),
+                uint256(uint160(AUDITOR))
             )
         );
         vm.expectEmit(address(registry));
@@ -299,6 +301,30 @@ contract ModelShardRegistryTest is ShardFixture {
         vm.prank(AUDITOR);
         vm.expectRevert(abi.encodeWithSelector(IModelShardRegistry.TooManyAudits.selector, 32));
         registry.openAudit(model, 0, PROVIDER);
+    }
+
+    function test_aProviderThatFillsEveryPlaceWithSelfAuditsStillLosesItsStake() public {
+        announce(PROVIDER, 5);
+        for (uint256 i = 0; i < 32; ++i) {
+            vm.prank(PROVIDER);
+            registry.openAudit(model, 5, PROVIDER);
+        }
+        uint256 audit = ask(5, PROVIDER);
+        vm.assertEq(registry.auditOf(audit).deadline, block.timestamp + 2 hours);
+        vm.warp(block.timestamp + 2 hours + 1);
+        registry.fail(audit);
+        vm.assertEq(registry.holdingOf(model, 5, PROVIDER).lockedWei, 0);
+        vm.assertEq(registry.owed(AUDITOR), FEE + STAKE / 4);
+    }
+
+    function test_aConstantPrevrandaoDoesNotFixTheQuestion() public {
+        announce(PROVIDER, 5);
+        uint256 start = vm.snapshotState();
+        bytes32 foreseen = registry.auditOf(ask(5, PROVIDER)).seed;
+        vm.revertToState(start);
+        vm.roll(10);
+        vm.setBlockhash(9, "another block");
+        vm.assertNotEq(registry.auditOf(ask(5, PROVIDER)).seed, foreseen);
     }
 
     function test_anotherShardDoesNotAnswer() public {

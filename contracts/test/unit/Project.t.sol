@@ -177,6 +177,7 @@ contract ProjectTest is World {
         vm.prank(_server);
         vm.assertEq(project.withdraw(), ATN * 6 / 10);
         vm.assertEq(project.escrowWei(), escrow + ATN / 10);
+        vm.warp(block.timestamp + 7 days);
         vm.assertApproxEqAbs(_token.claimable(_alice), ATN * 225 / 1_000, 1); // rounded down
         vm.prank(_alice);
         vm.assertApproxEqAbs(_token.claim(), ATN * 225 / 1_000, 1);
@@ -192,6 +193,21 @@ contract ProjectTest is World {
         project.withdraw();
         vm.expectRevert(abi.encodeWithSelector(IProject.RequestNotOpen.selector, id));
         project.fulfil(id, "out", _server, answer);
+    }
+
+    function test_tokensBorrowedForTheTransactionOfAnAnswerEarnNothing() public {
+        _sell();
+        vm.startPrank(_alice);
+        uint256 tokens = project.invest(30 * ATN, 0);
+        uint256 id = project.requestInference("in", ATN);
+        _token.transfer(_bob, tokens);
+        vm.stopPrank();
+        project.fulfil(id, "out", _server, _answer(id, "out"));
+        vm.prank(_bob);
+        _token.transfer(_alice, tokens);
+        vm.warp(block.timestamp + 3.5 days);
+        vm.assertEq(_token.claimable(_bob), 0);
+        vm.assertApproxEqAbs(_token.claimable(_alice), ATN * 15 / 100, 1);
     }
 
     function test_aQuestionIsSplitAsItWasWhenItWasAsked() public {
@@ -253,6 +269,8 @@ contract ProjectTest is World {
     function test_onlyTheProjectMintsAndDistributes() public {
         vm.expectRevert(abi.encodeWithSelector(IProjectToken.NotProject.selector, address(this)));
         _token.mint(address(this), 1);
+        vm.expectPartialRevert(IProjectToken.NotProject.selector);
+        _token.burn(_alice, 1);
         vm.expectRevert(abi.encodeWithSelector(IProjectToken.NotProject.selector, address(this)));
         _token.distribute(1);
         vm.prank(address(project));
@@ -283,10 +301,12 @@ contract ProjectTest is World {
             atn.approve(address(_token), income);
             _token.distribute(income);
             vm.stopPrank();
+            vm.warp(block.timestamp + incomes[i] % 9 days);
             uint256 held = _token.balanceOf(holders[i % 4]);
             vm.prank(holders[i % 4]);
             _token.transfer(holders[(i + 1) % 4], bound(moved, 0, held));
         }
+        vm.warp(block.timestamp + 7 days);
         uint256 claimed = 0;
         for (uint256 i = 0; i < 4; ++i) {
             if (_token.claimable(holders[i]) == 0) continue;

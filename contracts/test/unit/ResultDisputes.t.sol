@@ -76,6 +76,23 @@ contract ResultDisputesTest is World, Committees {
         vm.assertEq(rewards.claim(_taskId, Share.Proposer, 0), BUDGET / 10);
     }
 
+    function test_anAggregatorThatDoesNotDefendCannotReturnTheBudgetToTheProject() public {
+        _publish();
+        uint256 escrowWei = project.escrowWei();
+        _challengeUndefended(_taskId);
+        vm.assertEq(project.escrowWei(), escrowWei);
+        vm.prank(proposers[0]);
+        vm.assertEq(rewards.claim(_taskId, Share.Proposer, 0), BUDGET / 10);
+    }
+
+    function test_aSolverThatCannotAffordTheBondKeepsItsPay() public {
+        _publish();
+        address solver = tasks.solversOf(_taskId)[0].solver;
+        _challengeUndefended(rewards.exposeSolution(_taskId, 0, opening(_taskId, solver)));
+        vm.prank(solver);
+        vm.assertGt(rewards.claim(_taskId, Share.Solver, 0), 190 * ATN);
+    }
+
     function test_aTrainingSegmentThatWasNotRunBarsItsSolver() public {
         _taskId = toAggregationWithTrace();
         address solver = tasks.solversOf(_taskId)[0].solver;
@@ -120,7 +137,7 @@ contract ResultDisputesTest is World, Committees {
             vm.prank(solver);
             tasks.revealSolution(taskId, i, given);
         }
-        tasks.drawCoordinators(taskId);
+        draw(taskId);
         voteAll(taskId);
         rewards.finalise(taskId);
     }
@@ -150,6 +167,19 @@ contract ResultDisputesTest is World, Committees {
     function _challenge(bytes32 subject) private returns (uint256) {
         vm.prank(CHALLENGER);
         return _manager.challenge(address(rewards), subject);
+    }
+
+    /// @dev Nobody defends, rules or votes, and the challenger loses its bond.
+    function _challengeUndefended(bytes32 subject) private {
+        uint256 id = _challenge(subject);
+        vm.warp(block.timestamp + 3 days);
+        _manager.claimTimeout(id);
+        vm.warp(block.timestamp + 3 days);
+        _manager.openVote(id);
+        vm.warp(block.timestamp + 3 days);
+        _manager.tally(id);
+        vm.assertEq(_manager.owed(CHALLENGER), 0);
+        vm.assertEq(_manager.owed(treasury), 100 * ATN);
     }
 
     function _defend(uint256 id, address who) private {

@@ -171,7 +171,7 @@ contract ResultsRewardsTest is World {
         vm.assertEq(uint256(tasks.taskOf(taskId).phase), uint256(TaskPhase.DrawDue));
         vm.assertEq(staking.position(first[4], Role.Coordinator).slashes, 1);
         vm.assertEq(staking.position(first[0], Role.Coordinator).slashes, 0);
-        tasks.drawCoordinators(taskId);
+        draw(taskId);
         vm.assertEq(rewards.ballotOf(taskId).first, 16);
         for (uint256 i = 0; i < 5; ++i) {
             for (uint256 k = 3; k < 5; ++k) {
@@ -203,7 +203,7 @@ contract ResultsRewardsTest is World {
         bytes32 taskId = toVote(proposers[0]);
         vm.warp(rewards.ballotOf(taskId).opensClose);
         rewards.finalise(taskId);
-        tasks.drawCoordinators(taskId);
+        draw(taskId);
         vm.warp(rewards.ballotOf(taskId).opensClose);
         vm.expectEmit(address(tasks));
         emit ITaskContract.TaskVoid(taskId, VoidReason.Undecided);
@@ -243,7 +243,7 @@ contract ResultsRewardsTest is World {
         }
         vm.warp(tasks.taskOf(taskId).deadline);
         tasks.advance(taskId);
-        tasks.drawCoordinators(taskId);
+        draw(taskId);
         uint256 silentPlace = tasks.solversOf(taskId)[3].member;
         _voteWith(taskId, honestScores(taskId), "evidence");
         rewards.finalise(taskId);
@@ -264,7 +264,7 @@ contract ResultsRewardsTest is World {
         }
         vm.warp(tasks.taskOf(taskId).deadline);
         tasks.advance(taskId);
-        tasks.drawCoordinators(taskId);
+        draw(taskId);
         _voteWith(taskId, honestScores(taskId), "evidence");
         rewards.finalise(taskId);
         uint256[] memory next = _bonds();

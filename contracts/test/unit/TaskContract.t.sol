@@ -124,7 +124,7 @@ contract TaskContractTest is World {
         vm.warp(block.timestamp + 1 hours);
         tasks.advance(taskId);
         vm.assertEq(tasks.member(address(project), Role.Solver, solvers[0]).busy, 0);
-        vm.assertEq(tasks.member(address(project), Role.Solver, solvers[0]).weightWei, 60 * ATN * 99 / 100);
+        vm.assertEq(tasks.member(address(project), Role.Solver, solvers[0]).weightWei, 60 * ATN - ATN / 2);
     }
 
     function test_whoLostItsStakeIsPassedOver() public {
@@ -210,7 +210,7 @@ contract TaskContractTest is World {
         _expectWrongPhase(TaskPhase.Committing, TaskPhase.SolutionsDue);
         tasks.revealSolution(taskId, 0, opening(taskId, address(this)));
         _expectWrongPhase(TaskPhase.Committing, TaskPhase.DrawDue);
-        tasks.drawCoordinators(taskId);
+        draw(taskId);
         ModelCertificate memory none;
         _expectWrongPhase(TaskPhase.Committing, TaskPhase.Aggregating);
         tasks.publish(taskId, "m", "e", none);
@@ -343,7 +343,7 @@ contract TaskContractTest is World {
         revealTruth(taskId);
         revealAll(taskId);
         vm.expectRevert(abi.encodeWithSelector(ITaskContract.TooFewCoordinators.selector, 2, 3));
-        tasks.drawCoordinators(taskId);
+        draw(taskId);
         uint256 escrow = project.escrowWei();
         vm.warp(tasks.taskOf(taskId).deadline);
         _expectVoid(taskId, VoidReason.NoCommittee);
@@ -353,7 +353,7 @@ contract TaskContractTest is World {
 
     // --- silence
 
-    function test_noCommitmentVoidsAndChargesEverySolver() public {
+    function test_noCommitmentVoidsAndChargesBothSidesAlike() public {
         bytes32 taskId = propose(proposers[0]);
         SolverSeat[] memory seats = tasks.solversOf(taskId);
         uint256 stakeWei = staking.eligibleStake(seats[3].solver, Role.Solver);
@@ -364,7 +364,8 @@ contract TaskContractTest is World {
         for (uint256 i = 0; i < seats.length; ++i) {
             vm.assertEq(staking.position(seats[i].solver, Role.Solver).slashes, 1);
         }
-        vm.assertEq(staking.slashableStake(seats[3].solver, Role.Solver), stakeWei - stakeWei / 100);
+        vm.assertEq(staking.slashableStake(seats[3].solver, Role.Solver), stakeWei - ATN / 8);
+        vm.assertEq(staking.slashableStake(proposers[0], Role.Proposer), 99 * ATN);
         vm.expectRevert(abi.encodeWithSelector(ITaskContract.NothingToAdvance.selector, TaskPhase.Void));
         tasks.advance(taskId);
     }
@@ -418,7 +419,7 @@ contract TaskContractTest is World {
         vm.assertEq(uint256(tasks.taskOf(taskId).phase), uint256(TaskPhase.DrawDue));
         vm.assertEq(staking.position(tasks.solversOf(taskId)[0].solver, Role.Solver).slashes, 0);
         vm.assertEq(staking.position(tasks.solversOf(taskId)[1].solver, Role.Solver).slashes, 1);
-        tasks.drawCoordinators(taskId);
+        draw(taskId);
         vm.assertEq(rewards.ballotOf(taskId).revealed, 1);
         vm.expectRevert(abi.encodeWithSelector(ITaskContract.NothingToAdvance.selector, TaskPhase.Voting));
         tasks.advance(taskId);

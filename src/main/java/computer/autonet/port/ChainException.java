@@ -37,7 +37,9 @@ public final class ChainException extends RuntimeException {
         /** Another program listens where the local chain should. */
         PORT_IN_USE,
         /** The folder or a file of the local chain or of pending transactions cannot be used. */
-        FOLDER_UNUSABLE
+        FOLDER_UNUSABLE,
+        /** Too few keys would sign checkpoints or judge them, or one key would do both. */
+        KEYS_NOT_INDEPENDENT
     }
 
     private final Reason reason;

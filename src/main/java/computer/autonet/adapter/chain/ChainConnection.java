@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.math.BigInteger;
 import java.net.URI;
 import java.time.Duration;
+import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.OptionalLong;
@@ -14,13 +15,20 @@ import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import okhttp3.OkHttpClient;
+import org.jspecify.annotations.Nullable;
 import org.web3j.exceptions.MessageDecodingException;
 import org.web3j.protocol.Web3j;
+import org.web3j.protocol.core.DefaultBlockParameter;
 import org.web3j.protocol.core.DefaultBlockParameterName;
 import org.web3j.protocol.core.Request;
 import org.web3j.protocol.core.Response;
+import org.web3j.protocol.core.methods.request.Transaction;
 import org.web3j.protocol.core.methods.response.EthBlock;
+import org.web3j.protocol.core.methods.response.EthEstimateGas;
 import org.web3j.protocol.core.methods.response.EthGetBalance;
+import org.web3j.protocol.core.methods.response.EthMaxPriorityFeePerGas;
+import org.web3j.protocol.core.methods.response.Log;
+import org.web3j.protocol.core.methods.response.TransactionReceipt;
 import org.web3j.protocol.http.HttpService;
 
 /** A connection to a node of one EVM chain, whose errors are typed and say what to do. */
@@ -30,9 +38,14 @@ public final class ChainConnection implements EvmChain {
 
     private static final Pattern HEX = Pattern.compile("0x[0-9a-fA-F]+");
 
+    /** How a node says that it has no {@code finalized} tag, as opposed to failing for a moment. */
+    private static final Pattern NO_FINALIZED_TAG =
+            Pattern.compile("(?i)finalized|unknown block|invalid (block|argument|param)");
+
     private final URI url;
     private final Web3j web3j;
     private final long chainId;
+    private volatile boolean reportsFinality;
 
     private ChainConnection(URI url, Web3j web3j, long chainId) {
         this.url = url;
@@ -104,18 +117,96 @@ public final class ChainConnection implements EvmChain {
     }
 
     /** An account's ether. */
-    BigInteger balanceWei(String address) {
+    public BigInteger balanceWei(String address) {
         return send(web3j.ethGetBalance(address, DefaultBlockParameterName.LATEST), EthGetBalance::getBalance);
     }
 
-    /** What the newest block burns for each unit of gas; 0 on chains that burn nothing. */
+    /**
+     * CHAIN-11. The newest block that has this many confirmations and, on a chain that reports finality, is finalized. One
+     * confirmation asks for the newest block.
+     */
+    public long finalizedHeight(int confirmations) {
+        if (confirmations <= 1) {
+            return height();
+        }
+        long deepEnough = Math.max(0, height() - confirmations + 1);
+        return Math.min(deepEnough, finalizedTag().orElse(deepEnough));
+    }
+
+    /** The block of the {@code finalized} tag. Empty without one, and on the local chain, which only imitates it. */
+    OptionalLong finalizedTag() {
+        if (chainId == AnvilSettings.LOCAL_CHAIN) {
+            return OptionalLong.empty();
+        }
+        if (!reportsFinality) {
+            EthBlock probe = sendAny(web3j.ethGetBlockByNumber(DefaultBlockParameterName.FINALIZED, false));
+            if (probe.hasError()
+                    ? NO_FINALIZED_TAG.matcher(said(probe.getError())).find()
+                    : probe.getBlock() == null) {
+                return OptionalLong.empty();
+            }
+        }
+        long number = block(
+                DefaultBlockParameterName.FINALIZED, block -> block.getNumber().longValueExact());
+        reportsFinality = true;
+        return OptionalLong.of(number);
+    }
+
+    /** False for a receipt from a block that a reorganisation has replaced. */
+    boolean isCanonical(TransactionReceipt receipt) {
+        return block(
+                DefaultBlockParameter.valueOf(receipt.getBlockNumber()),
+                block -> Objects.equals(block.getHash(), receipt.getBlockHash()));
+    }
+
+    /** The time of the newest block. */
+    public long timestampSeconds() {
+        return block(
+                DefaultBlockParameterName.LATEST, block -> block.getTimestamp().longValueExact());
+    }
+
+    /** The events of a contract in a range of blocks, both ends included, in the chain's order. */
+    public List<Log> logs(String contract, long fromBlock, long toBlock) {
+        return LogPager.read(this, url, contract, fromBlock, toBlock);
+    }
+
+    /** What the newest block burns for each unit of gas. */
     BigInteger baseFeeWei() {
-        return send(web3j.ethGetBlockByNumber(DefaultBlockParameterName.LATEST, false), response -> {
-            EthBlock.Block block = response.getBlock();
-            if (block == null) {
+        return block(DefaultBlockParameterName.LATEST, block -> {
+            if (block.getBaseFeePerGasRaw() == null) {
+                throw new ChainException(
+                        Reason.CHAIN_MISMATCH,
+                        "chain " + chainId + " has no base fee",
+                        "use a chain with EIP-1559 transactions and the Osaka EVM");
+            }
+            return block.getBaseFeePerGas();
+        });
+    }
+
+    /** The tip that the node suggests; 0 if it refuses the method. */
+    BigInteger suggestedTipWei() {
+        try {
+            return send(web3j.ethMaxPriorityFeePerGas(), EthMaxPriorityFeePerGas::getMaxPriorityFeePerGas);
+        } catch (ChainException e) {
+            if (RpcFailures.isRefusal(e)) {
+                return BigInteger.ZERO;
+            }
+            throw e;
+        }
+    }
+
+    BigInteger estimateGas(String from, @Nullable String to, String data, BigInteger valueWei) {
+        return send(
+                web3j.ethEstimateGas(new Transaction(from, null, null, null, to, valueWei, data)),
+                EthEstimateGas::getAmountUsed);
+    }
+
+    private <T> T block(DefaultBlockParameter which, Function<EthBlock.Block, T> part) {
+        return send(web3j.ethGetBlockByNumber(which, false), response -> {
+            if (response.getBlock() == null) {
                 throw RpcFailures.unusable(url, "eth_getBlockByNumber", null);
             }
-            return block.getBaseFeePerGasRaw() == null ? BigInteger.ZERO : block.getBaseFeePerGas();
+            return part.apply(response.getBlock());
         });
     }
 
@@ -147,7 +238,7 @@ public final class ChainConnection implements EvmChain {
 
     private static <R extends Response<?>> R sendAny(URI url, Request<?, R> request) {
         try {
-            R response = request.send();
+            R response = RpcRetries.send(request);
             if (response == null) {
                 throw RpcFailures.unusable(url, request.getMethod(), null);
             }
@@ -157,12 +248,20 @@ public final class ChainConnection implements EvmChain {
         }
     }
 
+    String said(Response.Error error) {
+        return said(url, error);
+    }
+
+    private static String said(URI url, Response.Error error) {
+        return RpcFailures.scrubbed(url, Objects.requireNonNullElse(error.getMessage(), "error " + error.getCode()));
+    }
+
     ChainException refused(String what, Response.Error error) {
         return refused(url, what, error);
     }
 
     private static ChainException refused(URI url, String what, Response.Error error) {
-        String said = Objects.requireNonNullElse(error.getMessage(), "error " + error.getCode());
+        String said = said(url, error);
         if (said.contains("revert") || error.getCode() == REVERTED) {
             // The message repeats the contract's answer as text, which it is not: only its bytes say anything.
             Matcher bytes = HEX.matcher(String.valueOf(error.getData()));

@@ -10,7 +10,9 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import org.web3j.crypto.Keys;
 
 /**
  * The committee that a contract knows by its hash: at most 100 seats, in the order of their addresses, each with the stake
@@ -63,6 +65,27 @@ public final class Committee {
             }
         }
         return new Committee(List.copyOf(sorted));
+    }
+
+    /**
+     * Seats of equal weight for addresses as users write them.
+     *
+     * @throws IllegalArgumentException if one is malformed, zero, repeated, or has mixed case that is not its EIP-55 checksum
+     */
+    public static Committee ofAddresses(List<String> addresses, BigInteger stakeWei) {
+        var seats = new ArrayList<Seat>();
+        for (String given : addresses) {
+            String address = given.strip();
+            // The text is not repeated: it may be a private key given by mistake.
+            if (!address.matches("0x(?!0{40})[0-9a-fA-F]{40}")) {
+                throw new IllegalArgumentException("entry " + (seats.size() + 1) + " is not the address of a key");
+            }
+            if (!address.matches("0x([0-9a-f]+|[0-9A-F]+)") && !address.equals(Keys.toChecksumAddress(address))) {
+                throw new IllegalArgumentException(address + " has a wrong checksum");
+            }
+            seats.add(new Seat(Bytes.ofHex(address.substring(2).toLowerCase(Locale.ROOT)), stakeWei));
+        }
+        return of(seats);
     }
 
     public List<Seat> seats() {

@@ -1,5 +1,6 @@
 package computer.autonet.adapter.chain;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import computer.autonet.adapter.disk.WholeFile;
@@ -8,8 +9,15 @@ import computer.autonet.port.ChainException.Reason;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
 
-/** The addresses of the contracts on a chain, which {@code autonet chain} prints and writes to a file. */
+/**
+ * The addresses of the contracts on a chain, which {@code autonet chain} prints and writes to a file.
+ *
+ * @param rounds the round registry; null in a deployment that predates it, whose bridge cannot settle a network
+ * @param firstBlock no event of these contracts is in an earlier block
+ */
+@JsonInclude(JsonInclude.Include.NON_NULL)
 public record ContractAddresses(
         long chainId,
         String emission,
@@ -23,7 +31,9 @@ public record ContractAddresses(
         String traps,
         String disputes,
         String bridge,
-        String shards) {
+        String shards,
+        @Nullable String rounds,
+        long firstBlock) {
     private static final ObjectMapper JSON = new ObjectMapper().enable(SerializationFeature.INDENT_OUTPUT);
 
     /** Reads what {@link #write} wrote. */

@@ -10,6 +10,7 @@ import computer.autonet.adapter.chain.contract.ForcedErrorRegistry;
 import computer.autonet.adapter.chain.contract.ModelShardRegistry;
 import computer.autonet.adapter.chain.contract.ParticipantStaking;
 import computer.autonet.adapter.chain.contract.ResultsRewards;
+import computer.autonet.adapter.chain.contract.RoundRegistry;
 import computer.autonet.adapter.chain.contract.TaskContract;
 import computer.autonet.adapter.chain.contract.YumaEngine;
 import computer.autonet.base.MerkleTree;
@@ -27,11 +28,15 @@ import org.web3j.tx.gas.StaticGasProvider;
 
 /**
  * The one routine that deploys all contracts, connects them, and hands them to the timelock of the DAO. When it returns,
- * the deploying key has no power left over any of them.
+ * the deploying key owns none of them; it keeps the tokens, and so the votes, and the seats that the terms give it.
  */
 public final class Deployment {
     private static final Duration DAY = Duration.ofDays(1);
     private static final Duration CHALLENGE_WINDOW = Duration.ofDays(7);
+    /** Longer than the challenge window plus two checkpoints a day apart, so that users can leave before a decision acts. */
+    private static final Duration TIMELOCK = Duration.ofDays(10);
+
+    private static final BigInteger WHOLE_STAKE = BigInteger.ONE.shiftLeft(128).subtract(BigInteger.ONE);
     private static final byte[] NOTHING = new byte[32];
     /** The order of the contracts' reasons for a slash. */
     private static final int SILENCE = 0;
@@ -53,7 +58,7 @@ public final class Deployment {
     }
 
     /**
-     * Deploys everything; takes about thirty transactions.
+     * Deploys everything; takes about 35 transactions.
      *
      * @throws ChainException when the chain cannot be reached, or refuses
      */
@@ -63,6 +68,7 @@ public final class Deployment {
 
     private ContractAddresses run() {
         String me = sender.getFromAddress();
+        long firstBlock = chain.finalizedHeight(TransactionPipeline.Settings.PUBLIC.confirmations());
         Emission emission = done(Emission.deploy(
                 chain.web3j(),
                 sender,
@@ -131,7 +137,9 @@ public final class Deployment {
                 terms.committee().anchorSeats()));
         ModelShardRegistry shards =
                 done(ModelShardRegistry.deploy(chain.web3j(), sender, gas, me, token, timelock, shardTerms()));
+        RoundRegistry rounds = done(RoundRegistry.deploy(chain.web3j(), sender, gas, bridge.getContractAddress()));
 
+        done(dao.connect(staking.getContractAddress()));
         connect(token, staking, tasks, rewards, traps, disputes, bridge);
         handOver(timelock, emission, staking, tasks, rewards, traps, disputes, bridge, shards);
         return new ContractAddresses(
@@ -147,7 +155,9 @@ public final class Deployment {
                 traps.getContractAddress(),
                 disputes.getContractAddress(),
                 bridge.getContractAddress(),
-                shards.getContractAddress());
+                shards.getContractAddress(),
+                rounds.getContractAddress(),
+                firstBlock);
     }
 
     /** Each reason for a slash gets its one contract, and each claim the contract that judges it. */
@@ -167,10 +177,13 @@ public final class Deployment {
         done(rewards.setTraps(traps.getContractAddress()));
         done(rewards.setDisputes(disputes.getContractAddress()));
         done(bridge.setDisputes(disputes.getContractAddress()));
-        done(bridge.setDepositMinimum(token, tokens(1)));
-        done(disputes.setReferees(terms.referees().refereeSeats()));
-        done(disputes.setTerms(bridge.getContractAddress(), disputeTerms(200, 500)));
-        done(disputes.setTerms(rewards.getContractAddress(), disputeTerms(100, 50)));
+        done(disputes.setDirect(bridge.getContractAddress(), true));
+        done(disputes.setTerms(bridge.getContractAddress(), disputeTerms(200, WHOLE_STAKE)));
+        done(disputes.setTerms(rewards.getContractAddress(), disputeTerms(100, tokens(50))));
+        if (terms.guarded()) {
+            done(disputes.setReferees(terms.referees().refereeSeats()));
+            done(bridge.setDepositMinimum(token, tokens(1)));
+        }
     }
 
     private void handOver(
@@ -198,7 +211,7 @@ public final class Deployment {
                 terms.scaled(DAY),
                 terms.scaled(Duration.ofDays(7)),
                 terms.scaled(Duration.ofDays(2)),
-                terms.scaled(Duration.ofDays(2)),
+                terms.scaled(TIMELOCK),
                 tokens(1_000),
                 BigInteger.valueOf(1_000));
     }
@@ -225,10 +238,10 @@ public final class Deployment {
                 terms.scaled(Duration.ofHours(6)));
     }
 
-    private DisputeManager.DisputeTerms disputeTerms(long bond, long slash) {
+    private DisputeManager.DisputeTerms disputeTerms(long bond, BigInteger slashWei) {
         return new DisputeManager.DisputeTerms(
                 tokens(bond),
-                tokens(slash),
+                slashWei,
                 terms.scaled(DAY),
                 terms.scaled(Duration.ofDays(2)),
                 terms.scaled(Duration.ofDays(3)),

@@ -7,7 +7,7 @@ import java.math.BigInteger;
 /**
  * What a transaction may cost.
  *
- * @param tipWei what each unit of gas pays the block's maker
+ * @param tipWei the least that each unit of gas pays the block's maker
  * @param ceilingWei what each unit of gas may cost at most, tip included
  * @param limitPercent gas limit in percent of the estimate, to which a fixed headroom is added
  */
@@ -15,8 +15,15 @@ public record GasPolicy(BigInteger tipWei, BigInteger ceilingWei, int limitPerce
     private static final BigInteger GWEI = BigInteger.valueOf(1_000_000_000);
     /**
      * Two new words of storage: a call may write a checkpoint anew that, in the second of the estimate, was only changed.
+     * A word costs 22,100 gas on Osaka, and about 98,000 under EIP-8037.
      */
-    private static final BigInteger HEADROOM = BigInteger.valueOf(50_000);
+    private static final BigInteger HEADROOM = BigInteger.valueOf(200_000);
+
+    /** The most gas of one transaction (EIP-7825). */
+    static final BigInteger MAX_LIMIT = BigInteger.ONE.shiftLeft(24);
+
+    /** By default, go-ethereum's RPC refuses a transaction whose fee could exceed one ether. */
+    private static final BigInteger RPC_FEE_CAP_WEI = BigInteger.TEN.pow(18);
 
     private static final BigInteger HUNDRED = BigInteger.valueOf(100);
     /** Nodes take a replacement that pays a tenth more; an eighth is safely above. */
@@ -27,6 +34,19 @@ public record GasPolicy(BigInteger tipWei, BigInteger ceilingWei, int limitPerce
 
     /** The price for each unit of gas. */
     record Fee(BigInteger tipWei, BigInteger maxWei) {}
+
+    /** CHAIN-12. Nodes refuse a tip below their minimum, which their suggestion covers. */
+    GasPolicy tippingAtLeast(BigInteger suggestedWei) {
+        return new GasPolicy(tipWei.max(suggestedWei), ceilingWei, limitPercent);
+    }
+
+    /** Lowers the ceiling to the usual fee cap of nodes, unless the chain's price is above that cap anyway. */
+    GasPolicy cappedFor(BigInteger gasLimit, BigInteger baseFeeWei) {
+        BigInteger capWei = RPC_FEE_CAP_WEI.divide(gasLimit);
+        return baseFeeWei.add(tipWei).compareTo(capWei) > 0
+                ? this
+                : new GasPolicy(tipWei, ceilingWei.min(capWei), limitPercent);
+    }
 
     /**
      * A fee that survives the base fee's doubling, as far as the ceiling allows.
@@ -51,17 +71,27 @@ public record GasPolicy(BigInteger tipWei, BigInteger ceilingWei, int limitPerce
     Fee replacing(Fee fee, BigInteger baseFeeWei) {
         BigInteger raised = raised(fee.maxWei());
         if (raised.compareTo(ceilingWei) > 0) {
-            return fee;
+            // No node holds a transaction whose tip or fee it refused, so a corrected one need not outbid it.
+            boolean refusable =
+                    fee.tipWei().compareTo(tipWei) < 0 || fee.maxWei().compareTo(ceilingWei) > 0;
+            return refusable ? new Fee(tipWei.min(ceilingWei), ceilingWei) : fee;
         }
         BigInteger max = raised.max(baseFeeWei.shiftLeft(1).add(tipWei).min(ceilingWei));
-        return new Fee(raised(fee.tipWei()).min(max), max);
+        return new Fee(raised(fee.tipWei()).max(tipWei).min(max), max);
     }
 
     /** What is not used is not paid, so that too much costs nothing and too little everything. */
     BigInteger limitFor(BigInteger estimate) {
+        if (estimate.compareTo(MAX_LIMIT) > 0) {
+            throw new ChainException(
+                    Reason.REQUEST_REFUSED,
+                    "the call needs " + estimate + " gas, and a transaction may use " + MAX_LIMIT,
+                    "split it into smaller calls");
+        }
         return estimate.multiply(BigInteger.valueOf(limitPercent))
                 .divide(HUNDRED)
-                .add(HEADROOM);
+                .add(HEADROOM)
+                .min(MAX_LIMIT);
     }
 
     private static BigInteger raised(BigInteger wei) {

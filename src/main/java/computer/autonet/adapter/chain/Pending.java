@@ -1,5 +1,6 @@
 package computer.autonet.adapter.chain;
 
+import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -24,6 +25,8 @@ final class Pending {
     @Nullable
     String complaint;
 
+    private @Nullable BigInteger costWei;
+
     Pending(long nonce, List<String> signed) {
         this.nonce = nonce;
         this.signed = new ArrayList<>(signed);
@@ -31,6 +34,19 @@ final class Pending {
 
     String newest() {
         return signed.get(signed.size() - 1);
+    }
+
+    void replaceWith(String form) {
+        signed.add(form);
+        costWei = null;
+    }
+
+    /** The most that its newest form can cost. */
+    BigInteger costWei() {
+        if (costWei == null) {
+            costWei = TransactionSigner.costOf(newest());
+        }
+        return costWei;
     }
 
     void confirm(long nanos) {

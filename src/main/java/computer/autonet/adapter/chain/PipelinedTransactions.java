@@ -37,9 +37,11 @@ public final class PipelinedTransactions extends TransactionManager {
         private final Map<String, CompletableFuture<TransactionReceipt>> byTicket = new ConcurrentHashMap<>();
         private final AtomicLong tickets = new AtomicLong();
         private final Duration patience;
+        private final TransactionPipeline pipeline;
 
-        private Waiting(Web3j web3j, Duration patience) {
+        private Waiting(Web3j web3j, TransactionPipeline pipeline, Duration patience) {
             super(web3j);
+            this.pipeline = pipeline;
             this.patience = patience;
         }
 
@@ -65,7 +67,10 @@ public final class PipelinedTransactions extends TransactionManager {
             } catch (TimeoutException e) {
                 throw new ChainException(
                         Reason.NOT_CONFIRMED,
-                        "a transaction was not confirmed within " + patience.toSeconds() + " s",
+                        "a transaction was not confirmed within " + patience.toSeconds() + " s"
+                                + pipeline.refusal()
+                                        .map(said -> " (the node says: " + said + ")")
+                                        .orElse(""),
                         "it stays pending: check that the chain makes blocks, and ask again later",
                         e);
             } catch (InterruptedException e) {
@@ -91,7 +96,7 @@ public final class PipelinedTransactions extends TransactionManager {
      * With so much patience: a transaction that is not confirmed by then stays under way, only the waiting ends.
      */
     public static PipelinedTransactions over(ChainConnection chain, TransactionPipeline pipeline, Duration patience) {
-        return new PipelinedTransactions(chain, pipeline, new Waiting(chain.web3j(), patience));
+        return new PipelinedTransactions(chain, pipeline, new Waiting(chain.web3j(), pipeline, patience));
     }
 
     @Override

@@ -1,5 +1,6 @@
 package computer.autonet.adapter.chain;
 
+import computer.autonet.adapter.chain.contract.YumaEngine;
 import computer.autonet.port.ChainException;
 import computer.autonet.port.ChainException.Reason;
 import java.io.IOException;
@@ -11,6 +12,7 @@ import java.time.Duration;
 import java.util.OptionalLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
+import java.util.function.LongFunction;
 import org.web3j.crypto.Credentials;
 
 /**
@@ -21,8 +23,8 @@ public final class RemoteDeployment {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
     /** A transaction that is not confirmed within this stays under way; only the waiting ends. */
     private static final Duration PATIENCE = Duration.ofHours(1);
-    /** What all transactions of a deployment use, rounded up. */
-    static final BigInteger GAS = BigInteger.valueOf(40_000_000);
+    /** What all transactions of a deployment use at Osaka's prices, rounded up. */
+    static final BigInteger GAS = BigInteger.valueOf(44_000_000);
 
     private RemoteDeployment() {}
 
@@ -48,15 +50,21 @@ public final class RemoteDeployment {
     public record Done(ContractAddresses addresses, boolean fresh, String deployer, Path file) {}
 
     /**
-     * Deploys, with the terms of {@link LocalNetwork#terms}: at first the key holds all tokens, the only seat of the
-     * committee and the only referee.
+     * Deploys with these terms, unless an earlier run did.
      *
      * @param progress called before each long step with what is done or waited for
      * @throws ChainException when the chain cannot be reached, is another one, or refuses; with
      *     {@link Reason#FUNDS_TOO_LOW} before anything is sent
      */
-    public static Done run(Settings settings, Credentials key, Consumer<String> progress) {
+    public static Done run(Settings settings, Credentials key, DeploymentTerms terms, Consumer<String> progress) {
+        return run(settings, key, chainId -> terms, progress);
+    }
+
+    /** The same with terms that depend on the id of the chain that answers. */
+    public static Done run(
+            Settings settings, Credentials key, LongFunction<DeploymentTerms> termsOn, Consumer<String> progress) {
         try (ChainConnection chain = ChainConnection.open(settings.rpc(), settings.chainId(), TIMEOUT)) {
+            DeploymentTerms terms = termsOn.apply(chain.chainId());
             Path folder = settings.folder().resolve("chain-" + chain.chainId());
             Path file = folder.resolve("addresses.json");
             if (Files.exists(file)) {
@@ -70,12 +78,14 @@ public final class RemoteDeployment {
             progress.accept("deploying on chain " + chain.chainId() + ", one contract after the other");
             try (TransactionPipeline pipeline = TransactionPipeline.open(
                     chain, key, shallow(settings.transactions()), folder.resolve("outbox-" + key.getAddress()))) {
-                ContractAddresses fresh = Deployment.deploy(
-                        chain,
-                        PipelinedTransactions.over(chain, pipeline, PATIENCE),
-                        LocalNetwork.terms(key.getAddress(), settings.timeScale()));
+                ContractAddresses fresh =
+                        Deployment.deploy(chain, PipelinedTransactions.over(chain, pipeline, PATIENCE), terms);
                 progress.accept("all are on the chain; waiting until the last is "
-                        + settings.transactions().confirmations() + " blocks deep");
+                        + settings.transactions().confirmations() + " blocks deep"
+                        + (settings.transactions().confirmations() > 1
+                                        && chain.finalizedTag().isPresent()
+                                ? " and finalized"
+                                : ""));
                 awaitDepth(chain, pipeline, settings.transactions());
                 fresh.write(file);
                 return new Done(fresh, true, key.getAddress(), file);
@@ -85,7 +95,10 @@ public final class RemoteDeployment {
 
     /** CHAIN-09. Half of a deployment is worth nothing. */
     private static void requireFunds(ChainConnection chain, GasPolicy gas, String deployer) {
-        BigInteger needed = gas.feeFor(chain.baseFeeWei()).maxWei().multiply(GAS);
+        BigInteger needed = gas.tippingAtLeast(chain.suggestedTipWei())
+                .feeFor(chain.baseFeeWei())
+                .maxWei()
+                .multiply(gasOn(chain, deployer));
         BigInteger held = chain.balanceWei(deployer);
         if (held.compareTo(needed) < 0) {
             throw new ChainException(
@@ -93,6 +106,14 @@ public final class RemoteDeployment {
                     deployer + " holds " + held + " wei, the deployment may cost " + needed,
                     "send it " + needed.subtract(held) + " wei, or lower the tip or the ceiling, and repeat");
         }
+    }
+
+    /** Scales {@link #GAS} by what this chain asks for one contract, because chains and forks price code differently. */
+    static BigInteger gasOn(ChainConnection chain, String deployer) {
+        // On Osaka a creation costs 53,000 gas, and each byte 200 as code and about 16 as calldata.
+        BigInteger onOsaka = BigInteger.valueOf(53_000 + 216L * YumaEngine.BINARY.length() / 2);
+        BigInteger here = chain.estimateGas(deployer, null, YumaEngine.BINARY, BigInteger.ZERO);
+        return GAS.multiply(here).divide(onOsaka).max(GAS);
     }
 
     /**
@@ -115,7 +136,7 @@ public final class RemoteDeployment {
         long end = System.nanoTime() + PATIENCE.toNanos();
         long from = chain.height();
         long takenBack = pipeline.takenBack();
-        while (chain.height() - from + 1 < asked.confirmations()
+        while (chain.finalizedHeight(asked.confirmations()) < from
                 || !pipeline.underWay().isEmpty()) {
             if (pipeline.takenBack() != takenBack) {
                 takenBack = pipeline.takenBack();
@@ -124,7 +145,7 @@ public final class RemoteDeployment {
             if (System.nanoTime() > end || Thread.interrupted()) {
                 throw new ChainException(
                         Reason.NOT_CONFIRMED,
-                        "the deployment is not " + asked.confirmations() + " blocks deep",
+                        "the deployment is not " + asked.confirmations() + " blocks deep and finalized",
                         "check that the chain makes blocks, and deploy again");
             }
             LockSupport.parkNanos(asked.poll().toNanos());

@@ -9,6 +9,8 @@ import java.net.ConnectException;
 import java.net.URI;
 import java.net.UnknownHostException;
 import java.net.http.HttpTimeoutException;
+import java.time.Duration;
+import java.util.Optional;
 import javax.net.ssl.SSLException;
 import okhttp3.Interceptor;
 import okhttp3.Response;
@@ -16,15 +18,21 @@ import org.jspecify.annotations.Nullable;
 
 /** Turns the failure of a JSON-RPC call into an error that names its cause, with a remedy that fits. */
 public final class RpcFailures {
+    static final int TOO_MANY_REQUESTS = 429;
+    /** Shorter parts of a URL, such as "v3" or "rpc", are no keys. */
+    private static final int MIN_KEY_LENGTH = 6;
+
     private RpcFailures() {}
 
     private static final class HttpStatusException extends IOException {
         private static final long serialVersionUID = 1;
         private final int status;
+        private final @Nullable String retryAfter;
 
-        HttpStatusException(int status) {
+        HttpStatusException(int status, @Nullable String retryAfter) {
             super("HTTP status " + status);
             this.status = status;
+            this.retryAfter = retryAfter;
         }
     }
 
@@ -33,7 +41,7 @@ public final class RpcFailures {
         Response response = call.proceed(call.request());
         if (!response.isSuccessful()) {
             response.close();
-            throw new HttpStatusException(response.code());
+            throw new HttpStatusException(response.code(), response.header("Retry-After"));
         }
         return response;
     }
@@ -41,6 +49,50 @@ public final class RpcFailures {
     /** The address without user, path and query, where providers put API keys. */
     public static String redacted(URI url) {
         return url.getScheme() + "://" + url.getHost() + (url.getPort() < 0 ? "" : ":" + url.getPort());
+    }
+
+    /** Text from the endpoint without control characters, and without the parts of its URL that may be a key. */
+    static String scrubbed(URI url, String text) {
+        String clean = text.replaceAll("\\p{Cc}", " ");
+        for (String part :
+                (url.getRawUserInfo() + "/" + url.getRawPath() + "/" + url.getRawQuery()).split("[/:&=]", -1)) {
+            if (part.length() >= MIN_KEY_LENGTH) {
+                clean = clean.replace(part, "***");
+            }
+        }
+        return clean;
+    }
+
+    static boolean isRateLimit(IOException failure) {
+        return failure instanceof HttpStatusException http && http.status == TOO_MANY_REQUESTS;
+    }
+
+    /** Whether the endpoint objects to this very request, with a JSON-RPC error or with HTTP status 400 or 413. */
+    static boolean isRefusal(ChainException failure) {
+        return failure.reason() == Reason.REQUEST_REFUSED
+                || (failure.getCause() instanceof HttpStatusException http
+                        && (http.status == 400 || http.status == 413));
+    }
+
+    /** Whether a gateway failed or a connection broke, which the next request may not meet. */
+    static boolean isTransient(IOException failure) {
+        if (failure instanceof HttpStatusException http) {
+            return http.status >= 500;
+        }
+        return !(failure instanceof JacksonException
+                || failure instanceof UnknownHostException
+                || failure instanceof SSLException
+                || failure instanceof InterruptedIOException
+                || failure instanceof ConnectException);
+    }
+
+    /** The wait that the endpoint asked for, if it gave one in seconds. */
+    static Optional<Duration> retryAfter(IOException failure) {
+        return failure instanceof HttpStatusException http
+                ? Optional.ofNullable(http.retryAfter)
+                        .filter(text -> text.matches("\\d{1,9}"))
+                        .map(text -> Duration.ofSeconds(Long.parseLong(text)))
+                : Optional.empty();
     }
 
     static ChainException of(URI url, String method, Exception cause) {

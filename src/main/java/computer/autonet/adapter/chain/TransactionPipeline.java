@@ -8,7 +8,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
@@ -22,8 +24,6 @@ import org.slf4j.LoggerFactory;
 import org.web3j.crypto.Credentials;
 import org.web3j.crypto.Hash;
 import org.web3j.protocol.Web3j;
-import org.web3j.protocol.core.methods.request.Transaction;
-import org.web3j.protocol.core.methods.response.EthEstimateGas;
 import org.web3j.protocol.core.methods.response.EthGetTransactionReceipt;
 import org.web3j.protocol.core.methods.response.EthSendTransaction;
 import org.web3j.protocol.core.methods.response.TransactionReceipt;
@@ -42,13 +42,15 @@ public final class TransactionPipeline implements AutoCloseable {
      * How the pipeline goes about it.
      *
      * @param gas what transactions may cost
-     * @param confirmations blocks that must hold a transaction, its own included
+     * @param confirmations blocks that must hold a transaction, its own included; above 1, its block must also be
+     *     finalized on a chain that reports finality
      * @param maxPending transactions that may wait at once; nodes keep only so many of one key
      * @param roomWithin how long a sender waits while so many wait, before it is refused
      * @param poll how often the chain is asked
      * @param stuckAfter how long a transaction may wait before it is paid more
      * @param settleAfter how long a confirmed transaction is kept, to be sent again should the chain lose it: longer than
-     *     any re-organisation, and on a local chain than the time between two snapshots
+     *     any re-organisation, and on a local chain than the time between two snapshots. It is kept at least until
+     *     it is finalized
      */
     public record Settings(
             GasPolicy gas,
@@ -179,11 +181,9 @@ public final class TransactionPipeline implements AutoCloseable {
     public synchronized CompletableFuture<TransactionReceipt> send(
             @Nullable String to, String data, BigInteger valueWei) {
         awaitRoom();
-        BigInteger estimate = chain.send(
-                web3j.ethEstimateGas(new Transaction(address(), null, null, null, to, valueWei, data)),
-                EthEstimateGas::getAmountUsed);
-        GasPolicy.Fee fee = settings.gas().feeFor(chain.baseFeeWei());
-        BigInteger limit = settings.gas().limitFor(estimate);
+        BigInteger limit = settings.gas().limitFor(chain.estimateGas(address(), to, data, valueWei));
+        BigInteger baseFeeWei = chain.baseFeeWei();
+        GasPolicy.Fee fee = policyFor(limit, baseFeeWei).feeFor(baseFeeWei);
         requireFunds(valueWei.add(limit.multiply(fee.maxWei())));
         requireNoHole();
         long nonce = next;
@@ -194,6 +194,18 @@ public final class TransactionPipeline implements AutoCloseable {
         next = nonce + 1;
         broadcast(entry);
         return entry.done;
+    }
+
+    /** Why the node refuses the oldest transaction that it does not take. */
+    public synchronized Optional<String> refusal() {
+        return pending.values().stream()
+                .map(p -> p.complaint)
+                .filter(Objects::nonNull)
+                .findFirst();
+    }
+
+    private GasPolicy policyFor(BigInteger gasLimit, BigInteger baseFeeWei) {
+        return settings.gas().tippingAtLeast(chain.suggestedTipWei()).cappedFor(gasLimit, baseFeeWei);
     }
 
     /** CHAIN-02. The watcher confirms pending transactions and needs this lock, so waiting for room releases it. */
@@ -254,7 +266,7 @@ public final class TransactionPipeline implements AutoCloseable {
 
     private void look() {
         long onChain = chain.nonceOf(address());
-        long height = chain.height();
+        long finalHeight = chain.finalizedHeight(settings.confirmations());
         boolean hole = onChain < pending.firstKey();
         if (hole && !wentBack) {
             LOG.error("the chain expects nonce {} of {}, which was settled and is lost", onChain, address());
@@ -265,19 +277,20 @@ public final class TransactionPipeline implements AutoCloseable {
                 settle(p, onChain);
             }
             if (!p.confirmed && p.nonce < onChain) {
-                confirm(p, height);
+                confirm(p, finalHeight);
             } else if (!p.confirmed) {
                 press(p, onChain);
             }
         }
     }
 
-    private void confirm(Pending p, long height) {
+    private void confirm(Pending p, long finalHeight) {
         Optional<TransactionReceipt> receipt = receiptOf(p);
         if (receipt.isPresent()) {
             p.absentLooks = 0;
-            long depth = height - receipt.get().getBlockNumber().longValueExact() + 1;
-            if (depth >= settings.confirmations()) {
+            p.complaint = null;
+            if (receipt.get().getBlockNumber().longValueExact() <= finalHeight
+                    && (settings.confirmations() == 1 || chain.isCanonical(receipt.get()))) {
                 outbox.confirm(p.nonce);
                 p.confirm(System.nanoTime());
                 waiting--;
@@ -319,9 +332,20 @@ public final class TransactionPipeline implements AutoCloseable {
             p.reopen();
             waiting++;
             takenBack++;
-        } else if (System.nanoTime() - p.confirmedNanos > settings.settleAfter().toNanos()) {
+        } else if (System.nanoTime() - p.confirmedNanos > settings.settleAfter().toNanos()
+                && p.nonce == pending.firstKey()
+                && isFinalized(p)) {
             forget(p);
         }
+    }
+
+    /** A used nonce without a receipt counts too: nodes prune old receipts, and that nonce cannot be sent again. */
+    private boolean isFinalized(Pending p) {
+        OptionalLong finalized = chain.finalizedTag();
+        return finalized.isEmpty()
+                || receiptOf(p)
+                        .map(receipt -> receipt.getBlockNumber().longValueExact() <= finalized.getAsLong())
+                        .orElseGet(() -> ++p.absentLooks >= ABSENT_LOOKS);
     }
 
     /** CHAIN-03. Sends again what the chain does not know, and pays more for what it does not take. */
@@ -340,13 +364,15 @@ public final class TransactionPipeline implements AutoCloseable {
 
     private void replace(Pending p) {
         GasPolicy.Fee fee = TransactionSigner.feeOf(p.newest());
-        GasPolicy.Fee more = settings.gas().replacing(fee, chain.baseFeeWei());
+        BigInteger baseFeeWei = chain.baseFeeWei();
+        GasPolicy.Fee more =
+                policyFor(TransactionSigner.limitOf(p.newest()), baseFeeWei).replacing(fee, baseFeeWei);
         p.sentNanos = System.nanoTime();
         if (more.equals(fee)) {
             LOG.warn("nonce {} of {} is stuck at the ceiling of the gas policy", p.nonce, address());
             return;
         }
-        p.signed.add(signer.again(p.newest(), more));
+        p.replaceWith(signer.again(p.newest(), more));
         outbox.put(p.nonce, p.signed);
         broadcast(p);
     }
@@ -361,9 +387,10 @@ public final class TransactionPipeline implements AutoCloseable {
         try {
             EthSendTransaction answer = chain.sendAny(web3j.ethSendRawTransaction(p.newest()));
             if (!answer.hasError()) {
+                p.complaint = null;
                 return true;
             }
-            String said = answer.getError().getMessage();
+            String said = chain.said(answer.getError());
             if (!said.equals(p.complaint) && !HARMLESS.matcher(said).find()) {
                 LOG.warn("nonce {} of {} is not taken: {}", p.nonce, address(), said);
             }
@@ -374,13 +401,19 @@ public final class TransactionPipeline implements AutoCloseable {
         return false;
     }
 
-    /** Nodes differ in whether an estimate looks at the balance. */
-    private void requireFunds(BigInteger neededWei) {
+    /** Nodes differ in whether an estimate looks at the balance, and they add up the key's pooled transactions. */
+    private void requireFunds(BigInteger costWei) {
+        BigInteger neededWei = waiting == 0
+                ? costWei
+                : pending.tailMap(chain.nonceOf(address())).values().stream()
+                        .map(Pending::costWei)
+                        .reduce(costWei, BigInteger::add);
         BigInteger balanceWei = chain.balanceWei(address());
         if (balanceWei.compareTo(neededWei) < 0) {
             throw new ChainException(
                     Reason.FUNDS_TOO_LOW,
-                    address() + " holds " + balanceWei + " wei, the transaction may cost " + neededWei,
+                    address() + " holds " + balanceWei + " wei, the transaction may cost " + neededWei
+                            + (neededWei.equals(costWei) ? "" : " with those that are pending"),
                     "send it " + neededWei.subtract(balanceWei) + " wei and repeat");
         }
     }

@@ -30,10 +30,21 @@ record TransactionSigner(long chainId, Credentials key) {
         return new GasPolicy.Fee(transaction.getMaxPriorityFeePerGas(), transaction.getMaxFeePerGas());
     }
 
+    /** The gas limit, lowered to what a chain takes. */
+    static BigInteger limitOf(String signed) {
+        return TransactionDecoder.decode(signed).getGasLimit().min(GasPolicy.MAX_LIMIT);
+    }
+
+    /** The most that the transaction can take from the key's balance. */
+    static BigInteger costOf(String signed) {
+        var transaction = (Transaction1559) TransactionDecoder.decode(signed).getTransaction();
+        return transaction.getValue().add(transaction.getGasLimit().multiply(transaction.getMaxFeePerGas()));
+    }
+
     /** The same act at another fee. */
     String again(String signed, GasPolicy.Fee fee) {
         RawTransaction old = TransactionDecoder.decode(signed);
         String to = old.getTo() == null || old.getTo().equals("0x") ? null : old.getTo();
-        return sign(old.getNonce().longValueExact(), old.getGasLimit(), fee, to, old.getData(), old.getValue());
+        return sign(old.getNonce().longValueExact(), limitOf(signed), fee, to, old.getData(), old.getValue());
     }
 }

@@ -1,6 +1,10 @@
 package computer.autonet.app.command;
 
+import computer.autonet.adapter.chain.AnvilSettings;
+import computer.autonet.adapter.chain.Committee;
+import computer.autonet.adapter.chain.DeploymentTerms;
 import computer.autonet.adapter.chain.GasPolicy;
+import computer.autonet.adapter.chain.LocalNetwork;
 import computer.autonet.adapter.chain.RemoteDeployment;
 import computer.autonet.adapter.chain.TransactionPipeline;
 import computer.autonet.adapter.chain.WalletFile;
@@ -12,11 +16,14 @@ import computer.autonet.cli.common.TimeConverters;
 import computer.autonet.port.ChainException;
 import computer.autonet.port.ChainException.Reason;
 import computer.autonet.port.keys.KeysException;
+import computer.autonet.protocol.law.Law;
+import computer.autonet.protocol.role.Role;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.OptionalLong;
@@ -33,8 +40,8 @@ import picocli.CommandLine.Option;
         mixinStandardHelpOptions = true,
         description =
                 "Deploy all of Autonet's contracts on any EVM chain, once, and save their addresses. At first the "
-                        + "wallet's key holds all tokens and is the whole committee and the only referee; the contracts belong to "
-                        + "the DAO's timelock.",
+                        + "wallet's key holds all tokens; the contracts belong to the DAO's timelock. "
+                        + "Outside the local chain, the bridge takes deposits only with --signer and --referee.",
         footer = {
             "Example: autonet chain deploy --rpc https://rpc.example.org --wallet wallet.json \\",
             "           --password-file wallet.password",
@@ -53,7 +60,7 @@ public final class ChainDeployCommand implements Callable<Integer> {
             paramLabel = "URL",
             defaultValue = "${env:AUTONET_CHAIN_RPC}",
             description = "HTTP JSON-RPC URL of a chain node (AUTONET_CHAIN_RPC).")
-    URI rpc = URI.create("http://127.0.0.1:8545");
+    String rpc = "http://127.0.0.1:8545";
 
     @Option(
             names = "--wallet",
@@ -92,7 +99,8 @@ public final class ChainDeployCommand implements Callable<Integer> {
             names = "--tip-gwei",
             paramLabel = "GWEI",
             defaultValue = "1",
-            description = "Priority fee per unit of gas (default: ${DEFAULT-VALUE}).")
+            description =
+                    "Minimum priority fee per unit of gas; a higher suggestion of the chain is followed (default: ${DEFAULT-VALUE}).")
     BigDecimal tipGwei = BigDecimal.ONE;
 
     @Option(
@@ -117,23 +125,51 @@ public final class ChainDeployCommand implements Callable<Integer> {
             description = "Interval for polling the chain (default: ${DEFAULT-VALUE}).")
     long pollMillis = 4000;
 
+    @Option(
+            names = "--signer",
+            paramLabel = "ADDRESS",
+            split = ",",
+            description = "Keys that sign checkpoints: at least 4. Each must stake as a coordinator before it signs.")
+    List<String> signers = new ArrayList<>();
+
+    @Option(
+            names = "--referee",
+            paramLabel = "ADDRESS",
+            split = ",",
+            description = "Keys that judge disputes: at least 3, none of them a signer.")
+    List<String> referees = new ArrayList<>();
+
+    @Option(
+            names = "--test-keys",
+            description = "For a test: allow any signers and referees, by default the wallet's key as both.")
+    boolean testKeys;
+
     @Mixin
     OutputOptions output = new OutputOptions();
 
     @Override
     public Integer call() {
         requireSense();
+        URI url = rpcUrl();
         try {
+            var key = WalletFile.open(wallet, password());
             var done = RemoteDeployment.run(
                     new RemoteDeployment.Settings(
-                            rpc,
+                            url,
                             chainId == null ? OptionalLong.empty() : OptionalLong.of(chainId),
                             dataDir.toAbsolutePath(),
                             timeScale,
                             transactions()),
-                    WalletFile.open(wallet, password()),
+                    key,
+                    chain -> terms(key.getAddress(), chain),
                     System.err::println);
             System.err.println(done.fresh() ? "deployed" : "deployed by an earlier run");
+            if (done.fresh()
+                    && !terms(key.getAddress(), done.addresses().chainId()).guarded()) {
+                System.err.println("the bridge takes no deposits, because no --signer and --referee were given");
+            } else if (!done.fresh() && !signers.isEmpty()) {
+                System.err.println("its signers and referees are unchanged; use another --data-dir to deploy again");
+            }
             new DeployedReport(done.addresses(), done.file())
                     .with("deployer", done.deployer())
                     .print(output.json());
@@ -168,8 +204,48 @@ public final class ChainDeployCommand implements Callable<Integer> {
                     "a tip of " + tipGwei + " gwei under a ceiling of " + ceilingGwei,
                     "give a tip of 0 or more and a ceiling above it");
         }
-        if (rpc.getHost() == null || !List.of("http", "https").contains(String.valueOf(rpc.getScheme()))) {
-            throw new UserError("RPC_INVALID", "invalid RPC URL " + rpc, "give http://HOST:PORT or https://…");
+        if (signers.isEmpty() != referees.isEmpty()) {
+            throw new UserError(
+                    "SEATS_INVALID", "only one of --signer and --referee is given", "give both, or neither");
+        }
+    }
+
+    /** Parsed here, because picocli's message for a malformed URL would repeat its API key. */
+    private URI rpcUrl() {
+        try {
+            URI url = URI.create(rpc);
+            if (url.getHost() != null && List.of("http", "https").contains(String.valueOf(url.getScheme()))) {
+                return url;
+            }
+        } catch (IllegalArgumentException e) {
+            // Refused below.
+        }
+        throw new UserError("RPC_INVALID", "the RPC URL is not an HTTP address", "give http://HOST:PORT or https://…");
+    }
+
+    DeploymentTerms terms(String deployer, long chain) {
+        DeploymentTerms singleKey = LocalNetwork.terms(deployer, timeScale);
+        boolean test = testKeys || chain == AnvilSettings.LOCAL_CHAIN;
+        if (signers.isEmpty()) {
+            return test ? singleKey : singleKey.unguarded();
+        }
+        DeploymentTerms terms = singleKey.guardedBy(seats("--signer", signers), seats("--referee", referees));
+        if (!test) {
+            terms.requireIndependentKeys();
+        }
+        return terms;
+    }
+
+    private static Committee seats(String option, List<String> addresses) {
+        try {
+            return Committee.ofAddresses(
+                    addresses, Law.FIRST.minimumStake(Role.COORDINATOR).units());
+        } catch (IllegalArgumentException e) {
+            throw new UserError(
+                    "SEATS_INVALID",
+                    option + ": " + e.getMessage(),
+                    "give distinct addresses, each 0x and 40 hex digits",
+                    e);
         }
     }
 

@@ -50,7 +50,7 @@ public final class WatchedChain {
         }
         throw new UserError(
                 "CONFIG_INVALID",
-                "autonet.chain.rpc is '" + rpc + "'",
+                "autonet.chain.rpc is not an HTTP address",
                 "write an address such as http://127.0.0.1:8545");
     }
 

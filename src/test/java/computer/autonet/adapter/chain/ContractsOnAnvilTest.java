@@ -20,6 +20,7 @@ import computer.autonet.protocol.storage.Policy;
 import computer.autonet.protocol.storage.ShardTree;
 import computer.autonet.protocol.storage.StripeCode;
 import java.math.BigInteger;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -60,7 +61,7 @@ class ContractsOnAnvilTest {
     private static AnchorBridge bridge;
 
     @BeforeAll
-    static void deploy() {
+    static void deploy() throws Exception {
         anvil = LocalChain.start(folder.resolve("chain"));
         Credentials deployer = LocalChain.rich(anvil, "deployer");
         chain = ChainConnection.open(anvil.rpc(), AnvilSettings.LOCAL_CHAIN, LocalChain.TIMEOUT);
@@ -70,6 +71,7 @@ class ContractsOnAnvilTest {
         at = Deployment.deploy(chain, sender, terms(deployer.getAddress()));
         token = ATNToken.load(at.token(), chain.web3j(), sender, GAS);
         bridge = AnchorBridge.load(at.bridge(), chain.web3j(), sender, GAS);
+        Player.bondSigners(token, anvil, chain, at, folder);
     }
 
     @AfterAll
@@ -120,6 +122,24 @@ class ContractsOnAnvilTest {
     }
 
     @Test
+    void anAddressFileWithoutARoundRegistryStillOpens() throws Exception {
+        String released = at.toJson().replaceAll("(?s),\\s*\"rounds\".*", "}");
+        ContractAddresses read = ContractAddresses.read(Files.writeString(folder.resolve("released.json"), released));
+        assertThat(read.rounds()).isNull();
+        assertThat(read.firstBlock()).isZero();
+        assertThat(LocalNetwork.isDeployed(chain, read)).isTrue();
+    }
+
+    @Test
+    void aChallengedCheckpointGoesToTheRefereesWithWholeStakesAtRisk() throws Exception {
+        DisputeManager disputes = DisputeManager.load(at.disputes(), chain.web3j(), sender, GAS);
+        assertThat(disputes.isDirect(at.bridge()).send()).isTrue();
+        assertThat(disputes.termsOf(at.bridge()).send().slashWei)
+                .isGreaterThan(token.totalSupply().send());
+        assertThat((List<?>) disputes.refereeSeats().send()).hasSameSizeAs(REFEREES);
+    }
+
+    @Test
     void theCommitteeHashesAlikeOnBothSides() throws Exception {
         assertThat(Hash.of(bridge.committee().send())).isEqualTo(SEATED.hash());
     }
@@ -152,6 +172,8 @@ class ContractsOnAnvilTest {
                 usual.memoryLimitMib()))) {
             var rpc = new JsonRpc(zero.rpc());
             rpc.call("anvil_setCode", List.of(NOWHERE, code), LocalChain.TIMEOUT);
+            // Code that answers every call with 2^256 - 1, so that every seat is bonded.
+            rpc.call("anvil_setCode", List.of(at.staking(), "0x5f195f5260205ff3"), LocalChain.TIMEOUT);
             rpc.call(
                     "anvil_setStorageAt",
                     List.of(NOWHERE, COMMITTEE_SLOT, "0x" + SEATED.hash().toHex()),

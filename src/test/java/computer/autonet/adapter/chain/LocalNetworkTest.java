@@ -66,7 +66,10 @@ class LocalNetworkTest {
         Files.delete(folder.resolve("state.json"));
         try (LocalNetwork network = LocalNetwork.start(settings, 3_600)) {
             // The same key from the same nonce makes the same addresses, on which there is code again.
-            assertThat(network.addresses()).isEqualTo(first);
+            assertThat(network.addresses())
+                    .usingRecursiveComparison()
+                    .ignoringFields("firstBlock")
+                    .isEqualTo(first);
         }
     }
 

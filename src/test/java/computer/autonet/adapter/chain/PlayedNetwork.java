@@ -121,6 +121,7 @@ final class PlayedNetwork implements AutoCloseable {
         gifted("setter");
         gifted("challenger");
         Player owner = player("builder");
+        Player.bondSigners(owner.token, anvil, chain, at, folder);
         expected.put("builder", owner.token.balanceOf(owner.address).send());
     }
 

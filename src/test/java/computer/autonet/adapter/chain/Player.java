@@ -55,6 +55,17 @@ final class Player implements AutoCloseable {
         staking.stake(BigInteger.valueOf(role), wei).send();
     }
 
+    /** Gives each of the four keys named "signer" 500 ATN, which it stakes as its bond. */
+    static void bondSigners(ATNToken funds, Anvil anvil, ChainConnection chain, ContractAddresses at, Path folder)
+            throws Exception {
+        for (int i = 0; i < 4; i++) {
+            try (var signer = new Player("signer" + i, anvil, chain, at, folder)) {
+                funds.transfer(signer.address, PlayedNetwork.tokens(500)).send();
+                signer.stake(PlayedNetwork.COORDINATOR, PlayedNetwork.tokens(500));
+            }
+        }
+    }
+
     @Override
     public void close() {
         pipeline.close();

@@ -67,10 +67,10 @@ class RoundsOnAnvilTest {
         BigInteger funds = PlayedNetwork.BUDGET.multiply(BigInteger.TWO);
         ContractAddresses at = network.at;
         Map<String, BigInteger> holdings = new LinkedHashMap<>();
-        // One proposer, two solvers, three coordinators, one aggregator.
+        // One proposer, two solvers, three coordinators, one aggregator, four signers.
         holdings.put(
                 at.staking(),
-                PlayedNetwork.tokens(100 + 2 * 50 + 3 * 500 + 1_000).subtract(slashed));
+                PlayedNetwork.tokens(100 + 2 * 50 + 3 * 500 + 1_000 + 4 * 500).subtract(slashed));
         holdings.put(at.timelock(), slashed);
         // The treasury's half of the lost bond waits until the DAO fetches it.
         holdings.put(at.disputes(), bond.subtract(bond.shiftRight(1)));

@@ -29,12 +29,14 @@ class RpcFailuresTest {
             200 | {"result":"0xzz"}                 | missing, malformed or out of range
             200 | {"result":"0xffffffffffffffffff"} | missing, malformed or out of range
             200 | {"error":{"code":-32005}}         | eth_chainId was refused: error -32005
+            200 | {"error":{"message":"no SECRET"}} | was refused: no ***
             200 | {"result":"0x2"}                  | answers for chain 2
             """)
     void anOddAnswerIsNamedAndTheApiKeyIsNot(int status, String body, String expected) throws IOException {
         HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.createContext("/", exchange -> {
             try (exchange) {
+                exchange.getResponseHeaders().add("Retry-After", "0");
                 exchange.sendResponseHeaders(status, 0);
                 exchange.getResponseBody().write(body.getBytes(StandardCharsets.UTF_8));
             }
