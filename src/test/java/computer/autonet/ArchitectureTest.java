@@ -582,6 +582,8 @@ class ArchitectureTest {
                     "AgreementTerms.MAX_SAMPLES",
                     "CommitteeRules.MAX_WAITING",
                     "Attesters.MOST",
+                    "Attestation.MAX_ITEMS",
+                    "SignerSet.MAX_SEATS",
                     "ConstitutionRules.MAX_AMENDMENTS",
                     "ConstitutionRules.MAX_TEXT",
                     "CourtRules.MAX_JURORS",

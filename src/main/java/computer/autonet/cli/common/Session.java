@@ -22,6 +22,7 @@ import computer.autonet.protocol.process.Code;
 import computer.autonet.protocol.process.Command;
 import computer.autonet.protocol.process.Existence;
 import computer.autonet.protocol.process.Receipt;
+import computer.autonet.protocol.process.RulesVersion;
 import computer.autonet.protocol.program.ProgramRules;
 import computer.autonet.protocol.program.ProgramState;
 import computer.autonet.v1.GetNetworkRequest;
@@ -136,6 +137,13 @@ public final class Session implements AutoCloseable {
 
     public <T> List<T> all(Publisher<T> stream) {
         return await(Folded.list(stream));
+    }
+
+    /** Fails with instructions for the upgrade if the network's rules are too old for a feature, such as {@code a bridge}. */
+    public void requireRulesVersion2(String feature) {
+        RulesVersion.unlessVersion2(await(client.law()), feature).ifPresent(refusal -> {
+            throw CliException.users(refusal.code().name(), refusal.detail(), refusal.remedy());
+        });
     }
 
     /** The node's time, milliseconds since 1970. */
