@@ -16,7 +16,7 @@ abstract class CpuFamily implements ModelFamily {
     private static final String PENALTY = "l2";
     private static final int SEGMENTS = 24;
 
-    /** Builds the architecture, without yet reading {@code frozen}. */
+    /** Builds the architecture, before the tensors of {@code frozen} are loaded. */
     abstract NeuralNetwork network(ExampleSchema schema, ModelSettings settings, FrozenWeights frozen);
 
     abstract KnownAnswer knownAnswer();
@@ -30,7 +30,7 @@ abstract class CpuFamily implements ModelFamily {
     final CpuModel build(ModelManifest manifest, Map<String, byte[]> blobs, int threads) {
         requireSupported(manifest.schema());
         var settings = new ModelSettings(manifest.settings());
-        var frozen = new FrozenWeights();
+        var frozen = new FrozenWeights(blobs);
         NeuralNetwork network = network(manifest.schema(), settings, frozen);
         float penalty = settings.fraction(PENALTY);
         settings.requireAllRead();
@@ -39,7 +39,7 @@ abstract class CpuFamily implements ModelFamily {
             throw ModelSettings.invalid("manifest must declare "
                     + network.layout().size() + " parameters and a cost of " + network.costPerExample());
         }
-        frozen.load(blobs);
+        frozen.load();
         return new CpuModel(network, Objective.of(manifest.schema()), penalty, Backend.cpu(threads));
     }
 
@@ -74,7 +74,7 @@ abstract class CpuFamily implements ModelFamily {
         Map<String, String> settings = new TreeMap<>();
         architecture.forEach((name, value) -> settings.put(name, String.valueOf(value)));
         ExampleSchema schema = request.sample().schema();
-        NeuralNetwork network = network(schema, new ModelSettings(settings), new FrozenWeights());
+        NeuralNetwork network = network(schema, new ModelSettings(settings), new FrozenWeights(frozen));
         settings.put(PENALTY, Float.toHexString((float) penalty));
         Map<String, BlobRef> blobs = new TreeMap<>();
         frozen.forEach((name, content) -> blobs.put(name, BlobRef.of(content)));

@@ -41,7 +41,7 @@ record CpuModel(NeuralNetwork network, Objective objective, float penalty, Backe
 
     @Override
     public float[] initial(long seed) {
-        return network.layout().initial(seed);
+        return network.initial(seed);
     }
 
     @Override

@@ -21,14 +21,26 @@ final class FrozenWeights {
 
     private final Map<String, int[]> shapes = new LinkedHashMap<>();
     private final Map<String, FloatMatrix> loaded = new HashMap<>();
+    private final Map<String, byte[]> unread;
+
+    FrozenWeights(Map<String, byte[]> blobs) {
+        this.unread = new TreeMap<>(blobs);
+    }
+
+    /** Removes the blobs, in the order of their names. A family with a format of its own takes them before {@link #load}. */
+    List<byte[]> takeBlobs() {
+        List<byte[]> blobs = List.copyOf(unread.values());
+        unread.clear();
+        return blobs;
+    }
 
     /** Declares tensors that {@link #load} must find. */
     void declare(Map<String, int[]> tensors) {
         shapes.putAll(tensors);
     }
 
-    void load(Map<String, byte[]> blobs) {
-        for (byte[] blob : new TreeMap<>(blobs).values()) {
+    void load() {
+        for (byte[] blob : takeBlobs()) {
             Safetensors file = Safetensors.read(ByteBuffer.wrap(blob));
             for (String name : file.names()) {
                 int[] shape = shapes.get(name);

@@ -74,6 +74,10 @@ final class MlpNetwork implements NeuralNetwork {
 
     /** The numeric features, then each categorical column one-hot. */
     FloatMatrix encode(EncodedExamples examples, int[] indices) {
+        return oneHot(features, inputs, examples, indices);
+    }
+
+    static FloatMatrix oneHot(ExampleSchema.Features features, int inputs, EncodedExamples examples, int[] indices) {
         FloatMatrix rows = FloatMatrix.zeros(indices.length, inputs);
         int position = 0;
         for (int index : indices) {

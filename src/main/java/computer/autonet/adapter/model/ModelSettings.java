@@ -24,6 +24,14 @@ final class ModelSettings {
         return Integer.parseInt(text);
     }
 
+    String text(String name) {
+        String text = unread.remove(name);
+        if (text == null) {
+            throw invalid("setting " + name + " is missing");
+        }
+        return text;
+    }
+
     /** A number from 0 to 1, written by {@link Float#toHexString}: decimal output differs between JDKs. */
     float fraction(String name) {
         String text = unread.remove(name);

@@ -14,6 +14,11 @@ import java.util.function.IntUnaryOperator;
 interface NeuralNetwork {
     ParameterLayout layout();
 
+    /** The parameters before training. */
+    default float[] initial(long seed) {
+        return layout().initial(seed);
+    }
+
     /** Multiply-adds of one forward pass over a typical example. */
     long costPerExample();
 

@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
 /** The named tensors of a flat parameter vector, with their initialization. */
 final class ParameterLayout {
     /** Training holds about ten copies of the parameters: 640 MiB at this limit. */
-    private static final int MAX_PARAMETERS = 1 << 24;
+    static final int MAX_PARAMETERS = 1 << 24;
 
     /**
      * One tensor.
@@ -27,7 +27,7 @@ final class ParameterLayout {
      */
     record Slot(String name, int[] shape, int offset, int size, double gain, boolean penalized) {
         int rows() {
-            return shape.length == 1 ? 1 : shape[0];
+            return shape.length <= 1 ? 1 : shape[0];
         }
 
         FloatMatrix read(float[] parameters) {

@@ -82,6 +82,11 @@ public final class CpuOps implements Ops<CpuTensor> {
     }
 
     @Override
+    public ArrayOps<CpuTensor> arrays() {
+        return new CpuArrayOps(tape);
+    }
+
+    @Override
     public CpuTensor crossEntropy(CpuTensor logits, int[] labels) {
         return LossOps.crossEntropy(tape, logits, labels);
     }

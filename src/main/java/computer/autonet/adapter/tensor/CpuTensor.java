@@ -10,7 +10,7 @@ public final class CpuTensor {
         this.accumulator = new GradientAccumulator(matrix.rows(), matrix.columns(), needsGradient);
     }
 
-    FloatMatrix matrix() {
+    public FloatMatrix matrix() {
         return matrix;
     }
 

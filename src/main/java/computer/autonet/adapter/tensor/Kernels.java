@@ -21,6 +21,12 @@ interface Kernels {
     /** Replaces each value in the range, which must be at most 88, by its exponential. */
     void exp(float[] values, int from, int to);
 
+    /** {@code sum += source} for ranges at different offsets, which C2 does not vectorize. */
+    void addTo(float[] source, int from, float[] sum, int to, int length);
+
+    /** {@code sum = fma(a, b, sum)} for each element of the ranges. */
+    void addProducts(float[] a, int aFrom, float[] b, int bFrom, float[] sum, int to, int length);
+
     /** Writes GELU of {@code x} to {@code y} and its derivative to {@code slope}; if they are one array, only GELU. */
     void gelu(float[] x, float[] y, float[] slope, int from, int to);
 }

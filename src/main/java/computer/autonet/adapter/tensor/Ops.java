@@ -49,6 +49,9 @@ public interface Ops<T> {
     /** The same values in rows of another length. */
     T reshape(T x, int columns);
 
+    /** The general operators, in the same pass. */
+    ArrayOps<T> arrays();
+
     /** The cross entropy of each row of logits, in nats, as [n, 1]. */
     T crossEntropy(T logits, int[] labels);
 

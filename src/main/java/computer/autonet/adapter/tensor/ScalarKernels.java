@@ -84,7 +84,7 @@ final class ScalarKernels implements Kernels {
     }
 
     /** Splits x into n ln 2 + r, and multiplies the Taylor polynomial of exp(r) by 2ⁿ, so a NaN stays a NaN. */
-    private static float exp(float value) {
+    static float exp(float value) {
         float x = value < EXP_MIN ? EXP_MIN : value;
         float rounded = Math.fma(x, LOG2_E, ROUNDER);
         float n = rounded - ROUNDER;
@@ -99,12 +99,31 @@ final class ScalarKernels implements Kernels {
     }
 
     @Override
+    public void addTo(float[] source, int from, float[] sum, int to, int length) {
+        for (int i = 0; i < length; i++) {
+            sum[to + i] += source[from + i];
+        }
+    }
+
+    @Override
+    public void addProducts(float[] a, int aFrom, float[] b, int bFrom, float[] sum, int to, int length) {
+        for (int i = 0; i < length; i++) {
+            sum[to + i] = Math.fma(a[aFrom + i], b[bFrom + i], sum[to + i]);
+        }
+    }
+
+    /** The probability that a standard normal variable exceeds |x|, given its density there. */
+    static float normalTail(float x, float density) {
+        float t = 1 / Math.fma(Math.abs(x), P, 1f);
+        return Math.fma(Math.fma(Math.fma(Math.fma(t, B5, B4), t, B3), t, B2), t, B1) * t * density;
+    }
+
+    @Override
     public void gelu(float[] x, float[] y, float[] slope, int from, int to) {
         for (int i = from; i < to; i++) {
             float value = x[i];
             float density = exp(value * value * -0.5f) * DENSITY;
-            float t = 1 / Math.fma(Math.abs(value), P, 1f);
-            float tail = Math.fma(Math.fma(Math.fma(Math.fma(t, B5, B4), t, B3), t, B2), t, B1) * t * density;
+            float tail = normalTail(value, density);
             float probability = value < 0 ? tail : 1 - tail;
             slope[i] = Math.fma(value, density, probability);
             y[i] = value * probability;

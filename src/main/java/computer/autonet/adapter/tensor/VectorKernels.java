@@ -155,6 +155,28 @@ final class VectorKernels implements Kernels {
     }
 
     @Override
+    public void addTo(float[] source, int from, float[] sum, int to, int length) {
+        int end = SPECIES.loopBound(length);
+        for (int i = 0; i < end; i += LANES) {
+            FloatVector.fromArray(SPECIES, sum, to + i)
+                    .add(FloatVector.fromArray(SPECIES, source, from + i))
+                    .intoArray(sum, to + i);
+        }
+        ScalarKernels.INSTANCE.addTo(source, from + end, sum, to + end, length - end);
+    }
+
+    @Override
+    public void addProducts(float[] a, int aFrom, float[] b, int bFrom, float[] sum, int to, int length) {
+        int end = SPECIES.loopBound(length);
+        for (int i = 0; i < end; i += LANES) {
+            FloatVector.fromArray(SPECIES, a, aFrom + i)
+                    .fma(FloatVector.fromArray(SPECIES, b, bFrom + i), FloatVector.fromArray(SPECIES, sum, to + i))
+                    .intoArray(sum, to + i);
+        }
+        ScalarKernels.INSTANCE.addProducts(a, aFrom + end, b, bFrom + end, sum, to + end, length - end);
+    }
+
+    @Override
     public void gelu(float[] x, float[] y, float[] slope, int from, int to) {
         int end = from + SPECIES.loopBound(to - from);
         for (int start = from; start < end; start += CHUNK) {

@@ -11,6 +11,7 @@ import ai.djl.nn.convolutional.Conv2d;
 import ai.djl.nn.norm.LayerNorm;
 import ai.djl.nn.pooling.Pool;
 import ai.djl.training.GradientCollector;
+import computer.autonet.adapter.tensor.ArrayOps;
 import computer.autonet.adapter.tensor.FloatMatrix;
 import computer.autonet.adapter.tensor.Ops;
 import java.util.Arrays;
@@ -160,6 +161,11 @@ public final class DjlOps implements Ops<NDArray>, AutoCloseable {
     @Override
     public NDArray reshape(NDArray x, int columns) {
         return x.reshape(-1, columns);
+    }
+
+    @Override
+    public ArrayOps<NDArray> arrays() {
+        return new DjlArrayOps(manager);
     }
 
     @Override

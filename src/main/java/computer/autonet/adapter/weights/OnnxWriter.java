@@ -1,8 +1,6 @@
 package computer.autonet.adapter.weights;
 
 import com.google.protobuf.ByteString;
-import com.google.protobuf.UnknownFieldSet;
-import com.google.protobuf.UnknownFieldSet.Field;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -17,8 +15,8 @@ public final class OnnxWriter {
     private static final int ATTRIBUTE_INT = 2;
     private static final int ATTRIBUTE_INTS = 7;
 
-    private final Proto graph = new Proto().text(2, "model");
-    private final List<Proto> nodes = new ArrayList<>();
+    private final ProtoBuilder graph = new ProtoBuilder().text(2, "model");
+    private final List<ProtoBuilder> nodes = new ArrayList<>();
 
     /** Starts a graph whose input has this shape per example. */
     public OnnxWriter(int... inputShape) {
@@ -27,7 +25,7 @@ public final class OnnxWriter {
 
     /** Appends an operator whose inputs are the previous result and {@code weights}. */
     public OnnxWriter node(String operator, NamedTensor... weights) {
-        Proto node = new Proto().text(1, previousResult()).text(4, operator);
+        ProtoBuilder node = new ProtoBuilder().text(1, previousResult()).text(4, operator);
         for (NamedTensor weight : weights) {
             node.text(1, weight.name());
             graph.message(5, initializer(weight));
@@ -44,7 +42,7 @@ public final class OnnxWriter {
     /** Adds a linear function of the graph's input to the previous result. */
     public OnnxWriter skipConnection(NamedTensor weight) {
         graph.message(5, initializer(weight));
-        nodes.add(new Proto()
+        nodes.add(new ProtoBuilder()
                 .text(1, "input")
                 .text(1, weight.name())
                 .text(1, previousResult())
@@ -54,13 +52,13 @@ public final class OnnxWriter {
 
     /** Gives the last operator an integer attribute. */
     public OnnxWriter attribute(String name, int value) {
-        last().message(5, new Proto().text(1, name).numbers(3, value).numbers(20, ATTRIBUTE_INT));
+        last().message(5, integer(name, value));
         return this;
     }
 
     /** Gives the last operator an attribute that is a list of integers. */
     public OnnxWriter listAttribute(String name, int... values) {
-        last().message(5, new Proto().text(1, name).numbers(8, values).numbers(20, ATTRIBUTE_INTS));
+        last().message(5, integerList(name, values));
         return this;
     }
 
@@ -69,13 +67,17 @@ public final class OnnxWriter {
         last().text(2, "output");
         nodes.forEach(node -> graph.message(1, node));
         graph.message(12, valueInfo("output", outputShape));
-        Proto opset = new Proto().text(1, "").numbers(2, OPSET);
-        Proto model = new Proto()
+        return model(graph, OPSET);
+    }
+
+    static byte[] model(ProtoBuilder graph, int version) {
+        ProtoBuilder opset = new ProtoBuilder().text(1, "").numbers(2, version);
+        ProtoBuilder model = new ProtoBuilder()
                 .numbers(1, IR_VERSION)
                 .text(2, "autonet")
                 .message(7, graph)
                 .message(8, opset);
-        return model.fields.build().toByteArray();
+        return model.build().toByteArray();
     }
 
     private String previousResult() {
@@ -87,50 +89,36 @@ public final class OnnxWriter {
         return name;
     }
 
-    private Proto last() {
+    private ProtoBuilder last() {
         return nodes.get(nodes.size() - 1);
     }
 
-    private static Proto initializer(NamedTensor tensor) {
-        return new Proto()
+    static ProtoBuilder initializer(NamedTensor tensor) {
+        return new ProtoBuilder()
                 .numbers(1, tensor.shape())
                 .numbers(2, ELEMENT_FLOAT)
                 .text(8, tensor.name())
                 .bytes(9, ByteString.copyFrom(tensor.littleEndianBytes()));
     }
 
-    private static Proto valueInfo(String name, int[] dimensions) {
-        Proto shape = new Proto().message(1, new Proto().text(2, "batch"));
-        for (int dimension : dimensions) {
-            shape.message(1, new Proto().numbers(1, dimension));
-        }
-        Proto tensorType = new Proto().numbers(1, ELEMENT_FLOAT).message(2, shape);
-        return new Proto().text(1, name).message(2, new Proto().message(1, tensorType));
+    static ProtoBuilder valueInfo(String name, int[] dimensions) {
+        return valueInfo(name, ELEMENT_FLOAT, new ProtoBuilder().text(2, "batch"), dimensions);
     }
 
-    /** A protobuf message, built by field number. */
-    private static final class Proto {
-        private final UnknownFieldSet.Builder fields = UnknownFieldSet.newBuilder();
-
-        Proto numbers(int field, int... values) {
-            for (int value : values) {
-                fields.mergeField(field, Field.newBuilder().addVarint(value).build());
-            }
-            return this;
+    static ProtoBuilder valueInfo(String name, int elementType, ProtoBuilder batch, int[] dimensions) {
+        ProtoBuilder shape = new ProtoBuilder().message(1, batch);
+        for (int dimension : dimensions) {
+            shape.message(1, new ProtoBuilder().numbers(1, dimension));
         }
+        ProtoBuilder tensorType = new ProtoBuilder().numbers(1, elementType).message(2, shape);
+        return new ProtoBuilder().text(1, name).message(2, new ProtoBuilder().message(1, tensorType));
+    }
 
-        Proto bytes(int field, ByteString value) {
-            fields.mergeField(
-                    field, Field.newBuilder().addLengthDelimited(value).build());
-            return this;
-        }
+    static ProtoBuilder integer(String name, int value) {
+        return new ProtoBuilder().text(1, name).numbers(3, value).numbers(20, ATTRIBUTE_INT);
+    }
 
-        Proto text(int field, String value) {
-            return bytes(field, ByteString.copyFromUtf8(value));
-        }
-
-        Proto message(int field, Proto value) {
-            return bytes(field, value.fields.build().toByteString());
-        }
+    static ProtoBuilder integerList(String name, int[] values) {
+        return new ProtoBuilder().text(1, name).numbers(8, values).numbers(20, ATTRIBUTE_INTS);
     }
 }

@@ -5,6 +5,7 @@ import computer.autonet.adapter.data.dataset.DataImporter;
 import computer.autonet.adapter.data.dataset.ReadOptions;
 import computer.autonet.adapter.data.folder.ModelFolder;
 import computer.autonet.adapter.data.hub.PretrainedModel;
+import computer.autonet.adapter.model.OnnxFamily;
 import computer.autonet.app.settings.UserError;
 import computer.autonet.port.training.BlobRef;
 import computer.autonet.port.training.EncodedExamples;
@@ -26,6 +27,7 @@ public final class InitialModel {
     private final Consumer<String> progress;
     private final Optional<SavedModel> earlier;
     private final Optional<ModelFamily> namedFamily;
+    private final Optional<GraphChoice> graph;
     private Optional<Path> pretrained = Optional.empty();
 
     InitialModel(ModelDesigner.Choice choice, Consumer<String> progress) {
@@ -38,6 +40,7 @@ public final class InitialModel {
         this.namedFamily = ModelFamily.installed().stream()
                 .filter(family -> choice.model().equals(Optional.of(family.name())))
                 .findFirst();
+        this.graph = GraphChoice.of(choice, namedFamily.isPresent());
     }
 
     /** Implements {@link ModelDesigner}. */
@@ -65,6 +68,9 @@ public final class InitialModel {
     }
 
     DataAnalysis analyze(DataImporter importer, Path data) {
+        if (graph.isPresent()) {
+            return graph.get().analyze(importer, data);
+        }
         return earlier.isPresent()
                 ? importer.analyze(data, earlier.get().preprocessing())
                 : importer.analyze(data, this::fetchPretrained);
@@ -88,12 +94,15 @@ public final class InitialModel {
                     "--lora adapts a pretrained text model",
                     "name the text column with --text, or leave out --lora");
         }
-        ModelFamily family = family(analysis.schema());
         Map<String, BlobRef> preprocessing = new TreeMap<>();
         analysis.files().forEach((name, content) -> preprocessing.put(name, BlobRef.of(content)));
-        ModelFamily.Design design = family.design(
-                new ModelFamily.Request(preprocessing, sample, exampleCount, pretrained, choice.loraRank()));
-        float[] parameters = family.open(design.manifest(), design.frozen(), 1).initial(choice.seed());
+        var request = new ModelFamily.Request(preprocessing, sample, exampleCount, pretrained, choice.loraRank());
+        ModelFamily.Design design = graph.isPresent()
+                ? new OnnxFamily().design(request, graph.get().graph())
+                : family(analysis.schema()).design(request);
+        float[] parameters = ModelFamily.named(design.manifest().family())
+                .open(design.manifest(), design.frozen(), 1)
+                .initial(choice.seed());
         return new SavedModel(design.manifest(), design.frozen(), analysis.files(), Parameters.of(parameters));
     }
 

@@ -13,6 +13,8 @@ import computer.autonet.protocol.project.ProjectTerms;
 import computer.autonet.protocol.project.Recipe;
 import computer.autonet.protocol.project.Sampling;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -49,6 +51,13 @@ final class RecipeFlags {
             description = "Continue from this model, with its preprocessing and labels.")
     @Nullable
     Path from;
+
+    @Option(
+            names = "--train",
+            paramLabel = "PATTERN",
+            split = ",",
+            description = "With --model FILE.onnx: the tensors to train; * stands for any text. Default: all weights.")
+    List<String> trainable = new ArrayList<>();
 
     @Option(
             names = "--rounds",
@@ -123,7 +132,8 @@ final class RecipeFlags {
     }
 
     ModelDesigner.Choice choice() {
-        return new ModelDesigner.Choice(Optional.ofNullable(model), loraRank, Optional.ofNullable(from), seed);
+        return new ModelDesigner.Choice(
+                Optional.ofNullable(model), loraRank, Optional.ofNullable(from), seed, trainable);
     }
 
     /** Fills in the family's defaults. Another batch size keeps the examples per round, and the rounds reach every shard. */

@@ -32,12 +32,12 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code autonet model}: lists and downloads published models. */
+/** {@code autonet model}: lists and downloads published models, and checks ONNX files. */
 @Command(
         name = "model",
         addMethodSubcommands = false,
         mixinStandardHelpOptions = true,
-        description = "List and fetch published models.")
+        description = "List and fetch published models, and check your own.")
 public final class ModelCommands implements Runnable {
     private final CliContext equipment;
 
@@ -51,7 +51,7 @@ public final class ModelCommands implements Runnable {
 
     @Override
     public void run() {
-        throw new ParameterException(spec.commandLine(), "give a command: list or get");
+        throw new ParameterException(spec.commandLine(), "give a command: list, get or check");
     }
 
     @Command(
@@ -76,6 +76,16 @@ public final class ModelCommands implements Runnable {
                     .toList();
             output.print(new Report().with("project", id).with("models", rows));
         }
+        return 0;
+    }
+
+    @Command(
+            name = "check",
+            mixinStandardHelpOptions = true,
+            description = "Show the parameters, cost and memory of an ONNX model, or why it cannot be trained.",
+            footer = "Example: autonet model check resnet18.onnx --train 'fc.*'")
+    int check(@Mixin OutputOptions output, @Mixin GraphCheckOptions options) {
+        output.print(options.check(output.json()));
         return 0;
     }
 

@@ -22,7 +22,9 @@ import computer.autonet.protocol.project.ProjectTerms;
 import computer.autonet.protocol.project.Recipe;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -76,6 +78,13 @@ final class NewProjectOptions {
             description = "Start from a model that train wrote, with its preprocessing and labels.")
     @Nullable
     Path from;
+
+    @Option(
+            names = "--train",
+            paramLabel = "PATTERN",
+            split = ",",
+            description = "With --model FILE.onnx: the tensors to train; * stands for any text. Default: all weights.")
+    List<String> trainable = new ArrayList<>();
 
     @Option(
             names = "--rounds",
@@ -217,6 +226,8 @@ final class NewProjectOptions {
         boolean builtIn = label == null
                 && text == null
                 && from == null
+                && trainable.isEmpty()
+                && (model == null || !model.toLowerCase(Locale.ROOT).endsWith(".onnx"))
                 && loraRank == 0
                 && (SHAPE.matcher(dataset).matches()
                         || !Files.exists(Path.of(dataset))
@@ -231,7 +242,8 @@ final class NewProjectOptions {
                 .design(
                         new ModelDesigner.SampleData(
                                 Path.of(dataset), Optional.ofNullable(label), Optional.ofNullable(text)),
-                        new ModelDesigner.Choice(Optional.ofNullable(model), loraRank, Optional.ofNullable(from), seed),
+                        new ModelDesigner.Choice(
+                                Optional.ofNullable(model), loraRank, Optional.ofNullable(from), seed, trainable),
                         progress);
         ModelFamily.Hyperparameters defaults = designed.defaults();
         var plan = new TrainingPlan(

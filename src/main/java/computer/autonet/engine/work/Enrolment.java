@@ -21,7 +21,10 @@ import computer.autonet.engine.work.training.ProjectView;
 import computer.autonet.engine.work.training.Recipes;
 import computer.autonet.engine.work.training.SharedData;
 import computer.autonet.engine.work.training.WorkEvent;
+import computer.autonet.port.training.BlobRef;
+import computer.autonet.port.training.MemoryAllowance;
 import computer.autonet.port.training.ModelDefinition;
+import computer.autonet.port.training.ModelManifest;
 import computer.autonet.protocol.account.AccountCommand;
 import computer.autonet.protocol.account.AccountState;
 import computer.autonet.protocol.account.KeyUse;
@@ -295,6 +298,7 @@ final class Enrolment {
     /** WORK-21: whoever stakes is charged for what it cannot do, so it has the model first that the next round starts from. */
     private CompletionStage<Void> able(ProjectState.Founded project) {
         ProjectTerms terms = project.terms();
+        requireMemory(Recipes.model(terms.recipe()));
         if (terms.ownerData().isEmpty()) {
             refuseUnless(
                     context.role() != Role.SOLVER || data.isPresent(),
@@ -325,6 +329,17 @@ final class Enrolment {
             refuseUnlessShowable(project.terms(), expected);
             return fastEnough(project.terms(), size);
         });
+    }
+
+    /** SEAM-05: checks the declared sizes before anything is fetched. Opening the model checks its activations. */
+    private void requireMemory(ModelDefinition model) {
+        boolean runsModel = context.role() == Role.SOLVER || context.role() == Role.COORDINATOR;
+        long frozen = runsModel && model instanceof ModelManifest manifest
+                ? manifest.frozen().values().stream().mapToLong(BlobRef::size).sum()
+                : 0;
+        MemoryAllowance.require(
+                "the project's model",
+                MemoryAllowance.forWeights(context.trainer().parameterCount(model), frozen));
     }
 
     /** WORK-25: the law refuses only terms that no machine meets. */
@@ -398,7 +413,13 @@ final class Enrolment {
 
     private CompletionStage<Void> prepared(NetworkInfo info, AccountState account, ProjectView situation) {
         if (situation.project().terms().privateData()) {
-            return context.network().law().thenCompose(law -> stake(info, law, situation, Optional.empty()));
+            // A coordinator replays nothing here, but it measures, so the model must fit its memory (SEAM-05).
+            ModelDefinition model = Recipes.model(situation.project().terms().recipe());
+            CompletionStage<Void> opened = context.role() == Role.COORDINATOR && model instanceof ModelManifest
+                    ? context.trainer().warmUp(model)
+                    : Duty.NOTHING;
+            return opened.thenCompose(done -> context.network().law())
+                    .thenCompose(law -> stake(info, law, situation, Optional.empty()));
         }
         // What does not give the same bits as elsewhere must not train or judge here (TRAIN-08).
         return ready(info, account, Recipes.model(situation.project().terms().recipe()))

@@ -1,6 +1,7 @@
 package computer.autonet.port.training;
 
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -10,11 +11,16 @@ public interface ModelDesigner {
     /**
      * Which model an owner wants; with nothing given, the data decides.
      *
-     * @param model a family, or the name or folder of a pretrained model
+     * @param model a family, an ONNX file, or the name or folder of a pretrained model
      * @param loraRank 0 for no LoRA
      * @param from a model folder to continue from
+     * @param trainable patterns for the tensors of an ONNX model to train; empty for all weights
      */
-    record Choice(Optional<String> model, int loraRank, Optional<Path> from, long seed) {}
+    record Choice(Optional<String> model, int loraRank, Optional<Path> from, long seed, List<String> trainable) {
+        public Choice(Optional<String> model, int loraRank, Optional<Path> from, long seed) {
+            this(model, loraRank, from, seed, List.of());
+        }
+    }
 
     /** A table or image folder, and the columns to read. */
     record SampleData(Path path, Optional<String> label, Optional<String> text) {}

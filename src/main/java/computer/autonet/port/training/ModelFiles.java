@@ -28,6 +28,9 @@ public interface ModelFiles {
     /** Streams inputs for a built-in network: rows of numbers as they are, or images as grey values from 0 to 1. */
     void readPixels(Path path, ModelSpec model, Consumer<float[]> rows);
 
+    /** Checks an ONNX model without running it; throws RECIPE_INVALID at the first part that is not supported. */
+    GraphReport checkGraph(Path file, GraphReport.Intent intent);
+
     /** The trainable tensors in the safetensors format. */
     byte[] safetensors(SavedModel model);
 

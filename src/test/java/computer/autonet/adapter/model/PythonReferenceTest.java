@@ -52,9 +52,10 @@ class PythonReferenceTest {
         assertThat(references).hasSize(models);
         for (Reference reference : references) {
             var pretrained = new PretrainedEncoder(Path.of(reference.folder));
-            var frozen = new FrozenWeights();
+            var frozen =
+                    new FrozenWeights(FrozenWeights.encode(pretrained.shape().tensors(), pretrained::read));
             frozen.declare(pretrained.shape().tensors());
-            frozen.load(FrozenWeights.encode(pretrained.shape().tensors(), pretrained::read));
+            frozen.load();
             var ops = new CpuOps(1);
             float[] actual = ops.values(new BertEncoder(pretrained.shape(), frozen, 0)
                     .encode(

@@ -1,5 +1,6 @@
 package computer.autonet.adapter.model;
 
+import computer.autonet.adapter.model.onnx.SampleGraphs;
 import computer.autonet.adapter.tensor.FloatMatrix;
 import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.ExampleSchema;
@@ -19,6 +20,7 @@ enum SampleModel {
     REGRESSION,
     IMAGE,
     TINY_IMAGE,
+    GRAPH,
     FROZEN_TEXT,
     LORA_TEXT;
 
@@ -26,6 +28,7 @@ enum SampleModel {
         return switch (this) {
             case TABLE, REGRESSION -> new MlpFamily();
             case IMAGE, TINY_IMAGE -> new CnnFamily();
+            case GRAPH -> new OnnxFamily();
             case FROZEN_TEXT, LORA_TEXT -> new BertFamily();
         };
     }
@@ -34,6 +37,7 @@ enum SampleModel {
         ExampleSchema.Input input = switch (this) {
             case TABLE, REGRESSION -> new Features(300, List.of(3, 5));
             case IMAGE -> new Pixels(3, 13, 14);
+            case GRAPH -> new Pixels(3, 13, 13);
             case TINY_IMAGE -> new Pixels(1, 1, 5);
             case FROZEN_TEXT, LORA_TEXT -> new Tokens(100, 12);
         };
@@ -46,6 +50,9 @@ enum SampleModel {
         if (family() instanceof BertFamily bert) {
             return bert.withRandomWeights(
                     new EncoderShape(2, 36, 3, 100, 100, 12, 1e-12f), examples(8), this == LORA_TEXT ? 4 : 0);
+        }
+        if (family() instanceof OnnxFamily onnx) {
+            return onnx.design(examples(8), SampleGraphs.allKernels(13, 4));
         }
         var settings =
                 family() instanceof MlpFamily ? Map.of("layers", 2, "width", 100) : Map.of("filters", 13, "hidden", 50);

@@ -55,6 +55,11 @@ public final class DataImporter implements AutoCloseable {
         return sources.infer(path, pretrained);
     }
 
+    /** Resizes images or texts for a model that reads examples of this shape, where 0 stands for any length. */
+    public DataAnalysis fit(DataAnalysis data, int[] shape) {
+        return sources.fit(data, shape);
+    }
+
     /** Opens training data for an existing model, given the preprocessing files of its manifest. */
     public DataAnalysis analyze(Path path, Map<String, byte[]> preprocessing) {
         return sources.open(path, preprocessing, SourceOpener.Purpose.TRAINING);

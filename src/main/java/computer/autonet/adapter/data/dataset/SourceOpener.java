@@ -141,6 +141,26 @@ final class SourceOpener {
         return new DataAnalysis(path, table, files, new DataSummary(table.summary(), List.of()));
     }
 
+    DataAnalysis fit(DataAnalysis data, int[] shape) {
+        Preprocessing.InputEncoding inferred = data.preprocessing().input();
+        Preprocessing.InputEncoding input = new FixedInputShape(shape, options).fit(inferred);
+        if (input.equals(inferred)) {
+            return data;
+        }
+        Map<String, byte[]> files = new HashMap<>(data.files());
+        files.put(
+                Preprocessing.FILE,
+                new Preprocessing(input, data.preprocessing().target()).toBytes());
+        String overview = data.summary()
+                .overview()
+                .replace(inferred.schema().toString(), input.schema().toString());
+        return new DataAnalysis(
+                data.path,
+                open(data.path, files, Purpose.TRAINING).source,
+                files,
+                new DataSummary(overview, data.summary().columns()));
+    }
+
     /** The named test data, or else the test part of a training folder. */
     Optional<ExampleSource> test(DataAnalysis training, Optional<Path> named) {
         if (named.isEmpty() && training.preprocessing().input() instanceof ImageInput image) {

@@ -6,6 +6,8 @@ import computer.autonet.adapter.data.dataset.PredictionInputs;
 import computer.autonet.adapter.data.dataset.Preprocessing;
 import computer.autonet.adapter.data.dataset.ReadOptions;
 import computer.autonet.adapter.data.table.DecimalMark;
+import computer.autonet.adapter.model.UserGraph;
+import computer.autonet.port.training.GraphReport;
 import computer.autonet.port.training.InputBatch;
 import computer.autonet.port.training.ModelFiles;
 import computer.autonet.port.training.ModelManifest;
@@ -48,6 +50,11 @@ public final class LocalModelFiles implements ModelFiles {
     @Override
     public void readPixels(Path path, ModelSpec model, Consumer<float[]> rows) {
         PredictionInputs.readPixels(path, model, rows);
+    }
+
+    @Override
+    public GraphReport checkGraph(Path file, GraphReport.Intent intent) {
+        return UserGraph.read(file, intent.patterns()).report(intent.batch(), intent.dynamicSize());
     }
 
     @Override

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
 import computer.autonet.adapter.training.DispatchingTrainer;
+import computer.autonet.adapter.weights.OnnxGraphBuilder;
 import computer.autonet.adapter.work.WorkFolder;
 import computer.autonet.app.command.RepeatCommand;
 import computer.autonet.audit.ExportFolder;
@@ -25,10 +26,12 @@ import computer.autonet.engine.work.Participant;
 import computer.autonet.engine.work.Stake;
 import computer.autonet.engine.work.Town;
 import computer.autonet.engine.work.WorkEngine;
+import computer.autonet.port.training.BlobRef;
 import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.ExampleSchema;
 import computer.autonet.port.training.Examples;
 import computer.autonet.port.training.ModelFamily;
+import computer.autonet.port.training.ModelManifest;
 import computer.autonet.port.training.Trainer;
 import computer.autonet.port.training.TrainingPlan;
 import computer.autonet.protocol.account.AccountCommand;
@@ -136,14 +139,21 @@ class OwnerDataProjectTest {
     }
 
     private ProjectState.Founded train(EncodedExamples data, Examples validation, int rounds) throws Exception {
+        TrainingPlan plan = plan(data);
+        ProcessId project = create(plan, trainer.initial(plan.model(), 1), data, validation, rounds);
+        work(project);
+        return (ProjectState.Founded) network.state(project);
+    }
+
+    private ProcessId create(
+            TrainingPlan plan, float[] parameters, EncodedExamples data, Examples validation, int rounds) {
         IntFunction<Examples> shard = index -> data.select(IntStream.range(0, data.count())
                 .filter(row -> row % SOLVERS == index)
                 .toArray());
         OwnerData uploaded =
                 Town.get(new DatasetUpload(client, OWNER, executor).upload(SOLVERS, shard, validation, List.of()));
-        TrainingPlan plan = plan(data);
-        BlobId initial = Town.get(client.putBlob(
-                OWNER, Parameters.of(trainer.initial(plan.model(), 1)).encode()));
+        BlobId initial =
+                Town.get(client.putBlob(OWNER, Parameters.of(parameters).encode()));
         ProjectTerms terms = ProjectTerms.withOwnerData(
                 "signs",
                 plan.toRecipe(),
@@ -160,13 +170,11 @@ class OwnerDataProjectTest {
                 Town.get(client.network()).owned(Kind.ACCOUNT, OWNER.identity().address());
         var create = new AccountCommand.Create(
                 new ProjectCommand.Found(OWNER.identity(), terms), Amount.ofTokens(1_000), Asset.ATN);
-        ProcessId project = ProcessId.created(
+        return ProcessId.created(
                 Kind.PROJECT,
                 account,
                 Town.get(client.submit(OWNER, account, create)).slot(),
                 0);
-        work(project);
-        return (ProjectState.Founded) network.state(project);
     }
 
     private void work(ProcessId project) throws Exception {
@@ -188,6 +196,54 @@ class OwnerDataProjectTest {
                         .get(3, TimeUnit.MINUTES);
             }
         }
+    }
+
+    @Test
+    void seam05WorkersDeclineAModelThatDeclaresTooManyWeights() throws Exception {
+        Map<String, BlobRef> frozen = new TreeMap<>();
+        IntStream.range(0, 100).forEach(i -> frozen.put("part" + i, new BlobRef(BlobId.of(new byte[i]), 1 << 30)));
+        assertDeclinedAtNoCost(new ModelManifest("bert", CLASSES, Map.of(), frozen, Map.of(), 8, 1));
+    }
+
+    @Test
+    void seam05WorkersDeclineASmallGraphThatComputesTooManyValues() throws Exception {
+        var graph = new OnnxGraphBuilder();
+        String logits = graph.node("MatMul", graph.input("x", 4), graph.weight("w", 4, 2));
+        String large = graph.node("Expand", "w", graph.integers(1 << 25, 4, 2));
+        for (int i = 0; i < 500; i++) {
+            large = graph.node("Relu", large);
+        }
+        byte[] file = graph.finish(graph.node("Add", logits, graph.node("ReduceSum", large)), 2);
+        Town.get(client.putBlob(OWNER, file));
+        assertDeclinedAtNoCost(new ModelManifest(
+                "onnx", CLASSES, Map.of("trainable", "01"), Map.of("graph", BlobRef.of(file)), Map.of(), 8, 1));
+    }
+
+    private void assertDeclinedAtNoCost(ModelManifest model) throws Exception {
+        EncodedExamples data = rows(CLASSES, 1, 30, 1);
+        ProcessId project = create(
+                new TrainingPlan(model, 1, STEPS, 32, 5_000, STEPS), new float[model.parameterCount()], data, data, 1);
+        for (int person = 1; person <= 2; person++) {
+            var reason = new CompletableFuture<String>();
+            WorkListener listener = (who, role, event) -> {
+                if (event instanceof WorkEvent.Troubled troubled) {
+                    reason.complete(troubled.what());
+                }
+            };
+            SigningKey key = Town.key(person);
+            try (var engine = new WorkEngine(
+                    client, trainer, new WorkFolder(folder.resolve("work" + person)), executor, () -> true, listener)) {
+                var unused = person == 1
+                        ? engine.solver(key, project, Stake.USUAL, Duties.OWED)
+                        : engine.coordinator(key, project, Stake.USUAL, Duties.OWED);
+                assertThat(reason.get(2, TimeUnit.MINUTES)).contains("MiB of memory", "AUTONET_HEAP");
+            }
+            assertThat(Town.get(client.account(key.identity().address()))
+                            .state()
+                            .balance())
+                    .isEqualTo(Amount.ofTokens(10_000));
+        }
+        assertThat(((ProjectState.Founded) network.state(project)).roster()).isEmpty();
     }
 
     @Test
