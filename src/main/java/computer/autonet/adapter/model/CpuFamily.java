@@ -11,22 +11,15 @@ import computer.autonet.port.training.TrainingException.Reason;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** What the families of class {@code cpu-2} share: manifests, their validation and the known-answer test. */
-abstract class CpuFamily implements ModelFamily {
+/** What the supervised families share: manifests and their validation. */
+abstract class CpuFamily extends ReproducibleFamily {
     private static final String PENALTY = "l2";
     private static final int SEGMENTS = 24;
 
     /** Builds the architecture, before the tensors of {@code frozen} are loaded. */
     abstract NeuralNetwork network(ExampleSchema schema, ModelSettings settings, FrozenWeights frozen);
 
-    abstract KnownAnswer knownAnswer();
-
     @Override
-    public final TrainableModel open(ModelManifest manifest, Map<String, byte[]> frozen, int threads) {
-        KnownAnswer.requireOnce(this);
-        return build(manifest, frozen, threads);
-    }
-
     final CpuModel build(ModelManifest manifest, Map<String, byte[]> blobs, int threads) {
         requireSupported(manifest.schema());
         var settings = new ModelSettings(manifest.settings());

@@ -5,6 +5,7 @@ import computer.autonet.adapter.tensor.FloatMatrix;
 import computer.autonet.base.Hash;
 import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.ModelFamily;
+import computer.autonet.port.training.TrainableModel;
 import computer.autonet.port.training.TrainedSegment;
 import computer.autonet.port.training.Trainer;
 import computer.autonet.port.training.TrainingException;
@@ -26,7 +27,7 @@ record KnownAnswer(ModelFamily.Design design, EncodedExamples examples, String e
     private static final Set<String> PASSED = ConcurrentHashMap.newKeySet();
 
     /** Tests this machine the first time that a family is used. */
-    static void requireOnce(CpuFamily family) {
+    static void requireOnce(ReproducibleFamily family) {
         if (!CpuFeatures.hasFma()) {
             throw new TrainingException(
                     Reason.ENGINE_UNAVAILABLE,
@@ -39,7 +40,7 @@ record KnownAnswer(ModelFamily.Design design, EncodedExamples examples, String e
         }
     }
 
-    void require(CpuFamily family) {
+    void require(ReproducibleFamily family) {
         String actual = compute(family, 1);
         if (!actual.equals(expected)) {
             throw new TrainingException(
@@ -51,8 +52,8 @@ record KnownAnswer(ModelFamily.Design design, EncodedExamples examples, String e
     }
 
     /** Hashes the state after two steps on all examples, their losses, and the evaluation that follows. */
-    String compute(CpuFamily family, int threads) {
-        CpuModel model = family.build(design.manifest(), design.frozen(), threads);
+    String compute(ReproducibleFamily family, int threads) {
+        TrainableModel model = family.build(design.manifest(), design.frozen(), threads);
         // Not the usual initialization, whose zeros would leave some gradients untested.
         float[] start = FloatMatrix.uniform(1, design.manifest().parameterCount(), 0.3, new SplittableRandom(1))
                 .values();
