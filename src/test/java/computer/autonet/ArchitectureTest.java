@@ -383,7 +383,7 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule kernelsArePortable = noClasses()
             .that()
-            .resideInAnyPackage(ROOT + "adapter.tensor..", ROOT + "adapter.model..")
+            .resideInAnyPackage(ROOT + "adapter.tensor..", ROOT + "adapter.language..", ROOT + "adapter.model..")
             .should()
             .accessTargetWhere(
                     methodsOf(Math.class, name -> name.matches("exp.*|log.*|pow|cbrt|hypot|a?(sin|cos|tan).*")))
@@ -405,6 +405,16 @@ class ArchitectureTest {
             "com.dylibso.chicory",
             "com.fasterxml.jackson",
             DISK);
+
+    @ArchTest
+    static final ArchRule language = only(
+            "adapter.language",
+            "port",
+            ROOT + "protocol.learning",
+            ROOT + "adapter.data",
+            ROOT + "adapter.model",
+            ROOT + "adapter.tensor",
+            ROOT + "adapter.training");
 
     @ArchTest
     static final ArchRule llm = only("adapter.llm", "port", "base", "com.fasterxml.jackson");
@@ -479,6 +489,7 @@ class ArchitectureTest {
                             "weights",
                             "model",
                             "wasm",
+                            "language",
                             "llm",
                             "kubernetes",
                             "metrics",

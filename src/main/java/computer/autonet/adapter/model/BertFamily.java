@@ -27,7 +27,7 @@ public final class BertFamily extends CpuFamily {
 
     @Override
     public boolean supports(ExampleSchema schema) {
-        return schema.input() instanceof ExampleSchema.Tokens;
+        return schema.input() instanceof ExampleSchema.Tokens && !(schema.target() instanceof ExampleSchema.NextToken);
     }
 
     @Override

@@ -41,6 +41,11 @@ public final class CpuOps implements Ops<CpuTensor> {
     }
 
     @Override
+    public DecoderOps<CpuTensor> decoder() {
+        return new CpuDecoderOps(tape);
+    }
+
+    @Override
     public CpuTensor gelu(CpuTensor x) {
         return ElementwiseOps.gelu(tape, x);
     }

@@ -25,6 +25,9 @@ public interface Ops<T> {
 
     T relu(T x);
 
+    /** The operators of language models, in the same pass. */
+    DecoderOps<T> decoder();
+
     /** The Gaussian error linear unit in its erf form. */
     T gelu(T x);
 

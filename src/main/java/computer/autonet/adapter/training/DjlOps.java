@@ -12,6 +12,7 @@ import ai.djl.nn.norm.LayerNorm;
 import ai.djl.nn.pooling.Pool;
 import ai.djl.training.GradientCollector;
 import computer.autonet.adapter.tensor.ArrayOps;
+import computer.autonet.adapter.tensor.DecoderOps;
 import computer.autonet.adapter.tensor.FloatMatrix;
 import computer.autonet.adapter.tensor.Ops;
 import java.util.Arrays;
@@ -77,6 +78,11 @@ public final class DjlOps implements Ops<NDArray>, AutoCloseable {
     @Override
     public NDArray relu(NDArray x) {
         return Activation.relu(x);
+    }
+
+    @Override
+    public DecoderOps<NDArray> decoder() {
+        return new DjlDecoderOps(this);
     }
 
     @Override

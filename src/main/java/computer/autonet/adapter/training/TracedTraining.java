@@ -56,7 +56,7 @@ record TracedTraining(TrainableModel model, TrainingPlan plan, EncodedExamples e
                     throw new TrainingException(
                             TrainingException.Reason.DIVERGED,
                             "training overflowed by step " + end.step(),
-                            "use a smaller learning rate");
+                            "use a smaller --learning-rate");
                 }
             }
         }

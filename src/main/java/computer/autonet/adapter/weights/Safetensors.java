@@ -8,9 +8,13 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import computer.autonet.port.training.TrainingException;
 import computer.autonet.port.training.TrainingException.Reason;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.Comparator;
@@ -35,11 +39,19 @@ public final class Safetensors {
 
     private record Entry(String name, String type, int[] shape, long begin, long end) {}
 
-    private final ByteBuffer data;
+    /** A tensor to write in its own encoding. */
+    public record Item(String name, int[] shape, StoredTensor values) {}
+
+    /** Ranges of a file, which may be larger than one buffer. */
+    private interface Ranges {
+        ByteBuffer get(long offset, int length);
+    }
+
+    private final Ranges data;
     private final Map<String, Entry> entries = new LinkedHashMap<>();
     private final Map<String, String> metadata = new TreeMap<>();
 
-    private Safetensors(JsonNode header, ByteBuffer data) {
+    private Safetensors(JsonNode header, long size, Ranges data) {
         this.data = data;
         header.path(METADATA)
                 .properties()
@@ -51,7 +63,7 @@ public final class Safetensors {
                 .toList();
         long position = 0;
         for (Entry entry : inFileOrder) {
-            if (entry.end > data.limit()) {
+            if (entry.end > size) {
                 throw malformed("is truncated in tensor " + quote(entry.name));
             }
             if (entry.begin != position) {
@@ -60,8 +72,8 @@ public final class Safetensors {
             position = entry.end;
             entries.put(entry.name, entry);
         }
-        if (position != data.limit()) {
-            throw malformed("has " + (data.limit() - position) + " bytes after its last tensor");
+        if (position != size) {
+            throw malformed("has " + (size - position) + " bytes after its last tensor");
         }
     }
 
@@ -71,7 +83,24 @@ public final class Safetensors {
      * @throws TrainingException if the file is malformed or truncated
      */
     public static Safetensors read(ByteBuffer file) {
-        ByteBuffer bytes = file.slice().order(ByteOrder.LITTLE_ENDIAN);
+        ByteBuffer whole = file.slice();
+        return parse(whole.limit(), (offset, length) -> whole.slice((int) offset, length));
+    }
+
+    /** Like {@link #read}, for a file of any size: each tensor is mapped when it is requested. */
+    public static Safetensors open(Path file) throws IOException {
+        return parse(Files.size(file), (offset, length) -> {
+            try (FileChannel channel = FileChannel.open(file)) {
+                return channel.map(FileChannel.MapMode.READ_ONLY, offset, length);
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        });
+    }
+
+    private static Safetensors parse(long size, Ranges file) {
+        ByteBuffer bytes =
+                file.get(0, (int) Math.min(size, Long.BYTES + MAX_HEADER_BYTES)).order(ByteOrder.LITTLE_ENDIAN);
         long length = bytes.remaining() < Long.BYTES ? -1 : bytes.getLong();
         if (length < 2 || length > MAX_HEADER_BYTES) {
             throw malformed("does not start with a safetensors header of at most 4 MiB (is it a Git LFS pointer,"
@@ -91,7 +120,8 @@ public final class Safetensors {
         if (!header.isObject()) {
             throw malformed("has a header that is not a JSON object with unique names");
         }
-        return new Safetensors(header, bytes.slice());
+        long start = bytes.position();
+        return new Safetensors(header, size - start, (offset, count) -> file.get(start + offset, count));
     }
 
     private static Entry entry(String name, JsonNode node) {
@@ -127,12 +157,18 @@ public final class Safetensors {
 
     /** Like {@link #tensor(String)}, and refuses another shape before decoding. */
     public NamedTensor tensor(String name, int... expectedShape) {
+        return new NamedTensor(
+                name, expectedShape.clone(), stored(name, expectedShape).values());
+    }
+
+    /** Like {@link #tensor(String, int...)}, without decoding or copying the values. */
+    public StoredTensor stored(String name, int... expectedShape) {
         int[] shape = find(name).shape;
         if (!Arrays.equals(shape, expectedShape)) {
             throw mismatch("tensor " + quote(name) + " has shape " + Arrays.toString(shape) + ", but the model needs "
                     + Arrays.toString(expectedShape));
         }
-        return tensor(name);
+        return checked(name);
     }
 
     /**
@@ -141,46 +177,35 @@ public final class Safetensors {
      * @throws TrainingException if it is missing, is not F32, F16 or BF16, or holds a value that is not finite
      */
     public NamedTensor tensor(String name) {
+        return tensor(name, find(name).shape);
+    }
+
+    private StoredTensor checked(String name) {
         Entry entry = find(name);
-        int width = switch (entry.type) {
-            case "F32" -> Float.BYTES;
-            case "F16", "BF16" -> Short.BYTES;
+        StoredTensor.Encoding encoding = switch (entry.type) {
+            case "F32", "F16", "BF16" -> StoredTensor.Encoding.valueOf(entry.type);
             default ->
                 throw new TrainingException(
                         Reason.PARAMETERS_MISMATCH,
                         "tensor " + quote(name) + " has type " + quote(entry.type),
                         "use weights of type F32, F16 or BF16");
         };
-        int length = (int) (entry.end - entry.begin);
-        long expected = width;
+        long length = entry.end - entry.begin;
+        if (length > Integer.MAX_VALUE) {
+            throw malformed("has more than 2 GiB in tensor " + quote(name));
+        }
+        long expected = encoding.width();
         for (int i = 0; i < entry.shape.length && expected <= Integer.MAX_VALUE; i++) {
             expected *= entry.shape[i];
         }
         if (expected != length) {
             throw malformed("has " + length + " bytes for tensor " + quote(name) + ", which does not fit its shape");
         }
-        ByteBuffer bytes = data.slice((int) entry.begin, length).order(ByteOrder.LITTLE_ENDIAN);
-        float[] values = new float[length / width];
-        if (width == Float.BYTES) {
-            bytes.asFloatBuffer().get(values);
-        } else {
-            boolean half = entry.type.equals("F16");
-            for (int i = 0; i < values.length; i++) {
-                values[i] = half ? fromHalf(bytes.getShort()) : Float.intBitsToFloat(bytes.getShort() << 16);
-            }
+        var values = new StoredTensor(encoding, data.get(entry.begin, (int) length));
+        if (!values.isFinite()) {
+            throw malformed("has a value that is not finite in tensor " + quote(name));
         }
-        for (float value : values) {
-            if (!Float.isFinite(value)) {
-                throw malformed("has a value that is not finite in tensor " + quote(name));
-            }
-        }
-        return new NamedTensor(name, entry.shape.clone(), values);
-    }
-
-    private static float fromHalf(short bits) {
-        float magnitude =
-                (bits & 0x7c00) == 0x7c00 ? Float.NaN : Float.intBitsToFloat((bits & 0x7fff) << 13) * 0x1p112f;
-        return bits < 0 ? -magnitude : magnitude;
+        return values;
     }
 
     private Entry find(String name) {
@@ -193,18 +218,28 @@ public final class Safetensors {
 
     /** Encodes F32 tensors in the given order. Equal arguments give equal bytes. */
     public static byte[] write(List<NamedTensor> tensors, Map<String, String> metadata) {
+        return writeStored(
+                tensors.stream()
+                        .map(tensor -> new Item(tensor.name(), tensor.shape(), StoredTensor.of(tensor.values())))
+                        .toList(),
+                metadata);
+    }
+
+    /** Like {@link #write}, for tensors of any encoding. */
+    public static byte[] writeStored(List<Item> tensors, Map<String, String> metadata) {
         ObjectNode header = JSON.createObjectNode();
         if (!metadata.isEmpty()) {
             new TreeMap<>(metadata).forEach(header.putObject(METADATA)::put);
         }
         long size = 0;
-        for (NamedTensor tensor : tensors) {
+        for (Item tensor : tensors) {
             if (header.has(tensor.name())) {
                 throw new IllegalArgumentException("two tensors are named " + tensor.name());
             }
-            ObjectNode entry = header.putObject(tensor.name()).put("dtype", "F32");
+            ObjectNode entry = header.putObject(tensor.name())
+                    .put("dtype", tensor.values().encoding().name());
             Arrays.stream(tensor.shape()).forEach(entry.putArray("shape")::add);
-            long end = size + (long) Float.BYTES * tensor.values().length;
+            long end = size + tensor.values().bytes().limit();
             entry.putArray("data_offsets").add(size).add(end);
             size = end;
         }
@@ -213,7 +248,7 @@ public final class Safetensors {
         int headerLength = text.length + alignment.length;
         ByteBuffer file = ByteBuffer.allocate(Math.toIntExact(size + Long.BYTES + headerLength));
         file.order(ByteOrder.LITTLE_ENDIAN).putLong(headerLength).put(text).put(alignment);
-        tensors.forEach(tensor -> file.put(tensor.littleEndianBytes()));
+        tensors.forEach(tensor -> file.put(tensor.values().bytes().duplicate()));
         return file.array();
     }
 

@@ -41,7 +41,7 @@ import picocli.CommandLine.Parameters;
             "yuma         an epoch of 256 coordinators and 1,024 solvers",
             "fedavg       averaging",
             "replay       CPU time of a training run, and of a coordinator's replay of sampled segments",
-            "train        matrix products and a LoRA step beside PyTorch, two threads; verification cost",
+            "train        matrix products, training steps and generation beside PyTorch; verification cost",
             "erasure      parity of 10 shards of 1 MiB",
             "blobs        upload and download of a file of up to 1 GiB, compared with a disk copy",
             "programs     messages to user programs: accepted, answered, cold start, under contention",
@@ -69,7 +69,7 @@ public final class BenchCommand implements Callable<Integer> {
                 new Proposals(),
                 new Rounds(),
                 new Overhead(phase()),
-                new TrainingBenchmark());
+                new TrainingBenchmark(parts));
     }
 
     private Duration phase() {
@@ -99,6 +99,13 @@ public final class BenchCommand implements Callable<Integer> {
     @Nullable
     private String phase;
 
+    @Option(
+            names = "--part",
+            paramLabel = "NAME",
+            split = ",",
+            description = "For train: measure only these of language, encoder and network.")
+    private List<String> parts = new ArrayList<>();
+
     @Mixin
     private final OutputOptions output = new OutputOptions();
 
@@ -110,6 +117,9 @@ public final class BenchCommand implements Callable<Integer> {
         List<Benchmark> chosen = chosen();
         if (phase != null && chosen.stream().noneMatch(Overhead.class::isInstance)) {
             throw new UserError("FLAG_INVALID", "--phase without overhead", "add overhead, or leave it out");
+        }
+        if (!parts.isEmpty() && chosen.stream().noneMatch(TrainingBenchmark.class::isInstance)) {
+            throw new UserError("FLAG_INVALID", "--part without train", "add train, or leave it out");
         }
         System.setProperty("autonet.terminal.level", "ERROR");
         Map<String, Object> results = new LinkedHashMap<>();

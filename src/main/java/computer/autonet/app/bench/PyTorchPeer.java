@@ -9,7 +9,7 @@ import java.util.Objects;
 
 /** A Python process that runs the training benchmark's workloads in PyTorch on request. */
 record PyTorchPeer(Process process, String version) implements AutoCloseable {
-    private static final String SCRIPT = "pytorch_peer.py";
+    static final String SCRIPT = "pytorch_peer.py";
 
     /** {@code AUTONET_PYTHON}, else the environment that src/test/python/requirements.txt describes, else python3. */
     static String interpreter() {
@@ -20,9 +20,14 @@ record PyTorchPeer(Process process, String version) implements AutoCloseable {
 
     /** Throws an exception with Python's last error line if the interpreter or a package is missing. */
     static PyTorchPeer start(String interpreter, Path scratch) throws IOException {
-        Path script = scratch.resolve(SCRIPT);
+        return start(interpreter, scratch, SCRIPT);
+    }
+
+    /** Runs another script of this package, which speaks the same protocol. */
+    static PyTorchPeer start(String interpreter, Path scratch, String name) throws IOException {
+        Path script = scratch.resolve(name);
         Path errors = scratch.resolve("python.log");
-        try (InputStream source = Objects.requireNonNull(PyTorchPeer.class.getResourceAsStream(SCRIPT))) {
+        try (InputStream source = Objects.requireNonNull(PyTorchPeer.class.getResourceAsStream(name))) {
             Files.copy(source, script);
         }
         var builder = new ProcessBuilder(interpreter, script.toString()).redirectError(errors.toFile());

@@ -1,10 +1,14 @@
 package computer.autonet.app.bench;
 
 import computer.autonet.adapter.tensor.CpuFeatures;
+import computer.autonet.app.settings.UserError;
 import computer.autonet.port.training.ModelFamily;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.LongSupplier;
@@ -23,6 +27,41 @@ final class TrainingBenchmark implements Benchmark {
         double seconds() throws IOException;
     }
 
+    /** Figures that can be measured on their own. */
+    private interface Part {
+        SortedMap<String, Object> measure(Path scratch, int seconds) throws IOException;
+    }
+
+    private final Map<String, Part> parts = parts();
+
+    /** Measures the named parts, or all if none is named. */
+    TrainingBenchmark(List<String> names) {
+        for (String name : names) {
+            if (!parts.containsKey(name)) {
+                throw new UserError(
+                        "FLAG_INVALID",
+                        "train has no part '" + name + "'",
+                        "choose from " + String.join(", ", parts.keySet()));
+            }
+        }
+        parts.keySet().removeIf(name -> !names.isEmpty() && !names.contains(name));
+    }
+
+    /** The language model comes first, because its peak memory is that of the whole process. */
+    private static Map<String, Part> parts() {
+        Map<String, Part> parts = new LinkedHashMap<>();
+        parts.put("language", LanguageBenchmark::measure);
+        parts.put("encoder", (scratch, seconds) -> kernels(TrainingWorkloads.encoder(), scratch, seconds));
+        parts.put(
+                "network",
+                (scratch, seconds) -> new TreeMap<>(new NetworkCost()
+                        .measure(
+                                TrainingWorkloads.encoder(),
+                                scratch.resolve("network"),
+                                SHARD_SIZE * Math.max(1, seconds / 10))));
+        return parts;
+    }
+
     @Override
     public String name() {
         return "train";
@@ -30,10 +69,10 @@ final class TrainingBenchmark implements Benchmark {
 
     @Override
     public SortedMap<String, Object> measure(Path scratch, int seconds) throws IOException {
-        ModelFamily.Design design = TrainingWorkloads.encoder();
-        SortedMap<String, Object> figures = kernels(design, scratch, seconds);
-        figures.putAll(
-                new NetworkCost().measure(design, scratch.resolve("network"), SHARD_SIZE * Math.max(1, seconds / 10)));
+        SortedMap<String, Object> figures = new TreeMap<>();
+        for (Part part : parts.values()) {
+            figures.putAll(part.measure(scratch, seconds));
+        }
         return figures;
     }
 
@@ -41,7 +80,7 @@ final class TrainingBenchmark implements Benchmark {
     static SortedMap<String, Object> kernels(ModelFamily.Design design, Path scratch, int seconds) throws IOException {
         var figures = new TreeMap<String, Object>();
         Runnable step = TrainingWorkloads.encoderStep(design, 1);
-        try (PyTorchPeer peer = startPeer(scratch)) {
+        try (PyTorchPeer peer = startPeer(scratch, PyTorchPeer.SCRIPT)) {
             double[] products = alternate(
                     seconds / 4.0,
                     () -> peer == null ? 0 : peer.seconds("matmul"),
@@ -71,9 +110,9 @@ final class TrainingBenchmark implements Benchmark {
         return figures;
     }
 
-    private static @Nullable PyTorchPeer startPeer(Path scratch) {
+    static @Nullable PyTorchPeer startPeer(Path scratch, String script) {
         try {
-            return PyTorchPeer.start(PyTorchPeer.interpreter(), scratch);
+            return PyTorchPeer.start(PyTorchPeer.interpreter(), scratch, script);
         } catch (IOException e) {
             System.err.println("no comparison with PyTorch: " + e.getMessage()
                     + "; set AUTONET_PYTHON to a Python with the packages of src/test/python/requirements.txt");
@@ -83,7 +122,11 @@ final class TrainingBenchmark implements Benchmark {
 
     /** The mean time of each workload after a warm-up. A median would hide garbage collection. */
     static double[] alternate(double seconds, TimedRun... workloads) throws IOException {
-        for (int i = 0; i < WARM_UP_RUNS * workloads.length; i++) {
+        return alternate(WARM_UP_RUNS, seconds, workloads);
+    }
+
+    static double[] alternate(int warmUpRuns, double seconds, TimedRun... workloads) throws IOException {
+        for (int i = 0; i < warmUpRuns * workloads.length; i++) {
             workloads[i % workloads.length].seconds();
         }
         double[] totals = new double[workloads.length];
@@ -97,7 +140,7 @@ final class TrainingBenchmark implements Benchmark {
         return Arrays.stream(totals).map(total -> total / count).toArray();
     }
 
-    private static TimedRun timed(LongSupplier nanos, Runnable work) {
+    static TimedRun timed(LongSupplier nanos, Runnable work) {
         return () -> {
             long start = nanos.getAsLong();
             work.run();

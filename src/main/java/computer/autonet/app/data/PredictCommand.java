@@ -10,6 +10,7 @@ import computer.autonet.port.training.SavedModel;
 import computer.autonet.port.training.TrainableModel;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -22,6 +23,7 @@ import picocli.CommandLine.Parameters;
         description = "Run a trained model on new data, without a node.",
         footer = {
             "Example: autonet predict model new.csv",
+            "         autonet predict tuned --prompt ROMEO:",
             "         autonet predict photos-model photos/ --out predictions.csv"
         })
 public final class PredictCommand implements Callable<Integer> {
@@ -34,6 +36,9 @@ public final class PredictCommand implements Callable<Integer> {
     @Mixin
     PredictionOptions prediction = new PredictionOptions();
 
+    @Mixin
+    PromptFlags prompting = new PromptFlags();
+
     @Option(
             names = "--engine",
             paramLabel = "NAME",
@@ -41,19 +46,29 @@ public final class PredictCommand implements Callable<Integer> {
                     "cpu, which gives the same bits on every machine, or djl for PyTorch (default: ${DEFAULT-VALUE}).")
     ComputeEngine engine = ComputeEngine.CPU;
 
-    @Parameters(index = "0", paramLabel = "MODEL", description = "The folder that train wrote.")
+    @Parameters(
+            index = "0",
+            paramLabel = "MODEL",
+            description = "The folder that train wrote; with --prompt also a Hugging Face model.")
     Path folder = Path.of("");
 
     @Parameters(
             index = "1",
+            arity = "0..1",
             paramLabel = "INPUT",
             description = "A table with the model's columns, an image, a folder of images, or - for standard input.")
-    Path input = Path.of("");
+    @Nullable
+    Path input;
 
     @Override
     public Integer call() {
-        SavedModel saved = ModelFolder.read(folder);
+        prompting.check(output.command, input != null);
         int threads = Math.min(MAX_THREADS, Runtime.getRuntime().availableProcessors());
+        if (input == null) {
+            prompting.generate(folder.toString(), engine, threads, output);
+            return 0;
+        }
+        SavedModel saved = ModelFolder.read(folder);
         TrainableModel model = engine.apply(saved.open(threads), threads);
         float[] parameters = saved.parameters().toArray();
         prediction.run(

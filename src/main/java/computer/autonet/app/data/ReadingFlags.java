@@ -7,6 +7,7 @@ import computer.autonet.adapter.data.dataset.ReadOptions;
 import computer.autonet.adapter.data.image.PixelGrid;
 import computer.autonet.adapter.data.table.DecimalMark;
 import computer.autonet.adapter.data.text.TextTokenizer;
+import computer.autonet.port.training.ExampleSchema;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -61,15 +62,12 @@ public final class ReadingFlags {
     @Option(
             names = "--max-tokens",
             paramLabel = "N",
-            description = "Truncate each text to this many tokens, from 8 to 512. Default: 128.")
+            description =
+                    "The tokens of one example: 8 to 512, or to 8192 for a language model. Default: 128, or 512 for chats.")
     @Nullable
     Integer maxTokens;
 
     public ReadOptions options() {
-        if (maxTokens != null && text == null) {
-            throw new DataException(
-                    Reason.OPTIONS_INVALID, "--max-tokens has no effect without --text", "name the text column");
-        }
         return new ReadOptions(
                 Optional.ofNullable(label),
                 Optional.ofNullable(text),
@@ -78,7 +76,11 @@ public final class ReadingFlags {
                 List.copyOf(categorical),
                 Optional.ofNullable(decimal),
                 inRange("--image-size", imageSize, PixelGrid.MIN_TRAINING_SIDE, PixelGrid.MAX_SIDE),
-                inRange("--max-tokens", maxTokens, TextTokenizer.MIN_TOKENS, TextTokenizer.MAX_TOKENS));
+                inRange(
+                        "--max-tokens",
+                        maxTokens,
+                        TextTokenizer.MIN_TOKENS,
+                        label == null ? ExampleSchema.MAX_TOKENS : TextTokenizer.MAX_TOKENS));
     }
 
     private static Optional<Integer> inRange(String flag, @Nullable Integer value, int min, int max) {

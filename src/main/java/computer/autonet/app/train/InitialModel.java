@@ -4,6 +4,7 @@ import computer.autonet.adapter.data.dataset.DataAnalysis;
 import computer.autonet.adapter.data.dataset.DataImporter;
 import computer.autonet.adapter.data.dataset.ReadOptions;
 import computer.autonet.adapter.data.folder.ModelFolder;
+import computer.autonet.adapter.data.hub.PretrainedDecoder;
 import computer.autonet.adapter.data.hub.PretrainedModel;
 import computer.autonet.adapter.model.OnnxFamily;
 import computer.autonet.app.settings.UserError;
@@ -71,9 +72,18 @@ public final class InitialModel {
         if (graph.isPresent()) {
             return graph.get().analyze(importer, data);
         }
+        if (choice.model().isPresent() && namedFamily.isEmpty() && importer.isCorpus(data)) {
+            return importer.analyzeCorpus(data, this::fetchDecoder);
+        }
         return earlier.isPresent()
                 ? importer.analyze(data, earlier.get().preprocessing())
                 : importer.analyze(data, this::fetchPretrained);
+    }
+
+    private PretrainedDecoder fetchDecoder() {
+        PretrainedDecoder decoder = PretrainedDecoder.fetch(choice.model().orElseThrow(), progress);
+        pretrained = Optional.of(decoder.folder());
+        return decoder;
     }
 
     private Path fetchPretrained() {

@@ -1,6 +1,7 @@
 package computer.autonet.app.train;
 
 import computer.autonet.adapter.data.folder.ModelFolder;
+import computer.autonet.adapter.language.LanguageModels;
 import computer.autonet.app.progress.Screen;
 import computer.autonet.app.settings.UserError;
 import computer.autonet.audit.Exporter;
@@ -31,8 +32,10 @@ record ModelDelivery(Session session, Trainer trainer, Screen screen, Path out, 
      *
      * @param data lines that describe the training data
      * @param test empty without test data
+     * @param validation empty if this machine did not split the data
      */
-    record LocalInputs(SavedModel initial, List<String> data, List<EncodedExamples> test) {}
+    record LocalInputs(
+            SavedModel initial, List<String> data, List<EncodedExamples> test, List<EncodedExamples> validation) {}
 
     /** Downloads the model that a project started from. */
     static SavedModel fetchInitial(Session session, ProjectTerms terms) {
@@ -70,9 +73,18 @@ record ModelDelivery(Session session, Trainer trainer, Screen screen, Path out, 
             screen.line("warning    no update improved the model, so it is unchanged; try a smaller --learning-rate");
         }
         Path export = runFolder.resolve("export-" + run.project().hash().brief());
+        Optional<Double> baseline = baselineLoss(inputs);
         TrainingResult result = inputs.test().isEmpty()
-                ? new TrainingResult(run, model, last.report().map(RoundReport::value), "validation", out, export)
-                : new TrainingResult(run, model, Optional.of(measure(model, inputs.test())), "test", out, export);
+                ? new TrainingResult(
+                        run, model, last.report().map(RoundReport::value), baseline, "validation", out, export)
+                : new TrainingResult(
+                        run,
+                        model,
+                        Optional.of(measure("the model on the test set", model, inputs.test())),
+                        baseline,
+                        "test",
+                        out,
+                        export);
         screen.status("writing the model");
         ModelFolder.write(out, model, result.card(inputs.data()));
         screen.status("the model is saved; exporting the project's logs");
@@ -84,8 +96,16 @@ record ModelDelivery(Session session, Trainer trainer, Screen screen, Path out, 
         return result;
     }
 
-    private double measure(SavedModel model, List<EncodedExamples> test) {
-        screen.status("measuring the model on the test set");
+    /** A language model's loss before training, on the data on which the result is measured. */
+    private Optional<Double> baselineLoss(LocalInputs inputs) {
+        return Optional.of(inputs.test().isEmpty() ? inputs.validation() : inputs.test())
+                .filter(sets -> !sets.isEmpty()
+                        && LanguageModels.generatesText(inputs.initial().manifest()))
+                .map(sets -> measure("the loss before training", inputs.initial(), sets));
+    }
+
+    private double measure(String what, SavedModel model, List<EncodedExamples> test) {
+        screen.status("measuring %s", what);
         Trainer local = trainer.withBlobs(BlobSource.of(model.frozen().values()));
         return model.manifest()
                 .schema()

@@ -114,6 +114,12 @@ final class ProjectFollower {
                 rounded(round.earned()),
                 round.model().orElseThrow().hash().brief(),
                 remarks);
+        if (round.report().filter(report -> !report.diverged().isEmpty()).isPresent()) {
+            screen.line("warning    training diverged: its numbers overflowed; use a smaller --learning-rate");
+        } else if (!round.accepted().isEmpty() && round.unaveraged().containsAll(round.accepted())) {
+            screen.line(
+                    "warning    training diverged or overfitted, so no update was used; use a smaller --learning-rate");
+        }
     }
 
     /** The loss has a column already. */

@@ -33,7 +33,7 @@ final class RecipeFlags {
             names = "--model",
             paramLabel = "NAME",
             description =
-                    "mlp, cnn, or a BERT-family encoder: its name on Hugging Face, or its folder. Default: mlp for a table, cnn for images, "
+                    "mlp, cnn, or a BERT-family encoder or Llama-family language model: its name on Hugging Face, or its folder. Default: mlp for a table, cnn for images, "
                             + PretrainedModel.DEFAULT + " for text.")
     @Nullable
     String model;
@@ -42,7 +42,7 @@ final class RecipeFlags {
             names = "--lora",
             paramLabel = "RANK",
             description =
-                    "Also train LoRA adapters of this rank. Default: the encoder stays frozen and only a head is trained.")
+                    "Also train LoRA adapters of this rank. Default: 8 for a language model; an encoder stays frozen and only a head is trained.")
     int loraRank;
 
     @Option(

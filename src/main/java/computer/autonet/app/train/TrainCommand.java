@@ -49,6 +49,7 @@ import picocli.CommandLine.Spec;
         footer = {
             "Example: autonet train examples/penguins.csv --label species --out model",
             "         autonet train train.csv --text text --label category --test test.csv --out intents",
+            "         autonet train corpus.txt --model HuggingFaceTB/SmolLM2-135M-Instruct --out tuned",
             "         autonet train photos/ --out photos-model",
             "         autonet train data.csv --label y --gateway HOST:PORT --as alice --budget 500 --publish-data"
         })
@@ -84,7 +85,7 @@ public final class TrainCommand implements Callable<Integer> {
             arity = "0..1",
             paramLabel = "DATA",
             description =
-                    "A CSV, TSV or JSON Lines file, a folder with one folder of images per class, or a folder of IDX files.")
+                    "A text, CSV, TSV or JSON Lines file, a folder with one folder of images per class, or a folder of IDX files.")
     @Nullable
     Path data;
 

@@ -3,6 +3,7 @@ package computer.autonet.app.train;
 import computer.autonet.adapter.data.dataset.DataAnalysis;
 import computer.autonet.adapter.data.dataset.DataImporter;
 import computer.autonet.adapter.data.dataset.ImportedData;
+import computer.autonet.adapter.language.LanguageModels;
 import computer.autonet.app.progress.Screen;
 import computer.autonet.app.settings.UserError;
 import computer.autonet.base.Hash;
@@ -66,13 +67,21 @@ record TrainWorkflow(Screen screen, DataImporter importer, Trainer trainer, Loca
                     "warning    only %d of the shards will be used; --rounds %d uses all",
                     job.rounds() * job.solvers(), data.shards().size() / job.solvers());
         }
+        long seen = (long) job.rounds()
+                * job.solvers()
+                * job.plan().steps()
+                * job.plan().batch();
+        if (LanguageModels.generatesText(initial.manifest()) && seen < data.trainingCount()) {
+            screen.line("note       this run samples %,d of the examples; more --steps or --rounds learn more", seen);
+        }
         return new Prepared(
                 job,
                 new ModelDelivery.LocalInputs(
                         initial,
                         Stream.concat(analysis.description().stream(), Stream.of(split))
                                 .toList(),
-                        data.test()));
+                        data.test(),
+                        List.of(data.validation())));
     }
 
     PhaseTimes deadlines(TrainingJob job) {
@@ -118,7 +127,7 @@ record TrainWorkflow(Screen screen, DataImporter importer, Trainer trainer, Loca
                 session,
                 project,
                 new ModelDelivery.LocalInputs(
-                        initial, List.of(initial.manifest().schema().toString()), test));
+                        initial, List.of(initial.manifest().schema().toString()), test, List.of()));
     }
 
     /** Follows a project on a remote network. */

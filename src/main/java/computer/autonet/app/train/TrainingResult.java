@@ -1,5 +1,6 @@
 package computer.autonet.app.train;
 
+import computer.autonet.adapter.data.dataset.Preprocessing;
 import computer.autonet.adapter.data.folder.ModelCard;
 import computer.autonet.app.progress.Screen;
 import computer.autonet.base.TerminalText;
@@ -22,12 +23,14 @@ import java.util.Optional;
  * The outcome of {@code train}, as text, JSON and a model card.
  *
  * @param value the final metric; empty if there is neither test data nor a committee's report
+ * @param baselineLoss a language model's loss before training
  * @param measuredOn {@code test} or {@code validation}
  */
 record TrainingResult(
         ProjectFollower.Finished run,
         SavedModel model,
         Optional<Double> value,
+        Optional<Double> baselineLoss,
         String measuredOn,
         Path out,
         Path export) {
@@ -72,7 +75,10 @@ record TrainingResult(
 
     private String score() {
         return value.map(known -> metric().format(known) + " on the " + measuredOn + " set")
-                .orElse("not measured");
+                        .orElse("not measured")
+                + baselineLoss
+                        .map(before -> "; " + metric().format(before) + " before training")
+                        .orElse("");
     }
 
     private String verifyCommand() {
@@ -110,15 +116,18 @@ record TrainingResult(
         screen.line("%-10s %s", metric().label(), score());
         screen.line("saved      model %s in %s", model.id().hash().brief(), TerminalText.escape(out.toString()));
         screen.line(
-                "predict    %s predict %s INPUT", Program.called(), TerminalText.escape(Program.word(out.toString())));
+                "predict    %s predict %s %s",
+                Program.called(), TerminalText.escape(Program.word(out.toString())), ModelCard.predictArguments(model));
         screen.line("verify     %s", TerminalText.escape(verifyCommand()));
     }
 
     Report json() {
+        Report metrics = new Report().with(metric().label(), value);
+        baselineLoss.ifPresent(before -> metrics.with("baseline loss", before));
         return new Report()
-                .with("task", metric() == Metric.RMSE ? "regression" : "classification")
+                .with("task", Preprocessing.from(model.preprocessing()).task())
                 .with("model", model.id())
-                .with("metrics", new Report().with(metric().label(), value))
+                .with("metrics", metrics)
                 .with("measured on", measuredOn)
                 .with(
                         "rounds",

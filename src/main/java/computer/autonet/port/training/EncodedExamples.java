@@ -57,6 +57,9 @@ public final class EncodedExamples implements Examples {
     private void checkTarget() {
         if (schema.target() instanceof ExampleSchema.Classes classes) {
             require(Integer.compareUnsigned(bytes.getInt(), classes.count()) < 0, "a label is out of range");
+        } else if (schema.target() instanceof ExampleSchema.NextToken) {
+            int unscored = bytes.getInt();
+            require(unscored >= 0 && unscored < bytes.duplicate().getChar() - 1, "a sequence has no token to predict");
         } else if (schema.target() instanceof ExampleSchema.Unlabelled) {
             // Any other value would give a copied example a new hash.
             require(bytes.getInt() == 0, "an unlabelled example has a target");
@@ -136,7 +139,7 @@ public final class EncodedExamples implements Examples {
         return offsets.length - 1;
     }
 
-    /** The class of an example. */
+    /** The class of an example, or its unscored predictions under {@link ExampleSchema.NextToken}. */
     public int label(int index) {
         return bytes.getInt(offsets[index]);
     }
@@ -306,7 +309,10 @@ public final class EncodedExamples implements Examples {
 
         private ByteBuffer start(float target) {
             ByteBuffer out = ByteBuffer.wrap(row);
-            return schema.target() instanceof ExampleSchema.Classes ? out.putInt((int) target) : out.putFloat(target);
+            return schema.target() instanceof ExampleSchema.Classes
+                            || schema.target() instanceof ExampleSchema.NextToken
+                    ? out.putInt((int) target)
+                    : out.putFloat(target);
         }
 
         private Builder append(int length) {

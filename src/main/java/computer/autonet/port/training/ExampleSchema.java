@@ -15,6 +15,12 @@ public record ExampleSchema(Input input, Target target) {
     public static final int MAX_VOCABULARY = 1 << 20;
     public static final int MAX_CLASSES = 65_536;
 
+    public ExampleSchema {
+        if (target instanceof NextToken && !(input instanceof Tokens tokens && tokens.maxLength() > 1)) {
+            throw TrainingException.recipeInvalid(input + " have no next token", "use texts of at least two tokens");
+        }
+    }
+
     /** What a model reads. */
     public sealed interface Input {
         /** The most bytes that one encoded input has. */
@@ -86,6 +92,14 @@ public record ExampleSchema(Input input, Target target) {
     /** What a model learns to predict. */
     public sealed interface Target {}
 
+    /** Each token's successor. An example's label says how many predictions at its start, such as those of a prompt, are not scored. */
+    public record NextToken() implements Target {
+        @Override
+        public String toString() {
+            return "the next token";
+        }
+    }
+
     /** One of {@code count} classes, numbered from 0. */
     public record Classes(int count) implements Target {
         public Classes {
@@ -154,6 +168,8 @@ public record ExampleSchema(Input input, Target target) {
         }
         if (target instanceof Classes classes) {
             out.put((byte) 'C').putInt(classes.count());
+        } else if (target instanceof NextToken) {
+            out.put((byte) 'N');
         } else if (target instanceof Unlabelled) {
             out.put((byte) 'U');
         } else if (target instanceof Regression regression) {
@@ -175,6 +191,7 @@ public record ExampleSchema(Input input, Target target) {
             default -> throw TrainingException.recipeInvalid("unknown kind of input", "upgrade Autonet");
         };
         Target target = switch (in.get()) {
+            case 'N' -> new NextToken();
             case 'C' -> new Classes(in.getInt());
             case 'U' -> new Unlabelled();
             case 'R' -> new Regression(in.getDouble(), in.getDouble());

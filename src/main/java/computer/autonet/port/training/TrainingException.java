@@ -29,11 +29,13 @@ public final class TrainingException extends RuntimeException {
     }
 
     private final Reason reason;
+    private final String problem;
     private final String remedy;
 
     public TrainingException(Reason reason, String problem, String remedy) {
         super(reason + ": " + problem + "; " + remedy);
         this.reason = reason;
+        this.problem = problem;
         this.remedy = remedy;
     }
 
@@ -48,6 +50,10 @@ public final class TrainingException extends RuntimeException {
 
     public Reason reason() {
         return reason;
+    }
+
+    public String problem() {
+        return problem;
     }
 
     public String remedy() {

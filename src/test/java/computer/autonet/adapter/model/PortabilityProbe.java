@@ -13,6 +13,8 @@ import java.util.stream.Stream;
 final class PortabilityProbe {
     /** These define class cpu-2. Code that changes one needs a new family name. */
     static final String HASHES = """
+            LLAMA bf23b72c06da220add61c4012d63c095
+            GENERATION 580721a7e56aa6bc145df2b6c25c984d
             TABLE 9d1e22b1b67549537e79160507f4a411
             REGRESSION 85ac652b95065117d0085758ccf8225d
             IMAGE f5a6e502b81bb7190c1eedd7adce2eb1
@@ -38,13 +40,14 @@ final class PortabilityProbe {
     }
 
     static String hashes(int threads) {
-        return Stream.of(SampleModel.values())
-                .map(sample -> sample + " "
-                        + new KnownAnswer(sample.design(), sample.examples(60), "")
-                                .compute(sample.family(), threads)
-                                .substring(0, 32)
-                        + "\n")
-                .collect(Collectors.joining());
+        return SampleDecoder.hashes(threads)
+                + Stream.of(SampleModel.values())
+                        .map(sample -> sample + " "
+                                + new KnownAnswer(sample.design(), sample.examples(60), "")
+                                        .compute(sample.family(), threads)
+                                        .substring(0, 32)
+                                + "\n")
+                        .collect(Collectors.joining());
     }
 
     public static void main(String[] arguments) {

@@ -7,6 +7,7 @@ import computer.autonet.testkit.PythonPeer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -46,7 +47,7 @@ class TrainingBenchmarkTest {
     @Timeout(1_800)
     void allFourRatiosAreMeasuredAndReplayIsPaidForByEveryCoordinator() throws IOException {
         PythonPeer.interpreter();
-        Map<String, Object> figures = new TrainingBenchmark().measure(folder, 1);
+        Map<String, Object> figures = new TrainingBenchmark(List.of("encoder", "network")).measure(folder, 1);
         System.out.println(figures);
         assertThat(figures).containsKeys("matmulSpeedRatio", "encoderStepRatio", "twoThreadSpeedup");
         assertThat(figures).containsEntry("networkReplayedSteps", 3L * 3 * 3 * 2);

@@ -6,6 +6,7 @@ import computer.autonet.adapter.data.DataLimits;
 import computer.autonet.adapter.data.DataSets;
 import computer.autonet.adapter.data.ScratchFolder;
 import computer.autonet.adapter.data.dataset.Preprocessing.NumberTarget;
+import computer.autonet.adapter.data.hub.PretrainedDecoder;
 import computer.autonet.adapter.data.table.Cells;
 import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.ExampleSchema;
@@ -29,6 +30,9 @@ public final class DataImporter implements AutoCloseable {
     private static final int MAX_SHARD_BYTES = 16 << 20;
 
     private static final int SORT_MEMORY = 64 << 20;
+
+    /** Each has many scored tokens, and takes a language model about a second. */
+    private static final int MAX_VALIDATION_TEXTS = 32;
 
     private final ScratchFolder scratch = ScratchFolder.create();
     private final SourceOpener sources;
@@ -60,6 +64,16 @@ public final class DataImporter implements AutoCloseable {
         return sources.fit(data, shape);
     }
 
+    /** Whether only a language model could learn from {@code path}: it is a file, and no label column is named. */
+    public boolean isCorpus(Path path) {
+        return sources.isCorpus(path);
+    }
+
+    /** Infers the preprocessing for a new language model, which is asked for only after the whole file was checked. */
+    public DataAnalysis analyzeCorpus(Path path, Supplier<PretrainedDecoder> pretrained) {
+        return sources.inferCorpus(path, pretrained);
+    }
+
     /** Opens training data for an existing model, given the preprocessing files of its manifest. */
     public DataAnalysis analyze(Path path, Map<String, byte[]> preprocessing) {
         return sources.open(path, preprocessing, SourceOpener.Purpose.TRAINING);
@@ -80,8 +94,17 @@ public final class DataImporter implements AutoCloseable {
 
         var shuffle = new SeededShuffle(scratch, seed, SORT_MEMORY);
         long count = encode(data.path, data.source, data.preprocessing(), shuffle::add);
-        requireExamples(data.path, count, Math.max(MIN_EXAMPLES, 2 * solvers));
-        long heldOut = Math.min(capacity, validationSize(count));
+        int minimum = Math.max(MIN_EXAMPLES, 2 * solvers);
+        if (count < minimum && schema.target() instanceof ExampleSchema.NextToken) {
+            throw new DataException(
+                    Reason.DATASET_TOO_SMALL,
+                    data.path + " gives only " + count + " of the " + minimum + " examples that training needs",
+                    "add text or chats, or cut text into more examples with a lower --max-tokens");
+        }
+        requireExamples(data.path, count, minimum);
+        long heldOut = Math.min(
+                schema.target() instanceof ExampleSchema.NextToken ? MAX_VALIDATION_TEXTS : capacity,
+                validationSize(count));
         long training = count - heldOut;
         long shards = ((training - 1) / (capacity * solvers) + 1) * solvers;
         if (shards > OwnerData.MAX_SHARDS) {
@@ -137,6 +160,9 @@ public final class DataImporter implements AutoCloseable {
     }
 
     private static float target(RawExample example, Preprocessing preprocessing, Map<String, Integer> classes) {
+        if (preprocessing.input() instanceof Preprocessing.CorpusInput) {
+            return Float.parseFloat(example.label);
+        }
         if (preprocessing.target() instanceof NumberTarget number) {
             return (float) ((Float.parseFloat(example.label) - number.mean()) / number.scale());
         }

@@ -5,6 +5,7 @@ import java.util.Locale;
 /** What a model predicts. */
 public enum LearningTask {
     CLASSIFICATION,
+    GENERATION,
     REGRESSION;
 
     @Override

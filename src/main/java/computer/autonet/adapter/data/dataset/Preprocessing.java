@@ -12,6 +12,7 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import computer.autonet.adapter.data.DataException;
 import computer.autonet.adapter.data.DataException.Reason;
 import computer.autonet.adapter.data.DataLimits;
+import computer.autonet.adapter.data.hub.PretrainedDecoder;
 import computer.autonet.adapter.data.image.PixelGrid;
 import computer.autonet.adapter.data.table.Cells;
 import computer.autonet.port.training.ExampleSchema;
@@ -44,6 +45,7 @@ public record Preprocessing(InputEncoding input, TargetEncoding target) {
     @JsonSubTypes({
         @JsonSubTypes.Type(value = TableInput.class, name = "table"),
         @JsonSubTypes.Type(value = TextInput.class, name = "text"),
+        @JsonSubTypes.Type(value = CorpusInput.class, name = "corpus"),
         @JsonSubTypes.Type(value = ImageInput.class, name = "image")
     })
     public sealed interface InputEncoding {
@@ -95,6 +97,32 @@ public record Preprocessing(InputEncoding input, TargetEncoding target) {
         }
     }
 
+    /**
+     * Text or chats for a language model, in examples of up to {@code maxTokens}.
+     *
+     * @param baseModel the name of the pretrained model on Hugging Face; empty if it came from a folder
+     */
+    public record CorpusInput(String baseModel, int vocabulary, int maxTokens, List<Integer> endTokens)
+            implements InputEncoding {
+        /** All preprocessing files of a model on this base. */
+        public static Map<String, byte[]> files(PretrainedDecoder base, int maxTokens) {
+            var input = new CorpusInput(base.hubName(), base.shape().vocabulary(), maxTokens, base.endTokens());
+            Map<String, byte[]> files = new HashMap<>(base.tokenizerFiles());
+            files.put(FILE, new Preprocessing(input, new NextTokenTarget()).toBytes());
+            return files;
+        }
+
+        @Override
+        public ExampleSchema.Tokens schema() {
+            return new ExampleSchema.Tokens(vocabulary, maxTokens);
+        }
+
+        @Override
+        public List<String> columns() {
+            return List.of();
+        }
+    }
+
     /** A whole image, scaled to {@code size}. */
     public record ImageInput(PixelGrid size) implements InputEncoding {
         @Override
@@ -112,6 +140,7 @@ public record Preprocessing(InputEncoding input, TargetEncoding target) {
     @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "type")
     @JsonSubTypes({
         @JsonSubTypes.Type(value = ClassTarget.class, name = "classification"),
+        @JsonSubTypes.Type(value = NextTokenTarget.class, name = "generation"),
         @JsonSubTypes.Type(value = NumberTarget.class, name = "regression")
     })
     public sealed interface TargetEncoding {
@@ -154,6 +183,19 @@ public record Preprocessing(InputEncoding input, TargetEncoding target) {
         }
     }
 
+    /** The text is its own label. */
+    public record NextTokenTarget() implements TargetEncoding {
+        @Override
+        public String column() {
+            return "";
+        }
+
+        @Override
+        public ExampleSchema.NextToken schema() {
+            return new ExampleSchema.NextToken();
+        }
+    }
+
     /** Gives {@code (value - mean) / scale}. */
     public record NumberTarget(String column, double mean, double scale) implements TargetEncoding {
         @Override
@@ -167,6 +209,9 @@ public record Preprocessing(InputEncoding input, TargetEncoding target) {
     }
 
     public LearningTask task() {
+        if (target instanceof NextTokenTarget) {
+            return LearningTask.GENERATION;
+        }
         return target instanceof ClassTarget ? LearningTask.CLASSIFICATION : LearningTask.REGRESSION;
     }
 

@@ -2,15 +2,18 @@ package computer.autonet.adapter.data.dataset;
 
 import computer.autonet.adapter.data.DataException;
 import computer.autonet.adapter.data.DataException.Reason;
+import computer.autonet.adapter.data.DataSets;
 import computer.autonet.adapter.data.ScratchFolder;
 import computer.autonet.adapter.data.dataset.Preprocessing.ClassTarget;
 import computer.autonet.adapter.data.dataset.Preprocessing.ImageInput;
 import computer.autonet.adapter.data.dataset.Preprocessing.TextInput;
 import computer.autonet.adapter.data.hub.ModelHub;
+import computer.autonet.adapter.data.hub.PretrainedDecoder;
 import computer.autonet.adapter.data.hub.PretrainedModel;
 import computer.autonet.adapter.data.image.ImageFolder;
 import computer.autonet.adapter.data.table.Cells;
 import computer.autonet.adapter.data.table.TableFile;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -69,7 +72,7 @@ final class SourceOpener {
         refuseIf(
                 options.label().isEmpty(),
                 "no column of " + data.name() + " is named as the one to predict",
-                "give --label with one of " + Cells.list(table.columns()));
+                "give --label with one of " + Cells.list(table.columns()) + ", or a language model with --model");
         var inference = new SchemaInference(table, options, progress);
         Map<String, byte[]> files = new HashMap<>();
         Preprocessing.InputEncoding input;
@@ -91,12 +94,33 @@ final class SourceOpener {
                 path, new TableSource(inference.profile(), files, options, true), files, inference.summary());
     }
 
+    boolean isCorpus(Path path) {
+        return options.label().isEmpty() && !Files.isDirectory(path) && !DataSets.isIdx(path);
+    }
+
+    DataAnalysis inferCorpus(Path path, Supplier<PretrainedDecoder> pretrained) {
+        return new CorpusOpener(options, progress).infer(path, DataPath.of(path, scratch), pretrained);
+    }
+
+    private void refuseLanguageOptions() {
+        refuseIf(
+                options.task().equals(Optional.of(LearningTask.GENERATION)),
+                "only a language model generates text",
+                "name one with --model, and leave out --label");
+        refuseIf(
+                options.maxTokens().isPresent() && options.text().isEmpty(),
+                "--max-tokens has no effect without --text or a language model",
+                "name the text column");
+    }
+
     private TableFile openTable(DataPath data) {
+        refuseLanguageOptions();
         refuseIf(options.imageSize().isPresent(), data.name() + " is a table", "leave out --image-size");
         return TableFile.open(data.file(), data.name(), options.columns());
     }
 
     private DataAnalysis inferImages(Path path) {
+        refuseLanguageOptions();
         ImageCollection images = ImageCollection.training(path);
         refuseIf(
                 !options.columns().isEmpty()
@@ -122,6 +146,10 @@ final class SourceOpener {
     DataAnalysis open(Path path, Map<String, byte[]> files, Purpose purpose) {
         DataPath data = DataPath.of(path, scratch);
         Preprocessing.InputEncoding input = Preprocessing.from(files).input();
+        if (input instanceof Preprocessing.CorpusInput) {
+            return new CorpusOpener(options, progress).open(path, data, files, purpose);
+        }
+        refuseLanguageOptions();
         if (input instanceof ImageInput image) {
             if (!data.hasImages()) {
                 throw mismatch(data.name() + " is not an image", "PNG or JPEG images, or a folder of IDX files");

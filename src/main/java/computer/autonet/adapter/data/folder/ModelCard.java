@@ -1,6 +1,7 @@
 package computer.autonet.adapter.data.folder;
 
 import computer.autonet.base.TerminalText;
+import computer.autonet.port.training.ExampleSchema;
 import computer.autonet.port.training.Metric;
 import computer.autonet.port.training.SavedModel;
 import java.util.List;
@@ -44,7 +45,7 @@ public record ModelCard(
                 + section(
                         "## Use",
                         "`model.safetensors` has the trained tensors, and `config.json` the preprocessing and labels. In this folder:",
-                        Stream.of("autonet predict . INPUT"))
+                        Stream.of("autonet predict . " + predictArguments(model)))
                 + section("## Data", "The training data was read as follows.", data.stream())
                 + section(
                         "## Recipe",
@@ -61,6 +62,11 @@ public record ModelCard(
                         "Identity, role and pay.",
                         contributors.stream().map(each -> each.identity() + "  " + each.role() + "  " + each.paid()))
                 + section("## Verify", "To check the project's record:", Stream.of(verifyCommand));
+    }
+
+    /** What follows the folder in a {@code predict} command for this model. */
+    public static String predictArguments(SavedModel model) {
+        return model.manifest().schema().target() instanceof ExampleSchema.NextToken ? "--prompt TEXT" : "INPUT";
     }
 
     private static String section(String heading, String introduction, Stream<String> lines) {

@@ -3,9 +3,11 @@ package computer.autonet.adapter.data.folder;
 import computer.autonet.adapter.data.DataException;
 import computer.autonet.adapter.data.DataException.Reason;
 import computer.autonet.adapter.data.ScratchFolder;
+import computer.autonet.adapter.data.dataset.LearningTask;
 import computer.autonet.adapter.data.dataset.Preprocessing;
 import computer.autonet.adapter.data.hub.ModelHub;
 import computer.autonet.adapter.disk.WholeFile;
+import computer.autonet.adapter.weights.Safetensors;
 import computer.autonet.base.BlobId;
 import computer.autonet.port.file.BoundedInput;
 import computer.autonet.port.file.FileAccess;
@@ -34,6 +36,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Writes and reads a model folder (DATA-12). Reading checks every file that affects predictions against its hash. */
 public final class ModelFolder {
@@ -45,7 +48,9 @@ public final class ModelFolder {
     /** The subfolder with the frozen weights of a pretrained model. */
     private static final String BASE = "base";
 
-    private static final List<String> ENTRIES = List.of(CONFIG, CARD, ONNX, ModelHub.TOKENIZER, BASE, WEIGHTS);
+    private static final List<String> ENTRIES = Stream.concat(
+                    Stream.of(CONFIG, CARD, ONNX, ModelHub.TOKENIZER, BASE, WEIGHTS), PeftAdapter.FILES.stream())
+            .toList();
 
     private static final int MAX_CONFIG_BYTES = 32 << 20;
 
@@ -105,7 +110,9 @@ public final class ModelFolder {
         Optional.ofNullable(model.preprocessing().get(ModelHub.TOKENIZER))
                 .ifPresent(json -> files.put(ModelHub.TOKENIZER, json));
         model.frozen().forEach((name, content) -> files.put(BASE + "/" + name, content));
-        files.put(WEIGHTS, ModelWeights.write(model, opened.tensors()));
+        byte[] weights = ModelWeights.write(model, opened.tensors());
+        files.putAll(PeftAdapter.files(model, weights));
+        files.put(WEIGHTS, weights);
         return files;
     }
 
@@ -114,6 +121,11 @@ public final class ModelFolder {
         config(folder)
                 .ifPresent(
                         earlier -> earlier.manifest().frozen().keySet().forEach(name -> stale.add(BASE + "/" + name)));
+        if (config(folder)
+                .filter(earlier -> earlier.preprocessing().task() == LearningTask.GENERATION)
+                .isPresent()) {
+            stale.addAll(PeftAdapter.FILES);
+        }
         stale.removeAll(names);
         for (String name : names) {
             FileAccess.copy(folder.resolve(name), draft.resolve(name));
@@ -132,6 +144,11 @@ public final class ModelFolder {
             Files.createDirectories(parent);
         }
         return file;
+    }
+
+    /** Whether the folder has the config of an Autonet model. */
+    public static boolean holdsModel(Path folder) {
+        return config(folder).isPresent();
     }
 
     /** Reads what {@link #write} wrote. */
@@ -170,7 +187,8 @@ public final class ModelFolder {
                     weights,
                     FileFormat.of(weights)
                             .map(format -> "is " + format.description())
-                            .orElse("is damaged or belongs to another model"));
+                            .orElse("is damaged or belongs to another model"
+                                    + (e instanceof TrainingException known ? ": " + known.problem() : "")));
         }
     }
 
@@ -185,7 +203,15 @@ public final class ModelFolder {
     }
 
     private static byte[] readBlob(Path file, BlobRef blob) {
-        return verified(file, bytes(file, blob.size()), blob.id());
+        byte[] content = bytes(file, blob.size());
+        if (content.length < blob.size() && file.toString().endsWith(".safetensors")) {
+            try {
+                Safetensors.read(ByteBuffer.wrap(content));
+            } catch (TrainingException e) {
+                throw damaged(file, "is damaged: " + e.problem());
+            }
+        }
+        return verified(file, content, blob.id());
     }
 
     private static byte[] bytes(Path file, long limit) {

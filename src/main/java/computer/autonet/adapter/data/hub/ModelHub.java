@@ -6,7 +6,10 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import computer.autonet.adapter.data.DataException;
 import computer.autonet.adapter.data.DataException.Reason;
 import computer.autonet.adapter.data.ScratchFolder;
+import computer.autonet.adapter.model.DecoderCheckpoint;
+import computer.autonet.adapter.weights.Safetensors;
 import computer.autonet.base.Hash;
+import computer.autonet.port.training.TrainingException;
 import java.io.CharConversionException;
 import java.io.DataInputStream;
 import java.io.EOFException;
@@ -54,7 +57,27 @@ public final class ModelHub {
      * @param file {@link #CONFIG}, {@link #TOKENIZER} or {@link #WEIGHTS}
      */
     public Path file(String model, String file) {
-        long limit = Objects.requireNonNull(MAX_BYTES.get(file), file);
+        return file(model, file, Objects.requireNonNull(MAX_BYTES.get(file), file));
+    }
+
+    /** A file that the model need not have. Once its weights are cached, the Hub is not asked for the file again. */
+    Optional<Path> optionalFile(String model, String file, long limit) {
+        Path folder = file(model, CONFIG).resolveSibling("");
+        boolean complete =
+                Files.exists(folder.resolve(WEIGHTS)) || Files.exists(folder.resolve(DecoderCheckpoint.INDEX));
+        try {
+            return complete && !Files.exists(folder.resolve(file))
+                    ? Optional.empty()
+                    : Optional.of(file(model, file, limit));
+        } catch (DataException e) {
+            if (e.reason() != Reason.MODEL_NOT_FOUND) {
+                throw e;
+            }
+            return Optional.empty();
+        }
+    }
+
+    Path file(String model, String file, long limit) {
         try {
             Path found = Files.isDirectory(Path.of(model)) ? Path.of(model, file) : fetch(model, file, limit);
             if (!Files.isRegularFile(found)) {
@@ -66,12 +89,24 @@ public final class ModelHub {
             if (!isComplete(found, file)) {
                 throw new DataException(
                         Reason.MODEL_MALFORMED,
-                        found + " is truncated or not a valid " + file,
+                        found + " is truncated or not a valid " + file + damage(found),
                         "delete it and download it again; in a Git clone, run git lfs pull");
             }
             return found;
         } catch (IOException e) {
             throw new UncheckedIOException(e);
+        }
+    }
+
+    /** What the safetensors reader finds, which names the tensor. */
+    private static String damage(Path file) throws IOException {
+        try {
+            if (file.toString().endsWith(".safetensors")) {
+                Safetensors.open(file);
+            }
+            return "";
+        } catch (TrainingException e) {
+            return ": " + e.problem();
         }
     }
 
@@ -154,8 +189,8 @@ public final class ModelHub {
     private static boolean isComplete(Path path, String file) throws IOException {
         var json = new ObjectMapper();
         try (var in = new DataInputStream(Files.newInputStream(path))) {
-            if (!file.equals(WEIGHTS)) {
-                return json.readTree(in).isObject();
+            if (!file.endsWith(".safetensors")) {
+                return !file.endsWith(".json") || json.readTree(in).isObject();
             }
             long header = Long.reverseBytes(in.readLong());
             if (header < 0 || header > MAX_HEADER_BYTES) {

@@ -36,18 +36,23 @@ public final class TextTokenizer implements AutoCloseable {
                     "the model reads texts of " + maxTokens + " tokens",
                     "use " + MIN_TOKENS + " to " + MAX_TOKENS);
         }
+        tokenizer = load(
+                definition,
+                Map.of(
+                        "padding",
+                        "false",
+                        "truncation",
+                        "true",
+                        "stride",
+                        "0",
+                        "maxLength",
+                        Integer.toString(maxTokens)));
+    }
+
+    /** Every tokenizer is created here, so that DJL is offline first. */
+    static HuggingFaceTokenizer load(byte[] definition, Map<String, String> options) {
         try {
-            tokenizer = HuggingFaceTokenizer.newInstance(
-                    new ByteArrayInputStream(definition),
-                    Map.of(
-                            "padding",
-                            "false",
-                            "truncation",
-                            "true",
-                            "stride",
-                            "0",
-                            "maxLength",
-                            Integer.toString(maxTokens)));
+            return HuggingFaceTokenizer.newInstance(new ByteArrayInputStream(definition), options);
         } catch (EngineException e) {
             throw new DataException(
                     Reason.MODEL_UNSUPPORTED,
@@ -69,7 +74,7 @@ public final class TextTokenizer implements AutoCloseable {
         }
     }
 
-    private static DataException unusable(Exception cause) {
+    static DataException unusable(Exception cause) {
         return new DataException(
                 Reason.MODEL_MALFORMED,
                 "the model's tokenizer.json is unusable (" + cause.getMessage() + ")",

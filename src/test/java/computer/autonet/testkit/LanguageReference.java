@@ -1,0 +1,72 @@
+package computer.autonet.testkit;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import computer.autonet.adapter.data.hub.PretrainedDecoder;
+import computer.autonet.adapter.language.LanguageModels;
+import computer.autonet.adapter.model.LlamaDecoder;
+import computer.autonet.adapter.weights.Safetensors;
+import computer.autonet.port.language.ChatTurn;
+import computer.autonet.port.language.TextGenerator;
+import computer.autonet.port.training.SavedModel;
+import java.io.IOException;
+import java.nio.FloatBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Compares language models with transformers and peft. */
+public final class LanguageReference {
+    public static final String SMOL_LM = "HuggingFaceTB/SmolLM2-135M-Instruct";
+    public static final Path SCRIPT = Path.of("src/test/python/language_reference.py");
+
+    private static final String QUESTION = "Wherefore art thou Romeo? Größe: 42 😀";
+
+    private LanguageReference() {}
+
+    public static Path smolLm() {
+        return PretrainedDecoder.fetch(SMOL_LM, note -> {}).folder();
+    }
+
+    /** Skips the test if the text is absent. */
+    public static Path shakespeare() {
+        Path text = Path.of("../shared/data/shakespeare/input.txt");
+        assumeTrue(Files.exists(text), "there is no " + text);
+        return text;
+    }
+
+    /** Checks a chat's token ids and the logits at each of its positions. An adapter's folder must follow that of its base. */
+    public static void assertSameLogits(Path scratch, Path... models) throws IOException, InterruptedException {
+        Path file = scratch.resolve("reference.safetensors");
+        PythonPeer.run(
+                SCRIPT,
+                Stream.concat(Stream.of("logits", file, QUESTION), Stream.of(models))
+                        .map(Object::toString)
+                        .toArray(String[]::new));
+        Safetensors reference = Safetensors.open(file);
+        for (Path folder : models) {
+            SavedModel model = LanguageModels.load(folder.toString(), note -> {});
+            int[] ids;
+            try (TextGenerator generator = LanguageModels.open(model, 1)) {
+                ids = generator.encodeChat(List.of(new ChatTurn("user", QUESTION)));
+                assertThat(generator.decode(ids)).contains(QUESTION);
+            }
+            assertThat(reference.metadata()).containsEntry(folder.toString(), Arrays.toString(ids));
+            FloatBuffer expected =
+                    FloatBuffer.wrap(reference.tensor(folder.toString()).values());
+            LlamaDecoder.Sequence sequence =
+                    new LlamaDecoder(model.open(1), model.parameters().toArray(), 1).newSequence();
+            float difference = 0;
+            for (int id : ids) {
+                for (float logit : sequence.append(id)) {
+                    difference = Math.max(difference, Math.abs(logit - expected.get()));
+                }
+            }
+            System.out.println(folder + ": largest difference " + difference);
+            assertThat(difference).as("logits of %s", folder).isLessThan(1e-3f);
+        }
+    }
+}
