@@ -35,7 +35,7 @@ abstract class CpuFamily extends ReproducibleFamily {
     }
 
     final void requireSupported(ExampleSchema schema) {
-        if (!supports(schema)) {
+        if (!supports(schema) || schema.learnsEmbeddings()) {
             throw new TrainingException(
                     Reason.RECIPE_INVALID,
                     "model " + name() + " cannot read " + schema.input(),

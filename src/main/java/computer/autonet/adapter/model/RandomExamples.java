@@ -20,7 +20,7 @@ public final class RandomExamples {
         for (int i = 0; i < count; i++) {
             float target = schema.target() instanceof ExampleSchema.Classes classes
                     ? random.nextInt(classes.count())
-                    : (float) random.nextDouble();
+                    : schema.learnsEmbeddings() ? 0 : (float) random.nextDouble();
             if (schema.input() instanceof ExampleSchema.Features features) {
                 float[] numbers = features.numeric() == 0
                         ? new float[0]

@@ -26,6 +26,7 @@ import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -35,9 +36,9 @@ import java.util.concurrent.TimeUnit;
 final class ProjectFollower {
     private static final long POLL_MILLIS = 1_000;
 
-    /** A finished project: its published rounds in order, and each participant's total pay. */
+    /** A finished project: its published rounds in order, each participant's total pay, and what measured an encoder's rounds. */
     record Finished(
-            ProcessId project, ProjectTerms terms, List<RoundSummary> rounds, SortedMap<MemberKey, Amount> pay) {}
+            ProcessId project, ProjectTerms terms, List<RoundSummary> rounds, SortedMap<MemberKey, Amount> pay, Optional<EncoderMonitor> encoder) {}
 
     private final Session session;
     private final ProcessId project;
@@ -57,7 +58,7 @@ final class ProjectFollower {
         this.afterPause = afterPause;
     }
 
-    Finished follow(ProjectTerms terms) throws InterruptedException {
+    Finished follow(ProjectTerms terms, Optional<EncoderMonitor> encoder) throws InterruptedException {
         Metric metric = ModelDefinition.of(terms.recipe()).schema().metric();
         screen.line("");
         screen.line("round%s     loss  updates  paid ATN  model", metricCell(metric, metric.label()));
@@ -68,7 +69,7 @@ final class ProjectFollower {
                 SealedEntry entry = entries.poll(POLL_MILLIS, TimeUnit.MILLISECONDS);
                 if (entry != null) {
                     nextSlot++;
-                    entry.draft().events().forEach(event -> take(event, metric));
+                    entry.draft().events().forEach(event -> take(event, metric, encoder));
                 }
                 if (entries.isEmpty() && !complete) {
                     try {
@@ -83,10 +84,10 @@ final class ProjectFollower {
                 }
             }
         }
-        return new Finished(project, terms, rounds, pay);
+        return new Finished(project, terms, rounds, pay, encoder);
     }
 
-    private void take(Event event, Metric metric) {
+    private void take(Event event, Metric metric, Optional<EncoderMonitor> encoder) {
         complete |= event instanceof ProjectEvent.Completed;
         if (!(event instanceof ProjectEvent.AttemptEnded ended)) {
             return;
@@ -120,6 +121,7 @@ final class ProjectFollower {
             screen.line(
                     "warning    training diverged or overfitted, so no update was used; use a smaller --learning-rate");
         }
+ encoder.ifPresent(monitor -> monitor.printRound(session, round, screen));
     }
 
     /** The loss has a column already. */

@@ -33,7 +33,7 @@ final class RecipeFlags {
             names = "--model",
             paramLabel = "NAME",
             description =
-                    "mlp, cnn, or a BERT-family encoder or Llama-family language model: its name on Hugging Face, or its folder. Default: mlp for a table, cnn for images, "
+                    "mlp, cnn, jepa (for unlabelled images), or a BERT-family encoder or Llama-family language model: its name on Hugging Face, or its folder. Default: mlp for a table, cnn for images, "
                             + PretrainedModel.DEFAULT + " for text.")
     @Nullable
     String model;

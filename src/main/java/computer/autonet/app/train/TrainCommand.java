@@ -97,6 +97,10 @@ public final class TrainCommand implements Callable<Integer> {
     @Nullable
     Path test;
 
+    @Option(names = "--probe", paramLabel = "DATA", description = "With --model jepa: labelled images on which a linear classifier tests each round's embeddings. They are never uploaded.")
+    @Nullable
+    Path probe;
+
     @Option(names = "--out", paramLabel = "DIR", description = "The model folder to write (default: ${DEFAULT-VALUE}).")
     Path out = Path.of("model");
 
@@ -131,7 +135,7 @@ public final class TrainCommand implements Callable<Integer> {
                         screen,
                         importer,
                         DispatchingTrainer.withThreads(threads),
-                        new TrainWorkflow.Locations(out, Optional.ofNullable(test), Optional.ofNullable(dataDir)));
+                        new TrainWorkflow.Locations(out, Optional.ofNullable(test), Optional.ofNullable(dataDir), Optional.ofNullable(probe)));
                 Report result =
                         isRemote() ? remote(workflow, screen) : workflow.embedded(Objects.requireNonNull(data), recipe);
                 if (output.json()) {
@@ -182,7 +186,7 @@ public final class TrainCommand implements Callable<Integer> {
 
     private String resumeCommand(ProcessId project) {
         var command = new StringBuilder(Program.called() + " train --resume " + project);
-        for (String flag : List.of("--gateway", "--ca", "--client-certificate", "--test", "--out")) {
+        for (String flag : List.of("--gateway", "--ca", "--client-certificate", "--test", "--probe", "--out")) {
             if (isGiven(flag)) {
                 command.append(' ')
                         .append(flag)
@@ -228,7 +232,7 @@ public final class TrainCommand implements Callable<Integer> {
                 throw new UserError(
                         "FLAG_INVALID",
                         "--resume follows a project whose data and options are fixed",
-                        "give only --gateway, --out and --test with it");
+                        "give only --gateway, --out, --test and --probe with it");
             }
         } else if (isRemote()) {
             network.checkNewProject();

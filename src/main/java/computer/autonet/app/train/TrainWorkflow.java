@@ -26,8 +26,8 @@ import java.util.stream.Stream;
 
 /** The steps of {@code train}: import the data, run or follow the project, and deliver the model. Returns the JSON result. */
 record TrainWorkflow(Screen screen, DataImporter importer, Trainer trainer, Locations locations) {
-    /** The user's {@code --out}, {@code --test} and {@code --data-dir}. */
-    record Locations(Path out, Optional<Path> test, Optional<Path> dataDir) {
+    /** The user's {@code --out}, {@code --test}, {@code --data-dir} and {@code --probe}. */
+    record Locations(Path out, Optional<Path> test, Optional<Path> dataDir, Optional<Path> probe) {
         /** Runs with different output folders get different journals, so they can run side by side. */
         Path runFolder(Hash job) {
             return dataDir.orElse(Path.of(
@@ -80,8 +80,24 @@ record TrainWorkflow(Screen screen, DataImporter importer, Trainer trainer, Loca
                         initial,
                         Stream.concat(analysis.description().stream(), Stream.of(split))
                                 .toList(),
-                        data.test(),
-                        List.of(data.validation())));
+                        data.test(), List.of(data.validation()), monitor(initial, flags.seed, Optional.of(data.validation()))));
+    }
+
+    /** Empty unless the model is a self-supervised encoder and this machine has images to measure it on. */
+    private Optional<EncoderMonitor> monitor(SavedModel initial, long seed, Optional<EncodedExamples> heldOut) {
+        if (!initial.manifest().schema().learnsEmbeddings()) {
+            if (locations.probe().isPresent()) {
+                throw new UserError("FLAG_INVALID", "--probe tests the embeddings of --model jepa", "use --test for this model");
+            }
+            return Optional.empty();
+        }
+        Optional<LinearProbe> probe = locations.probe().map(path -> LinearProbe.of(importer.split(importer.analyzeProbe(path, initial.preprocessing()), Optional.empty(), seed, 1)));
+        Optional<EncodedExamples> images = heldOut.or(() -> probe.map(LinearProbe::test));
+        if (images.isEmpty()) {
+            screen.line("warning    without --probe or --test, a collapse of the encoder goes unnoticed");
+        }
+        screen.status("measuring the untrained encoder");
+        return images.map(sample -> new EncoderMonitor(initial.open(1), seed, sample, probe));
     }
 
     PhaseTimes deadlines(TrainingJob job) {
@@ -104,7 +120,7 @@ record TrainWorkflow(Screen screen, DataImporter importer, Trainer trainer, Loca
                     screen,
                     progress,
                     "train again with other options, such as a smaller --learning-rate");
-            return deliver(session, follower.follow(announce(session, project)), prepared.inputs(), folder);
+            return deliver(session, follower.follow(announce(session, project), prepared.inputs().encoder()), prepared.inputs(), folder);
         }
     }
 
@@ -127,7 +143,7 @@ record TrainWorkflow(Screen screen, DataImporter importer, Trainer trainer, Loca
                 session,
                 project,
                 new ModelDelivery.LocalInputs(
-                        initial, List.of(initial.manifest().schema().toString()), test, List.of()));
+                        initial, List.of(initial.manifest().schema().toString()), test, List.of(), monitor(initial, terms(session, project).recipe().seed(), test.stream().findFirst())));
     }
 
     /** Follows a project on a remote network. */
@@ -140,7 +156,7 @@ record TrainWorkflow(Screen screen, DataImporter importer, Trainer trainer, Loca
                 new TrainingProgress(screen, System::currentTimeMillis),
                 "continue with project resume, or get the rest of the budget back with project close");
         return deliver(
-                session, follower.follow(announce(session, project)), inputs, locations.runFolder(project.hash()));
+                session, follower.follow(announce(session, project), inputs.encoder()), inputs, locations.runFolder(project.hash()));
     }
 
     private ProjectTerms announce(Session session, ProcessId project) {

@@ -10,6 +10,7 @@ import computer.autonet.port.training.Metric;
 import computer.autonet.port.training.SavedModel;
 import computer.autonet.protocol.project.ProjectTerms;
 import computer.autonet.protocol.project.Recipe;
+import computer.autonet.protocol.project.RoundSummary;
 import computer.autonet.protocol.task.RoundReport;
 import java.math.BigDecimal;
 import java.nio.file.Path;
@@ -97,7 +98,7 @@ record TrainingResult(
                                         .map(report -> new ModelCard.RoundMetric(round.round(), report.value()))
                                         .stream())
                         .toList(),
-                metric().label() + " " + score(),
+                metric().label() + " " + score() + run.encoder().map(monitor -> "; " + monitor.describe(model.parameters())).orElse(""),
                 run.pay().entrySet().stream()
                         .map(paid -> new ModelCard.Contributor(
                                 paid.getKey().identity().toString(),
@@ -114,16 +115,24 @@ record TrainingResult(
                         "paid       %-11s %s  %s ATN",
                         member.role().label(), member.identity().brief(), ProjectFollower.rounded(amount)));
         screen.line("%-10s %s", metric().label(), score());
-        screen.line("saved      model %s in %s", model.id().hash().brief(), TerminalText.escape(out.toString()));
+        run.encoder().ifPresent(monitor -> monitor.printResult(model.parameters(), screen));
+ screen.line("saved      model %s in %s", model.id().hash().brief(), TerminalText.escape(out.toString()));
         screen.line(
                 "predict    %s predict %s %s",
                 Program.called(), TerminalText.escape(Program.word(out.toString())), ModelCard.predictArguments(model));
         screen.line("verify     %s", TerminalText.escape(verifyCommand()));
     }
 
+    private Report json(RoundSummary round) {
+        var report = new Report().with("round", round.round());
+        run.encoder().ifPresent(monitor -> monitor.addRound(report, round));
+        return report;
+    }
+
     Report json() {
         Report metrics = new Report().with(metric().label(), value);
         baselineLoss.ifPresent(before -> metrics.with("baseline loss", before));
+ run.encoder().ifPresent(monitor -> monitor.addResult(metrics, model.parameters()));
         return new Report()
                 .with("task", Preprocessing.from(model.preprocessing()).task())
                 .with("model", model.id())
@@ -132,8 +141,7 @@ record TrainingResult(
                 .with(
                         "rounds",
                         run.rounds().stream()
-                                .map(round -> new Report()
-                                        .with("round", round.round())
+                                .map(round -> json(round)
                                         .with(metric().label(), round.report().map(RoundReport::value))
                                         .with("loss", round.report().map(RoundReport::loss))
                                         .with("accepted", round.accepted().size())

@@ -84,6 +84,7 @@ public final class PredictionOptions {
     private static List<Report> collect(
             Predictor model, ModelFiles.InputFile input, PredictionTable table, OutputOptions output) {
         List<Report> rows = new ArrayList<>();
+ boolean embeddings = model.manifest().schema().learnsEmbeddings();
         model.predict(input, output::progress, (origin, truth, values) -> {
             if (rows.size() == MAX_PRINTED_ROWS
                     || (output.json() && rows.size() * values.length >= MAX_PRINTED_PROBABILITIES)) {
@@ -93,11 +94,11 @@ public final class PredictionOptions {
                         "write them to a file with --out");
             }
             var row = new Report();
-            table.add(origin, truth, values)
-                    .forEach(
+            // JSON has an embedding as one array, not as columns.
+ table.add(origin, truth, embeddings && output.json() ? new float[0] : values).forEach(
                             (column, cell) -> row.with(column, Optional.of(cell).filter(each -> !each.equals(""))));
             if (output.json() && values.length > 1) {
-                row.with("probabilities", (Object) IntStream.range(0, values.length)
+                row.with(embeddings ? "embedding" : "probabilities", (Object) IntStream.range(0, values.length)
                         .mapToObj(i -> values[i])
                         .toList());
             }

@@ -143,12 +143,16 @@ public record ExampleSchema(Input input, Target target) {
         }
     }
 
+    /** Whether the model is a self-supervised encoder. */
+    public boolean learnsEmbeddings() {
+        return target instanceof Unlabelled;
+    }
+
     /** The metric reported for this target. */
     public Metric metric() {
-        if (target instanceof Classes) {
-            return Metric.ACCURACY;
-        }
-        return target instanceof Regression ? Metric.RMSE : Metric.LOSS;
+        if (target instanceof Classes) { return Metric.ACCURACY; }
+ if (learnsEmbeddings()) { return Metric.PREDICTION; }
+ return target instanceof Regression ? Metric.RMSE : Metric.LOSS;
     }
 
     byte[] toBytes() {

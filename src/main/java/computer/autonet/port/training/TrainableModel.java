@@ -31,7 +31,7 @@ public interface TrainableModel {
     /** Per-example losses, the schema's metric and evidence of the outputs. */
     Trainer.Measured evaluate(float[] parameters, EncodedExamples examples);
 
-    /** For each example, the class probabilities or the one predicted value in its original unit. Targets are ignored. */
+    /** For each example, the class probabilities, the embedding, or the one predicted value in its original unit. Targets are ignored. */
     float[][] predict(float[] parameters, EncodedExamples inputs);
 
     /** The class with the highest probability; the first in a tie. */

@@ -79,6 +79,16 @@ public final class DataImporter implements AutoCloseable {
         return sources.open(path, preprocessing, SourceOpener.Purpose.TRAINING);
     }
 
+    /** Infers the preprocessing for a new self-supervised model. Subfolders and labels mean nothing. */
+    public DataAnalysis analyzeUnlabelled(Path path) {
+        return sources.inferUnlabelled(path);
+    }
+
+    /** Opens labelled images at the size that an encoder with these preprocessing files reads. */
+    public DataAnalysis analyzeProbe(Path path, Map<String, byte[]> preprocessing) {
+        return sources.openProbe(path, Preprocessing.from(preprocessing).input());
+    }
+
     /** Encodes and shuffles the data, holds out a validation set, and cuts the rest into a multiple of {@code solvers} shards. */
     public ImportedData split(DataAnalysis data, Optional<Path> test, long seed, int solvers) {
         ExampleSchema schema = data.schema();
@@ -166,7 +176,8 @@ public final class DataImporter implements AutoCloseable {
         if (preprocessing.target() instanceof NumberTarget number) {
             return (float) ((Float.parseFloat(example.label) - number.mean()) / number.scale());
         }
-        Integer index = classes.get(example.label);
+        if (preprocessing.target() instanceof Preprocessing.NoTarget) { return 0; }
+ Integer index = classes.get(example.label);
         if (index == null) {
             throw new DataException(
                     Reason.DATA_MISMATCH,

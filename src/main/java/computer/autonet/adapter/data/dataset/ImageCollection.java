@@ -64,7 +64,7 @@ sealed interface ImageCollection {
                 if (folder.classOf(image).isEmpty()) {
                     throw DataException.malformed(
                             image + " is not in a class folder",
-                            "give a folder with one subfolder of images per class");
+                            "give a folder with one subfolder of images per class; only --model jepa trains without classes");
                 }
                 classes.add(folder.classOf(image));
             }

@@ -6,6 +6,7 @@ import java.util.Locale;
 public enum LearningTask {
     CLASSIFICATION,
     GENERATION,
+    EMBEDDING,
     REGRESSION;
 
     @Override

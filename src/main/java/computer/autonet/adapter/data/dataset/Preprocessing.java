@@ -141,6 +141,7 @@ public record Preprocessing(InputEncoding input, TargetEncoding target) {
     @JsonSubTypes({
         @JsonSubTypes.Type(value = ClassTarget.class, name = "classification"),
         @JsonSubTypes.Type(value = NextTokenTarget.class, name = "generation"),
+        @JsonSubTypes.Type(value = NoTarget.class, name = "embedding"),
         @JsonSubTypes.Type(value = NumberTarget.class, name = "regression")
     })
     public sealed interface TargetEncoding {
@@ -148,6 +149,19 @@ public record Preprocessing(InputEncoding input, TargetEncoding target) {
         String column();
 
         ExampleSchema.Target schema();
+    }
+
+    /** Labels are ignored. */
+    public record NoTarget() implements TargetEncoding {
+        @Override
+        public String column() {
+            return "";
+        }
+
+        @Override
+        public ExampleSchema.Unlabelled schema() {
+            return new ExampleSchema.Unlabelled();
+        }
     }
 
     /** The index of a label in {@code labels}. */
@@ -212,6 +226,7 @@ public record Preprocessing(InputEncoding input, TargetEncoding target) {
         if (target instanceof NextTokenTarget) {
             return LearningTask.GENERATION;
         }
+ if (target instanceof NoTarget) { return LearningTask.EMBEDDING; }
         return target instanceof ClassTarget ? LearningTask.CLASSIFICATION : LearningTask.REGRESSION;
     }
 

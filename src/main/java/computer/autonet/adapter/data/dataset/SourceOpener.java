@@ -64,6 +64,7 @@ final class SourceOpener {
     }
 
     DataAnalysis infer(Path path, Supplier<Path> pretrained) {
+ refuseIf(options.task().equals(Optional.of(LearningTask.EMBEDDING)), "only jepa learns embeddings", "give images and --model jepa");
         DataPath data = DataPath.of(path, scratch);
         if (data.hasImages()) {
             return inferImages(data.file());
@@ -119,7 +120,31 @@ final class SourceOpener {
         return TableFile.open(data.file(), data.name(), options.columns());
     }
 
+    DataAnalysis inferUnlabelled(Path path) {
+        Path images = requireImages(path);
+        refuseIf(options.task().filter(task -> task != LearningTask.EMBEDDING).isPresent(), "this model learns without labels", "leave out --task");
+        return inferImages(images, false);
+    }
+
+    DataAnalysis openProbe(Path path, Preprocessing.InputEncoding input) {
+        Path images = requireImages(path);
+        ClassTarget target = ClassTarget.of("class", ImageCollection.training(images).classes(), path.toString());
+        return open(images, Map.of(Preprocessing.FILE, new Preprocessing(input, target).toBytes()), Purpose.TRAINING);
+    }
+
+    private Path requireImages(Path path) {
+        DataPath data = DataPath.of(path, scratch);
+        if (!data.hasImages()) {
+            throw mismatch(data.name() + " is not a folder of images", "PNG or JPEG images, or a folder of IDX files");
+        }
+        return data.file();
+    }
+
     private DataAnalysis inferImages(Path path) {
+        return inferImages(path, true);
+    }
+
+    private DataAnalysis inferImages(Path path, boolean labelled) {
         refuseLanguageOptions();
         ImageCollection images = ImageCollection.training(path);
         refuseIf(
@@ -128,7 +153,7 @@ final class SourceOpener {
                         || options.task().equals(Optional.of(LearningTask.REGRESSION)),
                 path + " holds images, which have classes and no columns",
                 "leave out --label, --text, --ignore, --categorical, --decimal and --task");
-        ClassTarget target = ClassTarget.of("class", images.classes(), path.toString());
+        Preprocessing.TargetEncoding target = labelled ? ClassTarget.of("class", images.classes(), path.toString()) : new Preprocessing.NoTarget();
         var input = new ImageInput(images.grid(options.imageSize()));
         List<String> heldOut = ImageFolder.heldOut(path);
         return new DataAnalysis(
@@ -140,7 +165,7 @@ final class SourceOpener {
                                 + (heldOut.isEmpty()
                                         ? ""
                                         : "; folders not used for training: " + String.join(", ", heldOut)),
-                        List.of(DataSummary.classes("class", target.labels()))));
+                        target instanceof ClassTarget classes ? List.of(DataSummary.classes("class", classes.labels())) : List.of()));
     }
 
     DataAnalysis open(Path path, Map<String, byte[]> files, Purpose purpose) {

@@ -34,6 +34,11 @@ record AverageSelector(
                                 : withoutHarmful(slots, before)));
     }
 
+    /** JEPA-07: averages all updates, for a model whose targets move and whose loss may rise while it improves. */
+    CompletionStage<Selection> selectAll(List<Identity> slots) {
+        return validate.apply(base).thenCompose(before -> average(slots, before));
+    }
+
     private CompletionStage<Selection> withoutHarmful(List<Identity> slots, Trainer.Measured before) {
         return Sequentially.each(slots, solver -> average(List.of(solver), before))
                 .thenCompose(singles -> average(

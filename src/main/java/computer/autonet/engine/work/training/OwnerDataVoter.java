@@ -53,8 +53,9 @@ final class OwnerDataVoter {
         // WORK-21: no published model may be too large to train from.
         checked.forEach(one ->
                 one.update().filter(Parameters::isTrainable).ifPresent(update -> updates.put(one.solver(), update)));
-        return new AverageSelector(terms.law(), base, updates, model -> validate(terms, model))
-                .select(terms.solvers().stream().filter(updates::containsKey).toList());
+        var selector = new AverageSelector(terms.law(), base, updates, model -> validate(terms, model));
+        List<Identity> slots = terms.solvers().stream().filter(updates::containsKey).toList();
+        return Recipes.model(terms.recipe()).schema().learnsEmbeddings() ? selector.selectAll(slots) : selector.select(slots);
     }
 
     private CompletionStage<Trainer.Measured> validate(TaskTerms terms, Parameters model) {

@@ -6,6 +6,7 @@ import computer.autonet.base.Tables;
 import computer.autonet.port.training.Examples;
 import computer.autonet.port.training.Metric;
 import computer.autonet.port.training.ModelDefinition;
+import computer.autonet.port.training.ModelManifest;
 import computer.autonet.port.training.Trainer;
 import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.learning.AggregationRule;
@@ -92,7 +93,13 @@ public final class UpdateEvaluator {
      */
     public CompletionStage<Result> of(
             Parameters base, SortedMap<Identity, Parameters> updates, List<Parameters> known, Progress progress) {
-        var steps = new ClippedSteps(base, updates);
+        return model instanceof ModelManifest manifest && manifest.schema().learnsEmbeddings()
+ ? new CollapseCheck(trainer, manifest, truths, executor).withoutCollapsed(updates).thenCompose(rest -> evaluate(base, rest, known, progress))
+ : evaluate(base, updates, known, progress);
+    }
+
+    private CompletionStage<Result> evaluate(Parameters base, SortedMap<Identity, Parameters> updates, List<Parameters> known, Progress progress) {
+ var steps = new ClippedSteps(base, updates);
         var free = new FreeDirections(base, known);
         List<Identity> solvers = List.copyOf(updates.keySet());
         List<Supplier<Parameters>> models = new ArrayList<>();
