@@ -449,6 +449,11 @@ public final class NetworkClient {
                         blobs.put(wish.blob(), StorageCodec.sign(signer, info.id(), wish, info.nowMillis()), content));
     }
 
+    /** Erasure coding for models and frozen bases. */
+    public ModelDispersal dispersal() {
+        return new ModelDispersal(this, gateway);
+    }
+
     /** Stores bytes that somebody else should have stored: they are sent only if the network lacks them. */
     public CompletionStage<BlobId> ensureBlob(SigningKey owner, byte[] content) {
         BlobId id = BlobId.of(content);

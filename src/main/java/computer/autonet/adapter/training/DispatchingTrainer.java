@@ -14,27 +14,31 @@ import computer.autonet.port.training.TrainingPoint;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 
 /** The trainer of nodes and workers: built-in cpu-1 networks go to PyTorch, and manifests to their model family (SEAM-04). */
 public final class DispatchingTrainer implements Trainer {
-    private final Trainer builtIn;
+    private final Supplier<Trainer> builtIn;
     private final OpenModels models;
     private final BlobSource blobs;
 
     /** A trainer whose model families may use {@code threads} threads. */
     public DispatchingTrainer(Trainer builtIn, int threads) {
-        this(builtIn, threads, ComputeEngine.CPU);
+        this(() -> builtIn, new OpenModels(threads, ComputeEngine.CPU), BlobSource.of(List.of()));
     }
 
-    /** With {@link ComputeEngine#DJL} it must do no work that is replayed. */
-    public DispatchingTrainer(Trainer builtIn, int threads, ComputeEngine engine) {
-        this(builtIn, new OpenModels(threads, engine), BlobSource.of(List.of()));
-    }
-
-    private DispatchingTrainer(Trainer builtIn, OpenModels models, BlobSource blobs) {
+    private DispatchingTrainer(Supplier<Trainer> builtIn, OpenModels models, BlobSource blobs) {
         this.builtIn = builtIn;
         this.models = models;
         this.blobs = blobs;
+    }
+
+    /** A trainer for work that nobody replays (DJL-01). It has no built-in networks, which need a pinned PyTorch. */
+    public static DispatchingTrainer onDjl(int threads) {
+        Supplier<Trainer> none = () -> {
+            throw new TrainingException(TrainingException.Reason.ENGINE_UNAVAILABLE, "a built-in network needs class cpu-1", "leave out --engine");
+        };
+        return new DispatchingTrainer(none, new OpenModels(threads, ComputeEngine.DJL), BlobSource.of(List.of()));
     }
 
     /** With PyTorch's libraries in the user's cache folder. */
@@ -49,7 +53,7 @@ public final class DispatchingTrainer implements Trainer {
 
     @Override
     public int parameterCount(ModelDefinition model) {
-        return model instanceof ModelManifest manifest ? manifest.parameterCount() : builtIn.parameterCount(model);
+        return model instanceof ModelManifest manifest ? manifest.parameterCount() : builtIn.get().parameterCount(model);
     }
 
     @Override
@@ -58,7 +62,7 @@ public final class DispatchingTrainer implements Trainer {
                 ? models.run(manifest, blobs, open -> open.initial(seed))
                         .toCompletableFuture()
                         .join()
-                : builtIn.initial(model, seed);
+                : builtIn.get().initial(model, seed);
     }
 
     @Override
@@ -68,7 +72,7 @@ public final class DispatchingTrainer implements Trainer {
                         manifest,
                         blobs,
                         open -> new TracedTraining(open, plan, checked(manifest, examples, base)).from(base, watcher))
-                : builtIn.train(plan, base, examples, watcher);
+                : builtIn.get().train(plan, base, examples, watcher);
     }
 
     @Override
@@ -87,7 +91,7 @@ public final class DispatchingTrainer implements Trainer {
                                         plan,
                                         checked(manifest, examples, from.parameters(), from.first(), from.second()))
                                 .segment(from))
-                : builtIn.segment(plan, from, examples);
+                : builtIn.get().segment(plan, from, examples);
     }
 
     @Override
@@ -95,12 +99,12 @@ public final class DispatchingTrainer implements Trainer {
         return model instanceof ModelManifest manifest
                 ? models.run(
                         manifest, blobs, open -> open.evaluate(parameters, checked(manifest, examples, parameters)))
-                : builtIn.measure(model, parameters, examples);
+                : builtIn.get().measure(model, parameters, examples);
     }
 
     @Override
     public CompletionStage<Predicted> predict(ModelSpec model, float[] parameters, float[][] inputs) {
-        return builtIn.predict(model, parameters, inputs);
+        return builtIn.get().predict(model, parameters, inputs);
     }
 
     @Override
@@ -110,21 +114,21 @@ public final class DispatchingTrainer implements Trainer {
 
     @Override
     public CompletionStage<Void> warmUp() {
-        return builtIn.warmUp();
+        return builtIn.get().warmUp();
     }
 
     @Override
     public CompletionStage<Void> warmUp(ModelDefinition model) {
         return model instanceof ModelManifest manifest
                 ? models.run(manifest, blobs, open -> open).thenAccept(open -> {})
-                : builtIn.warmUp();
+                : builtIn.get().warmUp();
     }
 
     @Override
     public CompletionStage<Duration> stepTime(TrainingPlan plan) {
         return plan.model() instanceof ModelManifest manifest
                 ? models.run(manifest, blobs, open -> TracedTraining.stepTime(open, plan))
-                : builtIn.stepTime(plan);
+                : builtIn.get().stepTime(plan);
     }
 
     private static EncodedExamples checked(ModelManifest model, Examples examples, float[]... vectors) {

@@ -79,7 +79,7 @@ public final class WorkFolder implements WorkStore {
             try (FileChannel names = FileChannel.open(folder, StandardOpenOption.READ)) {
                 names.force(true);
             }
-            removeOldest();
+            removeOldest(key.startsWith(TRACE_PREFIX));
         } catch (IOException e) {
             throw new UncheckedIOException("the work file " + file + " cannot be written: is the disk full?", e);
         }
@@ -102,10 +102,11 @@ public final class WorkFolder implements WorkStore {
 
     private record Aged(Path path, FileTime time) {}
 
-    private void removeOldest() throws IOException {
+    /** Trace points and other files are counted separately. */
+ private void removeOldest(boolean traces) throws IOException {
         List<Aged> files;
         try (Stream<Path> all = Files.list(folder)) {
-            files = all.filter(p -> p.toString().endsWith(SUFFIX))
+            files = all.filter(p -> p.toString().endsWith(SUFFIX)).filter(p -> folder.relativize(p).toString().startsWith(TRACE_PREFIX) == traces)
                     .map(p -> new Aged(p, time(p)))
                     .sorted(Comparator.comparing(Aged::time).thenComparing(Aged::path))
                     .toList();

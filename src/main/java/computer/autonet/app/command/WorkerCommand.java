@@ -1,7 +1,6 @@
 package computer.autonet.app.command;
 
 import computer.autonet.adapter.keystore.Pkcs12KeyFiles;
-import computer.autonet.adapter.training.DispatchingTrainer;
 import computer.autonet.adapter.work.SnapshotFile;
 import computer.autonet.adapter.work.WorkFolder;
 import computer.autonet.app.log.TerminalLog;
@@ -79,6 +78,8 @@ public final class WorkerCommand implements Callable<Integer> {
     @Mixin
     DataOptions data = new DataOptions();
 
+ @Mixin EngineOption compute = new EngineOption();
+
     @Option(
             names = "--role",
             paramLabel = "ROLE",
@@ -148,7 +149,7 @@ public final class WorkerCommand implements Callable<Integer> {
         KeyFiles.Store keys = signer.open(new Pkcs12KeyFiles());
         SigningKey key = keys.signer(signer.name());
         Identity me = key.identity();
-        var trainer = DispatchingTrainer.withThreads(trainingThreads);
+        var trainer = compute.trainer(trainingThreads);
         ExecutorService threads = Executors.newFixedThreadPool(2, run -> {
             var thread = new Thread(run, "autonet-work");
             thread.setDaemon(true);
@@ -165,6 +166,7 @@ public final class WorkerCommand implements Callable<Integer> {
         try (var outside = RemoteNode.connect(gateway, past.witness());
                 past) {
             var client = outside.client();
+ compute.checkProject(() -> client.project(target.orElseThrow()).toCompletableFuture().join().state());
             NativeBulk.useForSealing();
             var engine = new WorkEngine(client, trainer, new WorkFolder(workDir), threads, outside::serving, doings);
             past.follow(client);
@@ -316,6 +318,7 @@ public final class WorkerCommand implements Callable<Integer> {
 
     private ParticipantConfig job() {
         Role parsed = ParticipantConfig.role(role);
+ compute.checkRole(parsed, auto);
         Stake locked = stake == null ? Stake.USUAL : ParticipantConfig.stake(stake);
         if (auto != project.isEmpty()) {
             throw new ParameterException(spec.commandLine(), "give either --project or --auto");

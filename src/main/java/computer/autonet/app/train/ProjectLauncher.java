@@ -161,7 +161,10 @@ record ProjectLauncher(Session session, SigningKey owner, Screen screen) {
             screen.status("uploading the model: %,d bytes", blob.length);
             session.client().putBlob(owner, blob).toCompletableFuture().join();
         }
-        return data;
+        for (byte[] blob : job.initial().blobs()) {
+ screen.status("erasure-coding the model: %,d bytes", blob.length);
+ session.client().dispersal().spread(owner, owner.identity().address(), blob, warning -> screen.note("warning    " + warning)).toCompletableFuture().join(); }
+ return data;
     }
 
     private static ProjectTerms terms(String name, TrainingJob job, Offer offer, int samples, OwnerData data) {

@@ -4,6 +4,7 @@ import computer.autonet.adapter.data.dataset.ImportedData;
 import computer.autonet.adapter.data.hub.PretrainedModel;
 import computer.autonet.app.settings.UserError;
 import computer.autonet.cli.common.Topic;
+import computer.autonet.engine.work.training.OpenedTrace;
 import computer.autonet.port.training.ModelDesigner;
 import computer.autonet.port.training.ModelFamily;
 import computer.autonet.port.training.ModelManifest;
@@ -158,6 +159,12 @@ final class RecipeFlags {
                 Objects.requireNonNullElse(rounds, Math.max(roundsPerPass, defaults.rounds())),
                 solvers,
                 coordinators,
-                Objects.requireNonNullElse(samples, isShort ? 0 : Sampling.defaultSamples(plan.toRecipe())));
+                Objects.requireNonNullElse(samples, isShort ? 0 : defaultSamples(plan.toRecipe(), manifest.parameterCount())));
+    }
+
+    /** Full replay if the samples of so large a model would not fit a blob. */
+    private static int defaultSamples(Recipe recipe, int parameters) {
+        int usual = Sampling.defaultSamples(recipe);
+        return OpenedTrace.fitsBlob(recipe.segments(), usual, parameters) ? usual : 0;
     }
 }

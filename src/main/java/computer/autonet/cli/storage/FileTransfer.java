@@ -16,6 +16,7 @@ import computer.autonet.client.RefusedException;
 import computer.autonet.client.UnreachableException;
 import computer.autonet.codec.Ids;
 import computer.autonet.port.training.ModelSpec;
+import computer.autonet.port.training.TrainableModel;
 import computer.autonet.protocol.learning.Parameters;
 import computer.autonet.protocol.storage.Layout;
 import computer.autonet.protocol.storage.ShardTree;
@@ -254,7 +255,16 @@ public final class FileTransfer {
      */
     int layer(BlobId id, String name, Path file) throws IOException {
         byte[] header = part(id, TensorFile.LENGTH_BYTES, TensorFile.headerSize(part(id, 0, TensorFile.LENGTH_BYTES)));
-        TensorFile model = TensorFile.read(header);
+        return writeLayer(id, TensorFile.read(header), name, file);
+    }
+
+    /** Fetches only the tensors of one layer of a published model, and returns the size of their safetensors file. */
+    public long tensors(BlobId id, List<TrainableModel.TensorShape> layout, String name, Path file) throws IOException {
+        writeLayer(id, TensorFile.ofParameters(layout), name, file);
+        return Files.size(file);
+    }
+
+    private int writeLayer(BlobId id, TensorFile model, String name, Path file) throws IOException {
         List<TensorFile.Tensor> tensors = model.layer(name);
         try (OutputStream out = Files.newOutputStream(file)) {
             out.write(model.head(tensors));

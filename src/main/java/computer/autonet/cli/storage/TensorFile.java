@@ -5,6 +5,8 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import computer.autonet.cli.common.CliException;
 import computer.autonet.port.file.FileFormat;
+import computer.autonet.port.training.TrainableModel;
+import computer.autonet.protocol.learning.Parameters;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -96,6 +98,19 @@ final class TensorFile {
         }
         tensors.sort(Comparator.comparing(Tensor::from));
         return new TensorFile(tensors, all.path(METADATA));
+    }
+
+    /** Where the tensors lie in a published parameter vector. */
+    static TensorFile ofParameters(List<TrainableModel.TensorShape> layout) {
+        var mapper = new ObjectMapper();
+        List<Tensor> tensors = new ArrayList<>();
+        int before = 0;
+        for (TrainableModel.TensorShape tensor : layout) {
+            ObjectNode facts = mapper.createObjectNode().put("dtype", "F32").putPOJO("shape", tensor.shape());
+            tensors.add(new Tensor(tensor.name(), facts, Parameters.size(before), (long) Float.BYTES * tensor.size()));
+            before += tensor.size();
+        }
+        return new TensorFile(tensors, mapper.createObjectNode().put("format", "pt"));
     }
 
     /** The tensor of that name, or all whose names go on from there after a dot: {@code layers.3} is a layer. */

@@ -133,7 +133,7 @@ public final class ModelCommands implements Runnable {
                             paramLabel = "NAME",
                             description =
                                     "Fetch only this layer, in the same format: hidden, output, or for a cnn also "
-                                            + "filters-1 and filters-2. A partial download cannot be verified, so use a --gateway "
+                                            + "filters-1 and filters-2; for a model from train, a tensor name or prefix. A partial download cannot be verified, so use a --gateway "
                                             + "that you trust.")
                     @Nullable
                     String layer,
@@ -152,24 +152,23 @@ public final class ModelCommands implements Runnable {
             Parse.readable(base);
         }
         Model model = model(gateway, project, round);
-        if (layer != null && model.getRecipe().hasManifest()) {
-            throw CliException.users(
-                    "OPTIONS_INVALID",
-                    "--layer applies only to the built-in networks",
-                    "get all named tensors with --out model.safetensors");
+        boolean named = out.toString().toLowerCase(Locale.ROOT).endsWith(".safetensors");
+        if (layer != null && model.getRecipe().hasManifest() && !named) {
+            throw CliException.users("OPTIONS_INVALID", "a layer of this model is written as named tensors", "give --out layer.safetensors");
         }
         try {
             Report got = OutputFile.write(
                     out,
                     file -> FileTransfer.run(gateway, equipment.connector(), output, (session, transfer) -> {
-                        long size = layer == null
-                                ? transfer.get(new BlobId(Ids.hash(model.getId())), file, base)
-                                : transfer.layer(model, layer, file);
-                        if (out.toString().toLowerCase(Locale.ROOT).endsWith(".safetensors")) {
-                            byte[] tensors =
-                                    new RemoteModel(session, model).safetensors(file, Optional.ofNullable(layer));
-                            size = Files.size(Files.write(file, tensors));
-                        }
+var remote = new RemoteModel(session, model);
+ var id = new BlobId(Ids.hash(model.getId()));
+ long size;
+ if (layer != null && model.getRecipe().hasManifest()) {
+   size = transfer.tensors(id, remote.tensors(), layer, file);
+ } else {
+   size = layer == null ? transfer.get(id, file, base) : transfer.layer(model, layer, file);
+   if (named) { size = Files.size(Files.write(file, remote.safetensors(file, Optional.ofNullable(layer)))); }
+ }
                         return report(model)
                                 .with("bytes", size)
                                 .with("fetched bytes", transfer.movedBytes())

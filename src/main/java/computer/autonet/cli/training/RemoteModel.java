@@ -12,6 +12,7 @@ import computer.autonet.port.training.ExampleSchema;
 import computer.autonet.port.training.ImageSets;
 import computer.autonet.port.training.InputBatch;
 import computer.autonet.port.training.ModelDefinition;
+import computer.autonet.port.training.ModelFamily;
 import computer.autonet.port.training.ModelFiles;
 import computer.autonet.port.training.ModelManifest;
 import computer.autonet.port.training.ModelSpec;
@@ -140,6 +141,12 @@ public final class RemoteModel {
                         fetch(manifest.frozen(), Runtime.getRuntime().maxMemory() / 4),
                         fetch(manifest.preprocessing(), MAX_PREPROCESSING_BYTES),
                         parameters));
+    }
+
+    /** The trainable tensors of a manifest's model. */
+    List<TrainableModel.TensorShape> tensors() {
+        var manifest = (ModelManifest) definition(model);
+        return ModelFamily.named(manifest.family()).open(manifest, fetch(manifest.frozen(), Runtime.getRuntime().maxMemory() / 4), 1).tensors();
     }
 
     private static Parameters decode(Path file) throws IOException {

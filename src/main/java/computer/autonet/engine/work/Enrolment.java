@@ -20,6 +20,7 @@ import computer.autonet.engine.work.training.ParticipantContext;
 import computer.autonet.engine.work.training.ProjectView;
 import computer.autonet.engine.work.training.Recipes;
 import computer.autonet.engine.work.training.SharedData;
+import computer.autonet.engine.work.training.TraceStore;
 import computer.autonet.engine.work.training.WorkEvent;
 import computer.autonet.port.training.BlobRef;
 import computer.autonet.port.training.MemoryAllowance;
@@ -58,9 +59,6 @@ import java.util.concurrent.atomic.AtomicBoolean;
  * staked and is no longer a member does not rejoin by itself, except to renew its stake.
  */
 final class Enrolment {
-    /** What a node takes unless it is set up otherwise. */
-    private static final long LARGEST_BLOB = 256L << 20;
-
     private static final long MIN_SHARE_MILLIS = 10_000;
     private static final long UPLOAD_BYTES_PER_MILLI = 6_000;
 
@@ -389,20 +387,20 @@ final class Enrolment {
     }
 
     /** TRAIN-12. */
-    private static void refuseUnlessShowable(ProjectTerms terms, int parameters) {
+    private void refuseUnlessShowable(ProjectTerms terms, int parameters) {
         int segments = terms.recipe().segments();
         if (terms.samples() == 0 || terms.samples() >= segments) {
             return;
         }
         long shown = OpenedTrace.size(segments, terms.samples(), parameters) + Sealing.OVERHEAD;
         refuseUnless(
-                shown <= LARGEST_BLOB,
+                OpenedTrace.fitsBlob(segments, terms.samples(), parameters),
                 "the " + terms.samples() + " samples of a training have " + shown + " bytes, and a blob at most "
-                        + LARGEST_BLOB);
+                        + OpenedTrace.LARGEST_BLOB);
         refuseUnless(
-                OpenedTrace.isKept(segments, parameters, terms.ownerData().isPresent())
+                TraceStore.fits(context.store(), segments, parameters)
                         || terms.phases().revealMillis() >= terms.phases().commitMillis(),
-                "a solver must replay its training to reveal samples, and has less time for that" + " than to commit");
+                "without disk space for its trace, a solver must replay its training to reveal samples, and has less time for that" + " than to commit");
     }
 
     private static void refuseUnless(boolean fit, String fault) {

@@ -68,7 +68,7 @@ public final class WorkEngine implements AutoCloseable {
             WorkListener listener) {
         this.network = network;
         this.logs = new SharedLogs(network);
-        this.trainer = new CachingTrainer(trainer.withBlobs(new LocalBlobs(store).orElse(network)));
+        this.trainer = new CachingTrainer(trainer.withBlobs(new LocalBlobs(store).orElse(network, executor)));
         this.store = store;
         this.executor = executor;
         this.fresh = fresh;

@@ -7,6 +7,9 @@ import java.util.Optional;
  * crash. A second write to a key is ignored, and old keys may be evicted. Thread-safe.
  */
 public interface WorkStore {
+    /** Starts the keys of trace points. They are many and can be recomputed, so they must not evict other keys. */
+    String TRACE_PREFIX = "trace-";
+
     /** What was first saved under the key; the caller owns the array. */
     Optional<byte[]> load(String key);
 

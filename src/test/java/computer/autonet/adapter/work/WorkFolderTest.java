@@ -3,6 +3,7 @@ package computer.autonet.adapter.work;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import computer.autonet.port.training.WorkStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -48,5 +49,16 @@ class WorkFolderTest {
         assertThatThrownBy(() -> new WorkFolder(folder).load("../key"))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("dashes");
+    }
+
+    @Test
+    void tracePointsEvictOnlyOneAnother(@TempDir Path empty) {
+        var store = new WorkFolder(empty, 1);
+        store.save("update", new byte[1]);
+        store.save(WorkStore.TRACE_PREFIX + 1, new byte[1]);
+        store.save(WorkStore.TRACE_PREFIX + 2, new byte[1]);
+
+        assertThat(store.load("update")).isPresent();
+        assertThat(store.load(WorkStore.TRACE_PREFIX + 1)).isEmpty();
     }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import computer.autonet.adapter.weights.Safetensors;
 import computer.autonet.app.node.NodeKeystore;
 import computer.autonet.base.Identity;
 import computer.autonet.port.keys.Keys;
@@ -11,6 +12,8 @@ import computer.autonet.testkit.Forked;
 import computer.autonet.testkit.Printed;
 import computer.autonet.testkit.TinyProject;
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
@@ -109,6 +112,36 @@ class RemoteTrainingTest {
             assertThat(encrypted.get("participants").findValuesAsText("identity"))
                     .containsExactlyInAnyOrderElementsOf(members);
         }
+    }
+
+    @Test
+    void aSolverOnDjlTrainsAnEncoderOnPrivateUnlabelledImages() throws Exception {
+        String work = """
+                { role = proposer, identity = proposer, data.set = digits }, { role = aggregator, identity = aggregator }
+                { role = coordinator, identity = coordinator-1 }, { role = coordinator, identity = coordinator-2 }
+                { role = coordinator, identity = coordinator-3 }
+                """;
+        Identity proposer = NodeKeystore.existing(network().resolve("a.p12"), network().resolve("a.password")).signer("proposer").identity();
+        try (Forked node = node("--work", work, "--sponsors", TinyProject.owner(network()).identity())) {
+            String options = "project create --name=encoder --dataset=digits --model=jepa --private-data --solvers=1 --truths=1 --rounds=1 --steps=200 --batch=8 --phase-seconds=600 --fund=300 --json";
+            String project = new ObjectMapper().readTree(Printed.by(TrainRuns.words(List.of(options.split(" ", -1)), "--proposer", proposer, gateway(node), TrainRuns.identity(network(), "owner", "owner")))).get("project").asText();
+            try (Forked worker = Forked.start(folder.resolve("worker.txt"), List.of(), TrainRuns.words("worker", "--engine=djl", "--data=digits", "--project=" + project, "--work-dir=" + folder.resolve("work"), gateway(node), TrainRuns.identity(network(), "b", "solver-1")))) {
+                assertThat(worker.await("done", 400)).contains("worked in 1 round");
+            }
+
+            JsonNode result = new TrainRuns(folder).train("model", "--resume", project, gateway(node), "--probe=digits");
+            assertThat(result.at("/rounds/0/accepted").asInt()).isOne();
+            assertThat(result.at("/metrics/accuracy").asDouble()).isGreaterThan(0.5);
+            assertOneLayerIsFetched(gateway(node), project, "target.patches");
+        }
+    }
+
+    private void assertOneLayerIsFetched(List<String> gateway, String project, String name) throws IOException {
+        Path file = folder.resolve("layer.safetensors");
+        Printed.by(TrainRuns.words("model", "get", project, gateway, "--layer", name, "--out", file));
+        var layer = Safetensors.read(ByteBuffer.wrap(Files.readAllBytes(file)));
+        var whole = Safetensors.read(ByteBuffer.wrap(Files.readAllBytes(folder.resolve("model/model.safetensors"))));
+        assertThat(layer.names()).hasSize(2).allSatisfy(tensor -> assertThat(layer.tensor(tensor)).usingRecursiveComparison().isEqualTo(whole.tensor(tensor)));
     }
 
     @Test

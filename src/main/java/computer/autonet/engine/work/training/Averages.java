@@ -20,10 +20,13 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** Computes a round's average, identically for aggregators and for the coordinators that check it (WORK-10). */
 class Averages {
+ private static final long SPREAD_WAIT_SECONDS = 10;
+
     /** A model and the attempt that it belongs to. */
     private record Computed(Hash reference, byte[] model) {}
 
@@ -56,8 +59,15 @@ class Averages {
                     .thenCompose(stored -> act(new AggregatorCommand.OpenModel(terms.reference(), id, salt)))
                     .thenAccept(receipt -> context.tell(new WorkEvent.Averaged(terms.round(), id)))
                     .thenCompose(told ->
-                            first ? Duty.NOTHING : Duty.done(context.network().ensureBlob(context.key(), model)));
+                            first ? spread(model) : Duty.done(context.network().ensureBlob(context.key(), model)));
         });
+    }
+
+    /** DURABLE-01. It follows the act and is awaited only briefly, so that slow storage nodes cost nobody a deadline. */
+    private CompletionStage<Void> spread(byte[] model) {
+        return context.network().dispersal()
+                .spread(context.key(), context.me().address(), model, warning -> context.tell(new WorkEvent.Troubled(warning)))
+                .toCompletableFuture().completeOnTimeout(null, SPREAD_WAIT_SECONDS, TimeUnit.SECONDS);
     }
 
     Optional<String> owed(ProjectView situation) {

@@ -9,11 +9,15 @@ import computer.autonet.protocol.process.Code;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
 
 /** Copies of an owner's blobs in a participant's work store, where the owner cannot withdraw them (OWNED-13). */
 public record LocalBlobs(WorkStore store) {
     /** Disk space that copies leave for the journal, updates and votes. */
-    private static final long RESERVE_BYTES = 1L << 30;
+    static final long RESERVE_BYTES = 1L << 30;
+
+    /** Disk space that the bases of finished projects leave for new projects. */
+    private static final long LOW_DISK_BYTES = 4L << 30;
 
     /** The copy, if there is one. A damaged copy is removed. */
     Optional<byte[]> load(BlobId id) {
@@ -45,11 +49,17 @@ public record LocalBlobs(WorkStore store) {
         store.remove(key(id));
     }
 
-    /** A source that prefers the copies, and otherwise asks the network. */
-    public BlobSource orElse(NetworkClient network) {
+    void removeIfDiskIsLow(BlobId id) {
+        if (store.freeBytes() < LOW_DISK_BYTES) {
+            remove(id);
+        }
+    }
+
+    /** A source that fetches a blob from the network once, and keeps a copy (DURABLE-02). */
+    public BlobSource orElse(NetworkClient network, Executor executor) {
         return blob -> load(blob.id())
                 .<CompletionStage<byte[]>>map(CompletableFuture::completedFuture)
-                .orElseGet(() -> network.getBlob(blob.id(), blob.size()));
+                .orElseGet(() -> network.readBlob(blob.id(), blob.size(), executor, content -> { save(blob.id(), content); return content; }));
     }
 
     private static String key(BlobId id) {

@@ -4,6 +4,7 @@ import computer.autonet.base.Hash;
 import computer.autonet.base.Tables;
 import computer.autonet.port.training.Trace;
 import computer.autonet.port.training.TrainingPoint;
+import computer.autonet.protocol.crypto.Sealing;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -23,13 +24,10 @@ import java.util.function.UnaryOperator;
  * @param shown by their place those from which segments are repeated, and the last
  */
 public record OpenedTrace(Trace trace, SortedMap<Integer, TrainingPoint> shown) {
-    /** Bytes of points that a solver keeps in memory: a node can have dozens of solvers. */
-    private static final long MOST_KEPT = 16 << 20;
+    /** What a node takes unless it is set up otherwise. */
+ public static final long LARGEST_BLOB = 256L << 20;
 
-    /** Sampling is the default there (OWNED-12), and this holds all points of a 200,000-parameter adapter. */
-    private static final long MAX_KEPT_WITH_OWNER_DATA = 64 << 20;
-
-    /** From one point of a training to the next. */
+ /** From one point of a training to the next. */
     public interface Step {
         CompletionStage<TrainingPoint> from(TrainingPoint point);
     }
@@ -77,9 +75,9 @@ public record OpenedTrace(Trace trace, SortedMap<Integer, TrainingPoint> shown) 
         return (segments + 1L) * Hash.SIZE + (samples + 1L) * TrainingPoint.size(parameters);
     }
 
-    /** Whether a solver keeps all points until it knows which to show; otherwise it trains a second time. */
-    public static boolean isKept(int segments, int parameters, boolean ownerData) {
-        return size(segments, segments, parameters) <= (ownerData ? MAX_KEPT_WITH_OWNER_DATA : MOST_KEPT);
+    /** Whether a run with that many samples can be uploaded as one encrypted blob. */
+    public static boolean fitsBlob(int segments, int samples, int parameters) {
+        return size(segments, samples, parameters) + Sealing.OVERHEAD <= LARGEST_BLOB;
     }
 
     /** Nothing if these bytes are not as many as such a run has. */

@@ -80,13 +80,14 @@ public final class OwnerDataset {
         return Duty.done(Sequentially.each(frozen, weights -> Duty.done(blob(weights.id(), weights.size()))));
     }
 
-    /** Removes the copies of the project's data and frozen weights. */
+    /** Removes the copies of the project's data, and a solver's trace. Frozen weights stay for other projects (DURABLE-02). */
     public void discard(ProjectTerms terms) {
         terms.ownerData().ifPresent(data -> {
             context.outcomes().checkedDatasets.forget(context.project());
             data.blobs().forEach(copies::remove);
-            terms.recipe().manifest().ifPresent(model -> model.blobs().forEach(copies::remove));
-        });
+            });
+ terms.recipe().manifest().ifPresent(model -> model.blobs().forEach(copies::removeIfDiskIsLow));
+ new TraceStore(context.store(), context.project(), context.me()).clear();
     }
 
     /** The parameters that a task starts from, once the trainer has the frozen weights too. */

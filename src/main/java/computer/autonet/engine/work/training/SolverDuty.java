@@ -20,7 +20,6 @@ import computer.autonet.protocol.task.TaskState;
 import computer.autonet.protocol.task.TaskTerms;
 import java.util.List;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
@@ -37,12 +36,9 @@ public class SolverDuty implements Duty {
     private final Optional<Examples> data;
     private final OwnerDataset dataset;
     private final SharedData shared;
+    private final TraceStore traces;
     private volatile @Nullable EncryptedUpdate prepared;
     private volatile @Nullable ProcessId uploaded;
-    private volatile @Nullable WholeRun kept;
-
-    /** TRAIN-12: a training with all its points. */
-    private record WholeRun(ProcessId task, OpenedTrace run) {}
 
     public SolverDuty(ParticipantContext context, Examples data) {
         this(context, Optional.of(data));
@@ -54,6 +50,7 @@ public class SolverDuty implements Duty {
         this.data = data;
         this.dataset = new OwnerDataset(context);
         this.shared = new SharedData(context);
+        this.traces = new TraceStore(context.store(), context.project(), context.me());
     }
 
     @Override
@@ -217,15 +214,8 @@ public class SolverDuty implements Duty {
                         shown(task, terms, base, places).thenApply(run -> Optional.of(run.toBytes(base.count()))));
     }
 
-    /** What was kept of the training, or what a second one gives where it was too much or this node has started since. */
     private CompletionStage<OpenedTrace> shown(ProcessId task, TaskTerms terms, Parameters base, List<Integer> places) {
-        WholeRun known = kept;
-        if (known != null && known.task().equals(task)) {
-            return CompletableFuture.completedFuture(known.run().only(places));
-        }
-
-        return OpenedTrace.of(
-                TrainingPoint.start(base.toArray()),
+        return traces.open(task, base,
                 terms.recipe().segments(),
                 places,
                 point -> advance(terms, point),
@@ -312,26 +302,18 @@ public class SolverDuty implements Duty {
             ProcessId task, TaskTerms terms, Parameters base, Examples examples) {
         TrainingPlan recipe = plan(terms);
         int every = Math.max(1, recipe.steps() / TOLD_STEPS);
-        int segments = terms.recipe().segments();
-        var points = new TreeMap<Integer, TrainingPoint>();
-        boolean keeps = terms.isSampled() && OpenedTrace.isKept(segments, base.count(), terms.hasOwnerData());
+        Optional<TraceStore.Recording> recording = terms.isSampled() ? Optional.of(traces.begin(task, base, terms.recipe().segments())) : Optional.empty();
         return context.trainer()
                 .train(recipe, base.toArray(), examples, (point, steps, loss) -> {
-                    if (keeps) {
-                        points.put(points.size() + 1, point.copy());
-                    }
+                    recording.ifPresent(trace -> trace.add(point));
                     if (point.step() % every == 0 || point.step() == steps) {
                         context.tell(new WorkEvent.Training(terms.round(), point.step(), steps, loss));
                     }
                     return context.working().getAsBoolean();
                 })
                 .thenApply(trained -> {
-                    // Whoever shares a machine with one that trained the same before was not told of any point.
-                    if (points.size() == segments) {
-                        points.put(0, TrainingPoint.start(base.toArray()));
-                        kept = new WholeRun(task, new OpenedTrace(trained.trace(), points));
-                    }
-                    return trained;
+                    recording.ifPresent(trace -> trace.finish(trained.trace()));
+return trained;
                 });
     }
 }

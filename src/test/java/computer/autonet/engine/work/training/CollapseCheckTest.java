@@ -1,0 +1,63 @@
+package computer.autonet.engine.work.training;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import computer.autonet.adapter.data.dataset.DataImporter;
+import computer.autonet.adapter.data.dataset.ImportedData;
+import computer.autonet.adapter.data.dataset.ReadOptions;
+import computer.autonet.adapter.model.JepaFamily;
+import computer.autonet.adapter.training.DispatchingTrainer;
+import computer.autonet.base.Identity;
+import computer.autonet.engine.work.Town;
+import computer.autonet.port.training.EncodedExamples;
+import computer.autonet.port.training.ModelFamily;
+import computer.autonet.port.training.ModelManifest;
+import computer.autonet.port.training.Trainer;
+import computer.autonet.port.training.TrainingPlan;
+import computer.autonet.protocol.law.Law;
+import computer.autonet.protocol.learning.Parameters;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+
+class CollapseCheckTest {
+    /** JEPA-06 */
+    @Test
+    void withoutLabelsTrainingEarnsAndACollapsedEncoderIsRejected() {
+        ImportedData data;
+        EncodedExamples shard;
+        try (var importer = new DataImporter(ReadOptions.DEFAULTS, note -> {})) {
+            data = importer.split(importer.analyzeUnlabelled(Path.of("digits")), Optional.empty(), 1, 1);
+            shard = data.shards().get(0);
+        }
+        ModelManifest model = new JepaFamily().design(new ModelFamily.Request(Map.of(), shard, shard.count(), Optional.empty(), 0), 16, true).manifest();
+        Trainer trainer = DispatchingTrainer.withThreads(1);
+        float[] base = trainer.initial(model, 1);
+        float[] trained = Town.get(trainer.train(new TrainingPlan(model, 1, 150, 4, 10_000), base, shard)).parameters();
+        Identity honest = Town.key(1).identity();
+        Identity collapsed = Town.key(2).identity();
+        var updates = new TreeMap<>(Map.of(honest, Parameters.of(trained), collapsed, blinded(model, trained)));
+
+        UpdateEvaluator.Result result = Town.get(new UpdateEvaluator(Law.FIRST, Law.WHOLE, trainer, model, List.of(data.validation()), Runnable::run)
+                .of(Parameters.of(base), updates, List.of(), (number, models) -> {}));
+
+        assertThat(result.scores()).containsOnlyKeys(honest).containsEntry(honest, Law.WHOLE);
+    }
+
+    /** The same model, except that its target encoder ignores the pixels. */
+    private static Parameters blinded(ModelManifest model, float[] parameters) {
+        float[] changed = parameters.clone();
+        int offset = 0;
+        for (var tensor : new JepaFamily().open(model, Map.of(), 1).tensors()) {
+            if (tensor.name().equals("target.patches.weight")) {
+                Arrays.fill(changed, offset, offset + tensor.size(), 0);
+            }
+            offset += tensor.size();
+        }
+        return Parameters.of(changed);
+    }
+}
