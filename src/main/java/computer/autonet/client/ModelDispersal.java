@@ -43,19 +43,28 @@ public final class ModelDispersal {
         }
         BlobId id = BlobId.of(content);
         return client.network()
-                .thenCompose(info -> policy(content.length).thenCompose(policy -> policy.isCopies()
-                        ? CompletableFuture.completedFuture(id)
-                        : client.putBlob(signer, Wish.spread(id, content.length, policy, info.nowMillis() + TERM.toMillis()).forAccount(account), content)))
+                .thenCompose(info -> policy(content.length)
+                        .thenCompose(policy -> policy.isCopies()
+                                ? CompletableFuture.completedFuture(id)
+                                : client.putBlob(
+                                        signer,
+                                        Wish.spread(id, content.length, policy, info.nowMillis() + TERM.toMillis())
+                                                .forAccount(account),
+                                        content)))
                 .thenAccept(stored -> {})
                 .exceptionally(failure -> {
-                    warnings.accept("blob " + id.hash().brief() + " is stored whole, but not erasure-coded: " + Causes.of(failure).getMessage());
+                    warnings.accept("blob " + id.hash().brief() + " is stored whole, but not erasure-coded: "
+                            + Causes.of(failure).getMessage());
                     return null;
                 });
     }
 
     private CompletionStage<Policy> policy(long size) {
         return Retries.CALL
-                .run(client.timer(), "counting storage nodes", () -> gateway.getOverlay(GetOverlayRequest.getDefaultInstance()))
+                .run(
+                        client.timer(),
+                        "counting storage nodes",
+                        () -> gateway.getOverlay(GetOverlayRequest.getDefaultInstance()))
                 .thenApply(overlay -> Policy.usual(size, TERM, MIN_BYTES, 1L + overlay.getNodesCount()));
     }
 }

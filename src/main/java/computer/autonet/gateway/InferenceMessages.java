@@ -42,8 +42,12 @@ final class InferenceMessages {
     /** The inputs of a manifest's model. */
     static EncodedExamples examples(ModelManifest model, List<Sample> samples) {
         requireBounded(model.schema(), samples);
-        if (model.schema().learnsEmbeddings()) { throw invalid("the model gives embeddings, which this call cannot return", "download it with train --resume PROJECT, and use predict"); }
- var examples = EncodedExamples.builder(model.schema());
+        if (model.schema().learnsEmbeddings()) {
+            throw invalid(
+                    "the model gives embeddings, which this call cannot return",
+                    "download it with train --resume PROJECT, and use predict");
+        }
+        var examples = EncodedExamples.builder(model.schema());
         for (int i = 0; i < samples.size(); i++) {
             Sample sample = samples.get(i);
             if (model.schema().input() instanceof ExampleSchema.Features features) {

@@ -481,7 +481,7 @@ public final class InMemoryNetwork implements GatewayService {
 
     @Override
     public CompletionStage<GetOverlayResponse> getOverlay(GetOverlayRequest in) {
- return CompletableFuture.completedFuture(GetOverlayResponse.getDefaultInstance());
+        return CompletableFuture.completedFuture(GetOverlayResponse.getDefaultInstance());
     }
 
     @Override

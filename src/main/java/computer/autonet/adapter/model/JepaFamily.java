@@ -1,21 +1,19 @@
 package computer.autonet.adapter.model;
 
 import computer.autonet.adapter.tensor.Backend;
+import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.ExampleSchema;
-import computer.autonet.port.training.ModelFamily;
 import computer.autonet.port.training.ModelManifest;
 import computer.autonet.port.training.TrainableModel;
 import computer.autonet.port.training.TrainingException;
 import java.util.Map;
 
 /** The family {@code jepa}: a small vision transformer that learns embeddings of unlabelled images. */
-public final class JepaFamily implements ModelFamily {
+public final class JepaFamily extends ReproducibleFamily {
     public static final String NAME = "jepa";
 
     /** Patches along the longer side of an image. */
     private static final int MAX_GRID_SIDE = 8;
-
-    static double p(String name, double value) { return Double.parseDouble(System.getProperty("j." + name, "" + value)); }
 
     @Override
     public String name() {
@@ -35,14 +33,28 @@ public final class JepaFamily implements ModelFamily {
     /** An encoder with embeddings of {@code width} values. Leaving out the stop-gradient is an ablation that collapses it. */
     public Design design(Request request, int width, boolean stopGradient) {
         Map<String, String> settings = Map.of(
-                "layers", "2",
-                "width", Integer.toString(width),
-                "heads", "" + (int) p("heads", 2),
-                "momentum", Float.toHexString((float) p("ema", 0.99)),
-                "stop_gradient", stopGradient ? "1" : "0");
+                "layers",
+                "2",
+                "width",
+                Integer.toString(width),
+                "heads",
+                "4",
+                "momentum",
+                Float.toHexString(0.99f),
+                "stop_gradient",
+                stopGradient ? "1" : "0");
         ExampleSchema schema = request.sample().schema();
         JepaNetwork network = network(schema, new ModelSettings(settings));
-        return new Design(new ModelManifest(NAME, schema, settings, Map.of(), request.preprocessing(), network.layout().size(), network.costPerExample()), Map.of());
+        return new Design(
+                new ModelManifest(
+                        NAME,
+                        schema,
+                        settings,
+                        Map.of(),
+                        request.preprocessing(),
+                        network.layout().size(),
+                        network.costPerExample()),
+                Map.of());
     }
 
     @Override
@@ -51,17 +63,31 @@ public final class JepaFamily implements ModelFamily {
     }
 
     @Override
-    public TrainableModel open(ModelManifest manifest, Map<String, byte[]> frozen, int threads) {
-        return build(manifest, frozen, threads);
+    KnownAnswer knownAnswer() {
+        var schema = new ExampleSchema(new ExampleSchema.Pixels(3, 7, 9), new ExampleSchema.Unlabelled());
+        EncodedExamples examples = RandomExamples.of(schema, 3, 1);
+        return new KnownAnswer(
+                design(RandomExamples.request(examples, 0), 24, true),
+                examples,
+                "a6dedf4231b8720b60f8d7b5a58c45c195723bed1f8b41001d6cbc0c115d92d7");
     }
 
-    JepaModel build(ModelManifest manifest, Map<String, byte[]> frozen, int threads) {
+    @Override
+    TrainableModel build(ModelManifest manifest, Map<String, byte[]> frozen, int threads) {
         var settings = new ModelSettings(manifest.settings());
         JepaNetwork network = network(manifest.schema(), settings);
-        var model = new JepaModel(network, settings.fraction("momentum"), settings.integer("stop_gradient", 0, 1) == 1, Backend.cpu(threads));
+        var model = new JepaModel(
+                network,
+                settings.fraction("momentum"),
+                settings.integer("stop_gradient", 0, 1) == 1,
+                Backend.cpu(threads));
         settings.requireAllRead();
-        if (network.layout().size() != manifest.parameterCount() || network.costPerExample() != manifest.costPerExample() || !frozen.isEmpty()) {
-            throw ModelSettings.invalid("manifest must declare " + network.layout().size() + " parameters, a cost of " + network.costPerExample() + " and no frozen weights");
+        if (network.layout().size() != manifest.parameterCount()
+                || network.costPerExample() != manifest.costPerExample()
+                || !frozen.isEmpty()) {
+            throw ModelSettings.invalid(
+                    "manifest must declare " + network.layout().size() + " parameters, a cost of "
+                            + network.costPerExample() + " and no frozen weights");
         }
         return model;
     }
@@ -73,9 +99,13 @@ public final class JepaFamily implements ModelFamily {
         var image = (ExampleSchema.Pixels) schema.input();
         var grid = new PatchGrid(image, (Math.max(image.height(), image.width()) + MAX_GRID_SIDE - 1) / MAX_GRID_SIDE);
         if (Math.min(grid.rows(), grid.columns()) < PatchMask.MIN_GRID_SIDE) {
-            throw new TrainingException(TrainingException.Reason.RECIPE_INVALID, image + " are too small or too narrow to be masked", "scale them with --image-size 16");
+            throw new TrainingException(
+                    TrainingException.Reason.RECIPE_INVALID,
+                    image + " are too small or too narrow to be masked",
+                    "scale them with --image-size 16");
         }
-        var encoder = new PreNormTransformer(settings.integer("layers", 1, 8), settings.integer("width", 8, 256), settings.integer("heads", 1, 8));
+        var encoder = new PreNormTransformer(
+                settings.integer("layers", 1, 8), settings.integer("width", 8, 256), settings.integer("heads", 1, 8));
         if (encoder.width() % 8 != 0 || encoder.width() / 2 % encoder.heads() != 0) {
             throw ModelSettings.invalid("width is not a multiple of 8 and of twice the heads");
         }

@@ -26,7 +26,8 @@ import java.util.stream.IntStream;
  * @param momentum the share of itself that the target encoder keeps in each step
  * @param stopGradient false takes the targets from the context encoder and trains through them, which collapses it
  */
-record JepaModel(JepaNetwork network, float momentum, boolean stopGradient, Backend backend) implements TrainableModel, BackendSwitchable<TrainableModel> {
+record JepaModel(JepaNetwork network, float momentum, boolean stopGradient, Backend backend)
+        implements TrainableModel, BackendSwitchable<TrainableModel> {
     /** Images in one pass. In evaluation they share a mask and are told apart. */
     private static final int GROUP = 16;
 
@@ -62,7 +63,8 @@ record JepaModel(JepaNetwork network, float momentum, boolean stopGradient, Back
             double loss = 0;
             for (int[] group : groups(sampler.batch(point.step(), plan.batch()))) {
                 FloatMatrix patches = network.grid().cut(examples, group);
-                List<PatchMask> masks = Arrays.stream(group).mapToObj(image -> mask(random)).toList();
+                List<PatchMask> masks =
+                        Arrays.stream(group).mapToObj(image -> mask(random)).toList();
                 float share = (float) group.length / plan.batch();
                 loss += share * backend.run(ops -> addGradient(ops, parameters, patches, masks, share, gradient));
             }
@@ -74,8 +76,11 @@ record JepaModel(JepaNetwork network, float momentum, boolean stopGradient, Back
     }
 
     /** Adds {@code share} times the gradient of the prediction loss to {@code sum}, and returns that loss. */
-    private <T> double addGradient(Ops<T> ops, float[] parameters, FloatMatrix patches, List<PatchMask> masks, float share, float[] sum) {
-        Function<String, T> weights = network.layout().bind(slot -> isTrained(slot) ? ops.parameter(slot.read(parameters)) : ops.constant(slot.read(parameters)));
+    private <T> double addGradient(
+            Ops<T> ops, float[] parameters, FloatMatrix patches, List<PatchMask> masks, float share, float[] sum) {
+        Function<String, T> weights = network.layout()
+                .bind(slot ->
+                        isTrained(slot) ? ops.parameter(slot.read(parameters)) : ops.constant(slot.read(parameters)));
         T targets = network.targets(ops, weights, teacher(), patches, masks);
         T difference = ops.add(network.predict(ops, weights, patches, masks), targets, -1);
         float[] errors = ops.values(difference);
@@ -111,13 +116,15 @@ record JepaModel(JepaNetwork network, float momentum, boolean stopGradient, Back
     public Trainer.Measured evaluate(float[] parameters, EncodedExamples examples) {
         Function<String, FloatMatrix> weights = network.layout().bind(slot -> slot.read(parameters));
         // Solvers cannot know the masks of a held-out set before it is revealed.
-        var random = new SplittableRandom(ByteBuffer.wrap(examples.id().hash().toArray()).getLong());
+        var random = new SplittableRandom(
+                ByteBuffer.wrap(examples.id().hash().toArray()).getLong());
         double[] losses = new double[examples.count()];
         byte[] evidence = new byte[losses.length];
         double prediction = 0;
         for (int[] group : groups(new BatchSampler(random.nextLong(), losses.length).batch(0, losses.length))) {
             List<PatchMask> masks = Collections.nCopies(group.length, mask(random));
-            GroupLosses found = backend.run(ops -> measure(ops, weights, network.grid().cut(examples, group), masks));
+            GroupLosses found =
+                    backend.run(ops -> measure(ops, weights, network.grid().cut(examples, group), masks));
             prediction += group.length * JepaLosses.capped(found.prediction());
             for (int i = 0; i < group.length; i++) {
                 losses[group[i]] = found.matching()[i];
@@ -127,7 +134,8 @@ record JepaModel(JepaNetwork network, float momentum, boolean stopGradient, Back
         return new Trainer.Measured(losses, 0, evidence, prediction / losses.length);
     }
 
-    private <T> GroupLosses measure(Ops<T> ops, Function<String, FloatMatrix> matrices, FloatMatrix patches, List<PatchMask> masks) {
+    private <T> GroupLosses measure(
+            Ops<T> ops, Function<String, FloatMatrix> matrices, FloatMatrix patches, List<PatchMask> masks) {
         Function<String, T> weights = matrices.andThen(ops::constant);
         T targets = network.targets(ops, weights, teacher(), patches, masks);
         T predictions = network.predict(ops, weights, patches, masks);
@@ -141,7 +149,8 @@ record JepaModel(JepaNetwork network, float momentum, boolean stopGradient, Back
         Function<String, FloatMatrix> weights = network.layout().bind(slot -> slot.read(parameters));
         float[][] embeddings = new float[inputs.count()][];
         for (int[] group : groups(IntStream.range(0, inputs.count()).toArray())) {
-            float[] values = backend.run(ops -> embed(ops, weights, network.grid().cut(inputs, group)));
+            float[] values =
+                    backend.run(ops -> embed(ops, weights, network.grid().cut(inputs, group)));
             int width = values.length / group.length;
             for (int i = 0; i < group.length; i++) {
                 embeddings[group[i]] = Arrays.copyOfRange(values, i * width, (i + 1) * width);

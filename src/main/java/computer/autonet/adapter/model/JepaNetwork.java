@@ -70,12 +70,19 @@ final class JepaNetwork {
 
     /** The embeddings of the target patches, by the encoder with that prefix, which sees the whole images. */
     <T> T targets(Ops<T> ops, Function<String, T> weights, String prefix, FloatMatrix patches, List<PatchMask> masks) {
-        return ops.selectRows(encode(ops, weights, prefix, patches, allPatches(patches)), rows(masks.stream().map(PatchMask::targets).toList()));
+        return ops.selectRows(
+                encode(ops, weights, prefix, patches, allPatches(patches)),
+                rows(masks.stream().map(PatchMask::targets).toList()));
     }
 
     /** Predicts {@link #targets} from the context alone. A target enters the predictor as nothing but its position. */
     <T> T predict(Ops<T> ops, Function<String, T> weights, FloatMatrix patches, List<PatchMask> masks) {
-        T context = encode(ops, weights, CONTEXT, patches, masks.stream().map(PatchMask::context).toList());
+        T context = encode(
+                ops,
+                weights,
+                CONTEXT,
+                patches,
+                masks.stream().map(PatchMask::context).toList());
         List<int[]> sequences = new ArrayList<>();
         IntStream.Builder contextRows = IntStream.builder();
         int next = 0;
@@ -89,26 +96,35 @@ final class JepaNetwork {
         int[] sources = contextRows.build().toArray();
         T tokens = ops.add(
                 ops.selectRows(NeuralNetwork.linear(ops, weights, PREDICTOR + "input", context), sources),
-                ops.selectRows(ops.constant(predictorPositions), concat(sequences)), 1);
+                ops.selectRows(ops.constant(predictorPositions), concat(sequences)),
+                1);
         T outputs = predictor.apply(ops, weights, PREDICTOR, tokens, lengths(sequences));
-        int[] targetRows = IntStream.range(0, sources.length).filter(row -> sources[row] < 0).toArray();
+        int[] targetRows = IntStream.range(0, sources.length)
+                .filter(row -> sources[row] < 0)
+                .toArray();
         return NeuralNetwork.linear(ops, weights, PREDICTOR + "output", ops.selectRows(outputs, targetRows));
     }
 
-    private <T> T encode(Ops<T> ops, Function<String, T> weights, String prefix, FloatMatrix patches, List<int[]> visible) {
+    private <T> T encode(
+            Ops<T> ops, Function<String, T> weights, String prefix, FloatMatrix patches, List<int[]> visible) {
         T tokens = ops.add(
-                NeuralNetwork.linear(ops, weights, prefix + "patches", ops.selectRows(ops.constant(patches), rows(visible))),
-                ops.selectRows(ops.constant(encoderPositions), concat(visible)), 1);
+                NeuralNetwork.linear(
+                        ops, weights, prefix + "patches", ops.selectRows(ops.constant(patches), rows(visible))),
+                ops.selectRows(ops.constant(encoderPositions), concat(visible)),
+                1);
         return encoder.apply(ops, weights, prefix, tokens, lengths(visible));
     }
 
     private List<int[]> allPatches(FloatMatrix patches) {
-        return Collections.nCopies(patches.rows() / grid.count(), IntStream.range(0, grid.count()).toArray());
+        return Collections.nCopies(
+                patches.rows() / grid.count(), IntStream.range(0, grid.count()).toArray());
     }
 
     /** Where these patches of each image are in a matrix of all patches. */
     private int[] rows(List<int[]> chosen) {
-        return IntStream.range(0, chosen.size()).flatMap(image -> Arrays.stream(chosen.get(image)).map(patch -> image * grid.count() + patch)).toArray();
+        return IntStream.range(0, chosen.size())
+                .flatMap(image -> Arrays.stream(chosen.get(image)).map(patch -> image * grid.count() + patch))
+                .toArray();
     }
 
     private static int[] concat(List<int[]> sequences) {

@@ -6,6 +6,10 @@ import computer.autonet.port.training.ExampleSchema;
 
 /** Cuts images into square patches of {@code side} pixels, and encodes the patches' positions (JEPA-01). */
 record PatchGrid(ExampleSchema.Pixels image, int side) {
+    private static final float PIXEL_MEAN = 0.3f;
+    private static final float PIXEL_SCALE = 4;
+    private static final double FREQUENCY_BASE = 100;
+
     int rows() {
         return (image.height() + side - 1) / side;
     }
@@ -26,7 +30,6 @@ record PatchGrid(ExampleSchema.Pixels image, int side) {
     FloatMatrix cut(EncodedExamples examples, int[] indices) {
         FloatMatrix patches = FloatMatrix.zeros(indices.length * count(), valuesPerPatch());
         float[] pixels = new float[image.maxBytes()];
-        float mean = (float) JepaFamily.p("mean", 0.5), scale = (float) JepaFamily.p("scale", 2);
         for (int i = 0; i < indices.length; i++) {
             examples.copyImage(indices[i], pixels, 0);
             int next = 0;
@@ -35,7 +38,8 @@ record PatchGrid(ExampleSchema.Pixels image, int side) {
                     for (int x = 0; x < image.width(); x++) {
                         int patch = i * count() + y / side * columns() + x / side;
                         int within = (channel * side + y % side) * side + x % side;
-                        patches.values()[patch * valuesPerPatch() + within] = (pixels[next++] - mean) * scale;
+                        patches.values()[patch * valuesPerPatch() + within] =
+                                (pixels[next++] - PIXEL_MEAN) * PIXEL_SCALE;
                     }
                 }
             }
@@ -49,7 +53,7 @@ record PatchGrid(ExampleSchema.Pixels image, int side) {
         int next = 0;
         for (int patch = 0; patch < count(); patch++) {
             for (int i = 0; i < width; i += 4) {
-                double frequency = StrictMath.pow(JepaFamily.p("base", 10000), -(double) i / width);
+                double frequency = StrictMath.pow(FREQUENCY_BASE, -(double) i / width);
                 for (int coordinate : new int[] {patch / columns(), patch % columns()}) {
                     table.values()[next++] = (float) StrictMath.sin(coordinate * frequency);
                     table.values()[next++] = (float) StrictMath.cos(coordinate * frequency);

@@ -18,7 +18,8 @@ record PatchMask(int[] context, int[] targets) {
         BitSet context = block(rows, columns, 0.85 + 0.15 * random.nextDouble(), 1, random);
         var targets = new BitSet();
         for (int i = 0; i < TARGET_BLOCKS; i++) {
-            BitSet block = block(rows, columns, 0.15 + 0.05 * random.nextDouble(), 0.75 + 0.75 * random.nextDouble(), random);
+            BitSet block =
+                    block(rows, columns, 0.15 + 0.05 * random.nextDouble(), 0.75 + 0.75 * random.nextDouble(), random);
             var rest = (BitSet) context.clone();
             rest.andNot(block);
             // On a small grid, four blocks can cover the whole context.

@@ -41,7 +41,12 @@ record PreNormTransformer(int layers, int width, int heads) {
             String block = prefix + "blocks." + i + ".";
             BiFunction<String, T, T> linear = (name, input) -> NeuralNetwork.linear(ops, weights, block + name, input);
             T normal = ops.layerNorm(x, gain, bias, EPSILON);
-            T attended = ops.attention(linear.apply("query", normal), linear.apply("key", normal), linear.apply("value", normal), heads, lengths);
+            T attended = ops.attention(
+                    linear.apply("query", normal),
+                    linear.apply("key", normal),
+                    linear.apply("value", normal),
+                    heads,
+                    lengths);
             x = ops.add(x, linear.apply("output", attended), 1);
             T hidden = ops.gelu(linear.apply("up", ops.layerNorm(x, gain, bias, EPSILON)));
             x = ops.add(x, linear.apply("down", hidden), 1);

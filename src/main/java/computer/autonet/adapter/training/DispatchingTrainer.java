@@ -33,10 +33,13 @@ public final class DispatchingTrainer implements Trainer {
         this.blobs = blobs;
     }
 
-    /** A trainer for work that nobody replays (DJL-01). It has no built-in networks, which need a pinned PyTorch. */
+    /** A trainer for work that nobody replays. It has no built-in networks, which need a pinned PyTorch. */
     public static DispatchingTrainer onDjl(int threads) {
         Supplier<Trainer> none = () -> {
-            throw new TrainingException(TrainingException.Reason.ENGINE_UNAVAILABLE, "a built-in network needs class cpu-1", "leave out --engine");
+            throw new TrainingException(
+                    TrainingException.Reason.ENGINE_UNAVAILABLE,
+                    "a built-in network needs class cpu-1",
+                    "leave out --engine");
         };
         return new DispatchingTrainer(none, new OpenModels(threads, ComputeEngine.DJL), BlobSource.of(List.of()));
     }
@@ -53,7 +56,9 @@ public final class DispatchingTrainer implements Trainer {
 
     @Override
     public int parameterCount(ModelDefinition model) {
-        return model instanceof ModelManifest manifest ? manifest.parameterCount() : builtIn.get().parameterCount(model);
+        return model instanceof ModelManifest manifest
+                ? manifest.parameterCount()
+                : builtIn.get().parameterCount(model);
     }
 
     @Override

@@ -103,10 +103,11 @@ public final class WorkFolder implements WorkStore {
     private record Aged(Path path, FileTime time) {}
 
     /** Trace points and other files are counted separately. */
- private void removeOldest(boolean traces) throws IOException {
+    private void removeOldest(boolean traces) throws IOException {
         List<Aged> files;
         try (Stream<Path> all = Files.list(folder)) {
-            files = all.filter(p -> p.toString().endsWith(SUFFIX)).filter(p -> folder.relativize(p).toString().startsWith(TRACE_PREFIX) == traces)
+            files = all.filter(p -> p.toString().endsWith(SUFFIX))
+                    .filter(p -> folder.relativize(p).toString().startsWith(TRACE_PREFIX) == traces)
                     .map(p -> new Aged(p, time(p)))
                     .sorted(Comparator.comparing(Aged::time).thenComparing(Aged::path))
                     .toList();

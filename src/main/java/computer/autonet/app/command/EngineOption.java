@@ -9,13 +9,19 @@ import computer.autonet.protocol.role.Role;
 import java.util.function.Supplier;
 import picocli.CommandLine.Option;
 
-/** A worker's {@code --engine}. DJL's results differ in their last bits, so replay would take them for forged (DJL-01). */
+/** A worker's {@code --engine}. DJL's results differ in their last bits, so replay would take them for forged. */
 final class EngineOption {
-    @Option(names = "--engine", paramLabel = "NAME", description = "cpu, or djl for PyTorch; djl is only for a solver in a project with --private-data (default: ${DEFAULT-VALUE}).")
+    @Option(
+            names = "--engine",
+            paramLabel = "NAME",
+            description =
+                    "cpu, or djl for PyTorch; djl is only for a solver in a project with --private-data (default: ${DEFAULT-VALUE}).")
     ComputeEngine engine = ComputeEngine.CPU;
 
     Trainer trainer(int threads) {
-        return engine == ComputeEngine.CPU ? DispatchingTrainer.withThreads(threads) : DispatchingTrainer.onDjl(threads);
+        return engine == ComputeEngine.CPU
+                ? DispatchingTrainer.withThreads(threads)
+                : DispatchingTrainer.onDjl(threads);
     }
 
     void checkRole(Role role, boolean auto) {
@@ -29,7 +35,8 @@ final class EngineOption {
         if (engine == ComputeEngine.CPU) {
             return;
         }
-        if (!(project.get() instanceof ProjectState.Founded founded) || !founded.terms().privateData()) {
+        if (!(project.get() instanceof ProjectState.Founded founded)
+                || !founded.terms().privateData()) {
             throw refusal("this project replays its solvers' training, and would charge for any other bits");
         }
         if (founded.terms().recipe().manifest().isEmpty()) {

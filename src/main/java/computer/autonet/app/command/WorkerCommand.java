@@ -78,7 +78,8 @@ public final class WorkerCommand implements Callable<Integer> {
     @Mixin
     DataOptions data = new DataOptions();
 
- @Mixin EngineOption compute = new EngineOption();
+    @Mixin
+    EngineOption compute = new EngineOption();
 
     @Option(
             names = "--role",
@@ -166,7 +167,10 @@ public final class WorkerCommand implements Callable<Integer> {
         try (var outside = RemoteNode.connect(gateway, past.witness());
                 past) {
             var client = outside.client();
- compute.checkProject(() -> client.project(target.orElseThrow()).toCompletableFuture().join().state());
+            compute.checkProject(() -> client.project(target.orElseThrow())
+                    .toCompletableFuture()
+                    .join()
+                    .state());
             NativeBulk.useForSealing();
             var engine = new WorkEngine(client, trainer, new WorkFolder(workDir), threads, outside::serving, doings);
             past.follow(client);
@@ -318,7 +322,7 @@ public final class WorkerCommand implements Callable<Integer> {
 
     private ParticipantConfig job() {
         Role parsed = ParticipantConfig.role(role);
- compute.checkRole(parsed, auto);
+        compute.checkRole(parsed, auto);
         Stake locked = stake == null ? Stake.USUAL : ParticipantConfig.stake(stake);
         if (auto != project.isEmpty()) {
             throw new ParameterException(spec.commandLine(), "give either --project or --auto");

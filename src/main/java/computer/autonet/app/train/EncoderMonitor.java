@@ -49,10 +49,17 @@ final class EncoderMonitor {
     /** The figures of a model, each with the untrained encoder's. */
     String describe(Parameters parameters) {
         Quality quality = quality(parameters);
-        return String.format(Locale.ROOT, "spread %.3f (untrained %.3f), effective rank %.1f (%.1f)%s%s",
-                quality.statistics().spread(), untrained.statistics().spread(),
-                quality.statistics().effectiveRank(), untrained.statistics().effectiveRank(),
-                quality.accuracy().map(accuracy -> ", probe " + Metric.ACCURACY.format(accuracy) + " (" + Metric.ACCURACY.format(untrained.accuracy().orElseThrow()) + ")").orElse(""),
+        return String.format(
+                Locale.ROOT,
+                "spread %.3f (untrained %.3f), effective rank %.1f (%.1f)%s%s",
+                quality.statistics().spread(),
+                untrained.statistics().spread(),
+                quality.statistics().effectiveRank(),
+                untrained.statistics().effectiveRank(),
+                quality.accuracy()
+                        .map(accuracy -> ", probe " + Metric.ACCURACY.format(accuracy) + " ("
+                                + Metric.ACCURACY.format(untrained.accuracy().orElseThrow()) + ")")
+                        .orElse(""),
                 isCollapsed(quality) ? "; collapsed" : "");
     }
 
@@ -63,7 +70,10 @@ final class EncoderMonitor {
     /** Prints the figures of a round. The project goes on if its model cannot be fetched just now. */
     void printRound(Session session, RoundSummary round, Screen screen) {
         try {
-            screen.line("       %s", describe(Parameters.decode(session.await(session.client().getBlob(round.model().orElseThrow())))));
+            screen.line(
+                    "       %s",
+                    describe(Parameters.decode(
+                            session.await(session.client().getBlob(round.model().orElseThrow())))));
         } catch (UnreachableException | RefusedException | CliException e) {
             screen.line("       not measured: the gateway did not send this model");
         }
@@ -72,13 +82,17 @@ final class EncoderMonitor {
     void printResult(Parameters parameters, Screen screen) {
         screen.line("encoder    %s", describe(parameters));
         if (isCollapsed(quality(parameters))) {
-            screen.line("warning    the encoder has collapsed: its embeddings hardly differ between images; use a smaller --learning-rate");
+            screen.line(
+                    "warning    the encoder has collapsed: its embeddings hardly differ between images; use a smaller --learning-rate");
         }
     }
 
     /** Adds the figures of a round's model, if it was measured. */
     Report addRound(Report report, RoundSummary round) {
-        return round.model().map(measured::get).map(quality -> add(report, quality)).orElse(report);
+        return round.model()
+                .map(measured::get)
+                .map(quality -> add(report, quality))
+                .orElse(report);
     }
 
     /** Adds the figures of the final model and of the untrained encoder. */

@@ -6,8 +6,8 @@ import computer.autonet.adapter.data.dataset.ReadOptions;
 import computer.autonet.adapter.data.folder.ModelFolder;
 import computer.autonet.adapter.data.hub.PretrainedDecoder;
 import computer.autonet.adapter.data.hub.PretrainedModel;
-import computer.autonet.adapter.model.OnnxFamily;
 import computer.autonet.adapter.model.JepaFamily;
+import computer.autonet.adapter.model.OnnxFamily;
 import computer.autonet.app.settings.UserError;
 import computer.autonet.port.training.BlobRef;
 import computer.autonet.port.training.EncodedExamples;
@@ -76,7 +76,9 @@ public final class InitialModel {
         if (choice.model().isPresent() && namedFamily.isEmpty() && importer.isCorpus(data)) {
             return importer.analyzeCorpus(data, this::fetchDecoder);
         }
- if (choice.model().equals(Optional.of(JepaFamily.NAME))) { return importer.analyzeUnlabelled(data); }
+        if (choice.model().equals(Optional.of(JepaFamily.NAME))) {
+            return importer.analyzeUnlabelled(data);
+        }
         return earlier.isPresent()
                 ? importer.analyze(data, earlier.get().preprocessing())
                 : importer.analyze(data, this::fetchPretrained);

@@ -35,7 +35,11 @@ record ModelDelivery(Session session, Trainer trainer, Screen screen, Path out, 
      * @param validation empty if this machine did not split the data
      */
     record LocalInputs(
-            SavedModel initial, List<String> data, List<EncodedExamples> test, List<EncodedExamples> validation, Optional<EncoderMonitor> encoder) {}
+            SavedModel initial,
+            List<String> data,
+            List<EncodedExamples> test,
+            List<EncodedExamples> validation,
+            Optional<EncoderMonitor> encoder) {}
 
     /** Downloads the model that a project started from. */
     static SavedModel fetchInitial(Session session, ProjectTerms terms) {

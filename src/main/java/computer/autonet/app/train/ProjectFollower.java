@@ -38,7 +38,11 @@ final class ProjectFollower {
 
     /** A finished project: its published rounds in order, each participant's total pay, and what measured an encoder's rounds. */
     record Finished(
-            ProcessId project, ProjectTerms terms, List<RoundSummary> rounds, SortedMap<MemberKey, Amount> pay, Optional<EncoderMonitor> encoder) {}
+            ProcessId project,
+            ProjectTerms terms,
+            List<RoundSummary> rounds,
+            SortedMap<MemberKey, Amount> pay,
+            Optional<EncoderMonitor> encoder) {}
 
     private final Session session;
     private final ProcessId project;
@@ -121,7 +125,7 @@ final class ProjectFollower {
             screen.line(
                     "warning    training diverged or overfitted, so no update was used; use a smaller --learning-rate");
         }
- encoder.ifPresent(monitor -> monitor.printRound(session, round, screen));
+        encoder.ifPresent(monitor -> monitor.printRound(session, round, screen));
     }
 
     /** The loss has a column already. */

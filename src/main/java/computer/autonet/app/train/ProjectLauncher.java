@@ -162,9 +162,14 @@ record ProjectLauncher(Session session, SigningKey owner, Screen screen) {
             session.client().putBlob(owner, blob).toCompletableFuture().join();
         }
         for (byte[] blob : job.initial().blobs()) {
- screen.status("erasure-coding the model: %,d bytes", blob.length);
- session.client().dispersal().spread(owner, owner.identity().address(), blob, warning -> screen.note("warning    " + warning)).toCompletableFuture().join(); }
- return data;
+            screen.status("erasure-coding the model: %,d bytes", blob.length);
+            session.client()
+                    .dispersal()
+                    .spread(owner, owner.identity().address(), blob, warning -> screen.note("warning    " + warning))
+                    .toCompletableFuture()
+                    .join();
+        }
+        return data;
     }
 
     private static ProjectTerms terms(String name, TrainingJob job, Offer offer, int samples, OwnerData data) {

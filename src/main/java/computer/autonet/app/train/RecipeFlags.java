@@ -159,7 +159,8 @@ final class RecipeFlags {
                 Objects.requireNonNullElse(rounds, Math.max(roundsPerPass, defaults.rounds())),
                 solvers,
                 coordinators,
-                Objects.requireNonNullElse(samples, isShort ? 0 : defaultSamples(plan.toRecipe(), manifest.parameterCount())));
+                Objects.requireNonNullElse(
+                        samples, isShort ? 0 : defaultSamples(plan.toRecipe(), manifest.parameterCount())));
     }
 
     /** Full replay if the samples of so large a model would not fit a blob. */

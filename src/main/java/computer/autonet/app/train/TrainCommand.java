@@ -97,7 +97,11 @@ public final class TrainCommand implements Callable<Integer> {
     @Nullable
     Path test;
 
-    @Option(names = "--probe", paramLabel = "DATA", description = "With --model jepa: labelled images on which a linear classifier tests each round's embeddings. They are never uploaded.")
+    @Option(
+            names = "--probe",
+            paramLabel = "DATA",
+            description =
+                    "With --model jepa: labelled images on which a linear classifier tests each round's embeddings. They are never uploaded.")
     @Nullable
     Path probe;
 
@@ -135,7 +139,11 @@ public final class TrainCommand implements Callable<Integer> {
                         screen,
                         importer,
                         DispatchingTrainer.withThreads(threads),
-                        new TrainWorkflow.Locations(out, Optional.ofNullable(test), Optional.ofNullable(dataDir), Optional.ofNullable(probe)));
+                        new TrainWorkflow.Locations(
+                                out,
+                                Optional.ofNullable(test),
+                                Optional.ofNullable(dataDir),
+                                Optional.ofNullable(probe)));
                 Report result =
                         isRemote() ? remote(workflow, screen) : workflow.embedded(Objects.requireNonNull(data), recipe);
                 if (output.json()) {

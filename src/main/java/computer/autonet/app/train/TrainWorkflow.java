@@ -80,18 +80,24 @@ record TrainWorkflow(Screen screen, DataImporter importer, Trainer trainer, Loca
                         initial,
                         Stream.concat(analysis.description().stream(), Stream.of(split))
                                 .toList(),
-                        data.test(), List.of(data.validation()), monitor(initial, flags.seed, Optional.of(data.validation()))));
+                        data.test(),
+                        List.of(data.validation()),
+                        monitor(initial, flags.seed, Optional.of(data.validation()))));
     }
 
     /** Empty unless the model is a self-supervised encoder and this machine has images to measure it on. */
     private Optional<EncoderMonitor> monitor(SavedModel initial, long seed, Optional<EncodedExamples> heldOut) {
         if (!initial.manifest().schema().learnsEmbeddings()) {
             if (locations.probe().isPresent()) {
-                throw new UserError("FLAG_INVALID", "--probe tests the embeddings of --model jepa", "use --test for this model");
+                throw new UserError(
+                        "FLAG_INVALID", "--probe tests the embeddings of --model jepa", "use --test for this model");
             }
             return Optional.empty();
         }
-        Optional<LinearProbe> probe = locations.probe().map(path -> LinearProbe.of(importer.split(importer.analyzeProbe(path, initial.preprocessing()), Optional.empty(), seed, 1)));
+        Optional<LinearProbe> probe = locations
+                .probe()
+                .map(path -> LinearProbe.of(importer.split(
+                        importer.analyzeProbe(path, initial.preprocessing()), Optional.empty(), seed, 1)));
         Optional<EncodedExamples> images = heldOut.or(() -> probe.map(LinearProbe::test));
         if (images.isEmpty()) {
             screen.line("warning    without --probe or --test, a collapse of the encoder goes unnoticed");
@@ -120,7 +126,12 @@ record TrainWorkflow(Screen screen, DataImporter importer, Trainer trainer, Loca
                     screen,
                     progress,
                     "train again with other options, such as a smaller --learning-rate");
-            return deliver(session, follower.follow(announce(session, project), prepared.inputs().encoder()), prepared.inputs(), folder);
+            return deliver(
+                    session,
+                    follower.follow(
+                            announce(session, project), prepared.inputs().encoder()),
+                    prepared.inputs(),
+                    folder);
         }
     }
 
@@ -143,7 +154,14 @@ record TrainWorkflow(Screen screen, DataImporter importer, Trainer trainer, Loca
                 session,
                 project,
                 new ModelDelivery.LocalInputs(
-                        initial, List.of(initial.manifest().schema().toString()), test, List.of(), monitor(initial, terms(session, project).recipe().seed(), test.stream().findFirst())));
+                        initial,
+                        List.of(initial.manifest().schema().toString()),
+                        test,
+                        List.of(),
+                        monitor(
+                                initial,
+                                terms(session, project).recipe().seed(),
+                                test.stream().findFirst())));
     }
 
     /** Follows a project on a remote network. */
@@ -156,7 +174,10 @@ record TrainWorkflow(Screen screen, DataImporter importer, Trainer trainer, Loca
                 new TrainingProgress(screen, System::currentTimeMillis),
                 "continue with project resume, or get the rest of the budget back with project close");
         return deliver(
-                session, follower.follow(announce(session, project), inputs.encoder()), inputs, locations.runFolder(project.hash()));
+                session,
+                follower.follow(announce(session, project), inputs.encoder()),
+                inputs,
+                locations.runFolder(project.hash()));
     }
 
     private ProjectTerms announce(Session session, ProcessId project) {

@@ -98,7 +98,10 @@ record TrainingResult(
                                         .map(report -> new ModelCard.RoundMetric(round.round(), report.value()))
                                         .stream())
                         .toList(),
-                metric().label() + " " + score() + run.encoder().map(monitor -> "; " + monitor.describe(model.parameters())).orElse(""),
+                metric().label() + " " + score()
+                        + run.encoder()
+                                .map(monitor -> "; " + monitor.describe(model.parameters()))
+                                .orElse(""),
                 run.pay().entrySet().stream()
                         .map(paid -> new ModelCard.Contributor(
                                 paid.getKey().identity().toString(),
@@ -116,7 +119,7 @@ record TrainingResult(
                         member.role().label(), member.identity().brief(), ProjectFollower.rounded(amount)));
         screen.line("%-10s %s", metric().label(), score());
         run.encoder().ifPresent(monitor -> monitor.printResult(model.parameters(), screen));
- screen.line("saved      model %s in %s", model.id().hash().brief(), TerminalText.escape(out.toString()));
+        screen.line("saved      model %s in %s", model.id().hash().brief(), TerminalText.escape(out.toString()));
         screen.line(
                 "predict    %s predict %s %s",
                 Program.called(), TerminalText.escape(Program.word(out.toString())), ModelCard.predictArguments(model));
@@ -132,7 +135,7 @@ record TrainingResult(
     Report json() {
         Report metrics = new Report().with(metric().label(), value);
         baselineLoss.ifPresent(before -> metrics.with("baseline loss", before));
- run.encoder().ifPresent(monitor -> monitor.addResult(metrics, model.parameters()));
+        run.encoder().ifPresent(monitor -> monitor.addResult(metrics, model.parameters()));
         return new Report()
                 .with("task", Preprocessing.from(model.preprocessing()).task())
                 .with("model", model.id())

@@ -154,21 +154,27 @@ public final class ModelCommands implements Runnable {
         Model model = model(gateway, project, round);
         boolean named = out.toString().toLowerCase(Locale.ROOT).endsWith(".safetensors");
         if (layer != null && model.getRecipe().hasManifest() && !named) {
-            throw CliException.users("OPTIONS_INVALID", "a layer of this model is written as named tensors", "give --out layer.safetensors");
+            throw CliException.users(
+                    "OPTIONS_INVALID",
+                    "a layer of this model is written as named tensors",
+                    "give --out layer.safetensors");
         }
         try {
             Report got = OutputFile.write(
                     out,
                     file -> FileTransfer.run(gateway, equipment.connector(), output, (session, transfer) -> {
-var remote = new RemoteModel(session, model);
- var id = new BlobId(Ids.hash(model.getId()));
- long size;
- if (layer != null && model.getRecipe().hasManifest()) {
-   size = transfer.tensors(id, remote.tensors(), layer, file);
- } else {
-   size = layer == null ? transfer.get(id, file, base) : transfer.layer(model, layer, file);
-   if (named) { size = Files.size(Files.write(file, remote.safetensors(file, Optional.ofNullable(layer)))); }
- }
+                        var remote = new RemoteModel(session, model);
+                        var id = new BlobId(Ids.hash(model.getId()));
+                        long size;
+                        if (layer != null && model.getRecipe().hasManifest()) {
+                            size = transfer.tensors(id, remote.tensors(), layer, file);
+                        } else {
+                            size = layer == null ? transfer.get(id, file, base) : transfer.layer(model, layer, file);
+                            if (named) {
+                                size = Files.size(
+                                        Files.write(file, remote.safetensors(file, Optional.ofNullable(layer))));
+                            }
+                        }
                         return report(model)
                                 .with("bytes", size)
                                 .with("fetched bytes", transfer.movedBytes())

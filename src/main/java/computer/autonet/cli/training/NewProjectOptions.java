@@ -229,6 +229,7 @@ final class NewProjectOptions {
                 && trainable.isEmpty()
                 && (model == null || !model.toLowerCase(Locale.ROOT).endsWith(".onnx"))
                 && loraRank == 0
+                && !"jepa".equals(model)
                 && (SHAPE.matcher(dataset).matches()
                         || !Files.exists(Path.of(dataset))
                         || context.images().test(dataset).isPresent());

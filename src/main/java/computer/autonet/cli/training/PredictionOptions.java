@@ -84,7 +84,7 @@ public final class PredictionOptions {
     private static List<Report> collect(
             Predictor model, ModelFiles.InputFile input, PredictionTable table, OutputOptions output) {
         List<Report> rows = new ArrayList<>();
- boolean embeddings = model.manifest().schema().learnsEmbeddings();
+        boolean embeddings = model.manifest().schema().learnsEmbeddings();
         model.predict(input, output::progress, (origin, truth, values) -> {
             if (rows.size() == MAX_PRINTED_ROWS
                     || (output.json() && rows.size() * values.length >= MAX_PRINTED_PROBABILITIES)) {
@@ -95,7 +95,8 @@ public final class PredictionOptions {
             }
             var row = new Report();
             // JSON has an embedding as one array, not as columns.
- table.add(origin, truth, embeddings && output.json() ? new float[0] : values).forEach(
+            table.add(origin, truth, embeddings && output.json() ? new float[0] : values)
+                    .forEach(
                             (column, cell) -> row.with(column, Optional.of(cell).filter(each -> !each.equals(""))));
             if (output.json() && values.length > 1) {
                 row.with(embeddings ? "embedding" : "probabilities", (Object) IntStream.range(0, values.length)

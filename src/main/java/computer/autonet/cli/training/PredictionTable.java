@@ -20,7 +20,7 @@ final class PredictionTable {
 
     private final List<String> labels;
     private final String originColumn;
- private final boolean embeddings;
+    private final boolean embeddings;
     private long count;
     private long labelled;
     private long right;
@@ -29,7 +29,7 @@ final class PredictionTable {
     /** Takes the class names, which are empty for regression. */
     PredictionTable(ExampleSchema schema, List<String> labels) {
         this.labels = labels;
- this.embeddings = schema.learnsEmbeddings();
+        this.embeddings = schema.learnsEmbeddings();
         this.originColumn = schema.input() instanceof ExampleSchema.Pixels ? "file" : "line";
     }
 
@@ -38,7 +38,11 @@ final class PredictionTable {
         Map<String, Object> row = new LinkedHashMap<>();
         row.put("input", count++);
         row.put(originColumn, originColumn.equals("line") ? Long.valueOf(origin) : origin);
-        if (embeddings) { for (int i = 0; i < output.length; i++) { row.put("e" + i, output[i]); } } else if (labels.isEmpty()) {
+        if (embeddings) {
+            for (int i = 0; i < output.length; i++) {
+                row.put("e" + i, output[i]);
+            }
+        } else if (labels.isEmpty()) {
             row.put("value", output[0]);
             row.put("truth", truth.isEmpty() ? "" : Float.valueOf(truth));
             labelled += truth.isEmpty() ? 0 : 1;

@@ -105,7 +105,13 @@ public final class ProjectCommands implements Runnable {
                 output.progress("storing " + blob.length + " bytes");
                 session.await(session.client().putBlob(key, Wish.of(blob).forAccount(owner), blob));
             }
- for (byte[] blob : start.blobs()) { session.client().dispersal().spread(key, owner, blob, output::progress).toCompletableFuture().join(); }
+            for (byte[] blob : start.blobs()) {
+                session.client()
+                        .dispersal()
+                        .spread(key, owner, blob, output::progress)
+                        .toCompletableFuture()
+                        .join();
+            }
             var founding = new ProjectCommand.Found(new Identity(owner), terms);
             Receipt receipt = session.submit(key, account, mandate.create(founding, funds));
             ProcessId project = founded(session, receipt);

@@ -146,7 +146,9 @@ public final class RemoteModel {
     /** The trainable tensors of a manifest's model. */
     List<TrainableModel.TensorShape> tensors() {
         var manifest = (ModelManifest) definition(model);
-        return ModelFamily.named(manifest.family()).open(manifest, fetch(manifest.frozen(), Runtime.getRuntime().maxMemory() / 4), 1).tensors();
+        return ModelFamily.named(manifest.family())
+                .open(manifest, fetch(manifest.frozen(), Runtime.getRuntime().maxMemory() / 4), 1)
+                .tensors();
     }
 
     private static Parameters decode(Path file) throws IOException {

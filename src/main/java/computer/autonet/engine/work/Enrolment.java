@@ -400,7 +400,8 @@ final class Enrolment {
         refuseUnless(
                 TraceStore.fits(context.store(), segments, parameters)
                         || terms.phases().revealMillis() >= terms.phases().commitMillis(),
-                "without disk space for its trace, a solver must replay its training to reveal samples, and has less time for that" + " than to commit");
+                "without disk space for its trace, a solver must replay its training to reveal samples, and has less time for that"
+                        + " than to commit");
     }
 
     private static void refuseUnless(boolean fit, String fault) {

@@ -150,9 +150,13 @@ public record ExampleSchema(Input input, Target target) {
 
     /** The metric reported for this target. */
     public Metric metric() {
-        if (target instanceof Classes) { return Metric.ACCURACY; }
- if (learnsEmbeddings()) { return Metric.PREDICTION; }
- return target instanceof Regression ? Metric.RMSE : Metric.LOSS;
+        if (target instanceof Classes) {
+            return Metric.ACCURACY;
+        }
+        if (learnsEmbeddings()) {
+            return Metric.PREDICTION;
+        }
+        return target instanceof Regression ? Metric.RMSE : Metric.LOSS;
     }
 
     byte[] toBytes() {

@@ -30,7 +30,8 @@ public record EmbeddingStatistics(double spread, double effectiveRank) {
             }
         }
         return variance > 0
-                ? new EmbeddingStatistics(StrictMath.sqrt(variance / covariance.length), sum * StrictMath.exp(-weightedLogs / sum))
+                ? new EmbeddingStatistics(
+                        StrictMath.sqrt(variance / covariance.length), sum * StrictMath.exp(-weightedLogs / sum))
                 : new EmbeddingStatistics(0, 0);
     }
 

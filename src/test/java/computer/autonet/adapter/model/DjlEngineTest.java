@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** DJL-01: each family trains and predicts on PyTorch as it does on the reproducible kernels, up to rounding. */
+/** Each family trains and predicts on PyTorch as it does on the reproducible kernels, up to rounding. */
 class DjlEngineTest {
     @ParameterizedTest
     @EnumSource
@@ -30,7 +30,8 @@ class DjlEngineTest {
 
     @Test
     void jepaAgrees() {
-        EncodedExamples images = RandomExamples.of(new ExampleSchema(new ExampleSchema.Pixels(3, 9, 11), new ExampleSchema.Unlabelled()), 50, 1);
+        EncodedExamples images = RandomExamples.of(
+                new ExampleSchema(new ExampleSchema.Pixels(3, 9, 11), new ExampleSchema.Unlabelled()), 50, 1);
         assertAgree(new JepaFamily().design(RandomExamples.request(images, 0), 16, true), images);
     }
 
@@ -47,8 +48,17 @@ class DjlEngineTest {
     private static List<float[]> run(Trainer engine, ModelFamily.Design design, EncodedExamples examples) {
         Trainer trainer = engine.withBlobs(BlobSource.of(design.frozen().values()));
         ModelManifest model = design.manifest();
-        float[] parameters = FloatMatrix.uniform(1, model.parameterCount(), 0.2, new SplittableRandom(2)).values();
-        TrainedSegment segment = trainer.segment(new TrainingPlan(model, 1, 3, 4, 10), TrainingPoint.start(parameters), examples).toCompletableFuture().join();
-        return List.of(segment.end().first(), segment.losses(), trainer.predict(model, parameters, examples).toCompletableFuture().join()[examples.count() - 1]);
+        float[] parameters = FloatMatrix.uniform(1, model.parameterCount(), 0.2, new SplittableRandom(2))
+                .values();
+        TrainedSegment segment = trainer.segment(
+                        new TrainingPlan(model, 1, 3, 4, 10), TrainingPoint.start(parameters), examples)
+                .toCompletableFuture()
+                .join();
+        return List.of(
+                segment.end().first(),
+                segment.losses(),
+                trainer.predict(model, parameters, examples)
+                        .toCompletableFuture()
+                        .join()[examples.count() - 1]);
     }
 }

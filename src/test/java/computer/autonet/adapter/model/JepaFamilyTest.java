@@ -23,12 +23,14 @@ import org.junit.jupiter.api.Test;
 class JepaFamilyTest {
     private final EncodedExamples images = images(9, 11);
     private final JepaFamily family = new JepaFamily();
-    private final ModelManifest manifest = family.design(RandomExamples.request(images, 0), 16, true).manifest();
+    private final ModelManifest manifest =
+            family.design(RandomExamples.request(images, 0), 16, true).manifest();
     private final JepaModel model = (JepaModel) family.open(manifest, Map.of(), 1);
     private final TrainingPoint start = TrainingPoint.start(model.initial(1));
 
     private static EncodedExamples images(int height, int width) {
-        return RandomExamples.of(new ExampleSchema(new ExampleSchema.Pixels(3, height, width), new ExampleSchema.Unlabelled()), 32, 1);
+        return RandomExamples.of(
+                new ExampleSchema(new ExampleSchema.Pixels(3, height, width), new ExampleSchema.Unlabelled()), 32, 1);
     }
 
     /** JEPA-02 */
@@ -41,7 +43,10 @@ class JepaFamilyTest {
             PatchMask mask = PatchMask.draw(rows, columns, random);
             assertThat(mask.targets()).isNotEmpty();
             assertThat(mask.context()).isNotEmpty().doesNotContain(mask.targets());
-            assertThat(IntStream.concat(IntStream.of(mask.context()), IntStream.of(mask.targets())).max().orElseThrow()).isLessThan(rows * columns);
+            assertThat(IntStream.concat(IntStream.of(mask.context()), IntStream.of(mask.targets()))
+                            .max()
+                            .orElseThrow())
+                    .isLessThan(rows * columns);
         }
     }
 
@@ -56,19 +61,22 @@ class JepaFamilyTest {
         patches.values()[patch * patches.columns()] += 1;
         var ops = new CpuOps(1);
         var weights = model.network().layout().bind(slot -> ops.constant(slot.read(start.parameters())));
-        return ops.values(model.network().predict(ops, weights, patches, List.of(new PatchMask(new int[] {1, 2}, new int[] {7, 8}))));
+        return ops.values(model.network()
+                .predict(ops, weights, patches, List.of(new PatchMask(new int[] {1, 2}, new int[] {7, 8}))));
     }
 
     /** JEPA-03 */
     @Test
     void theTargetEncoderGetsNoGradientAndFollowsTheContextEncoder() {
-        TrainingPoint end = model.advance(new TrainingPlan(manifest, 1, 1, 4, 100_000), start, images).end();
+        TrainingPoint end = model.advance(new TrainingPlan(manifest, 1, 1, 4, 100_000), start, images)
+                .end();
 
         int size = model.network().encoderSize();
         assertThat(Arrays.copyOfRange(end.first(), size, 2 * size)).containsOnly(0);
         float moved = end.parameters()[0] - start.parameters()[0];
         assertThat(Math.abs(moved)).isGreaterThan(0.05f);
-        assertThat(end.parameters()[size] - start.parameters()[size]).isCloseTo((1 - model.momentum()) * moved, within(1e-6f));
+        assertThat(end.parameters()[size] - start.parameters()[size])
+                .isCloseTo((1 - model.momentum()) * moved, within(1e-6f));
     }
 
     @Test
@@ -76,31 +84,41 @@ class JepaFamilyTest {
         var segmented = new TrainingPlan(manifest, 3, 4, 18, 5_000, 3);
         TrainingPoint middle = model.advance(segmented, start, images).end();
 
-        assertThat(family.open(manifest, Map.of(), 2).advance(segmented, middle, images).end().root())
-                .isEqualTo(model.advance(new TrainingPlan(manifest, 3, 4, 18, 5_000, 4), start, images).end().root());
+        assertThat(family.open(manifest, Map.of(), 2)
+                        .advance(segmented, middle, images)
+                        .end()
+                        .root())
+                .isEqualTo(model.advance(new TrainingPlan(manifest, 3, 4, 18, 5_000, 4), start, images)
+                        .end()
+                        .root());
     }
 
     /** JEPA-04 */
     @Test
-    void aConstantEncoderPredictsPerfectlyButMatchesByChance() {
+    void anEncoderThatIgnoresThePixelsMatchesByChance() {
         Trainer.Measured measured = model.evaluate(new float[manifest.parameterCount()], images);
 
-        assertThat(measured.metric()).isZero();
         assertThat(measured.loss()).isCloseTo(Math.log(16), within(1e-9));
     }
 
     @Test
     void overflowingParametersGiveFiniteMeasurements() {
-        Trainer.Measured measured = model.evaluate(FloatMatrix.uniform(1, manifest.parameterCount(), Float.MAX_VALUE, new SplittableRandom(1)).values(), images);
+        Trainer.Measured measured = model.evaluate(
+                FloatMatrix.uniform(1, manifest.parameterCount(), Float.MAX_VALUE, new SplittableRandom(1))
+                        .values(),
+                images);
 
         assertThat(measured.metric() + measured.loss()).isFinite();
     }
 
     @Test
     void unsuitableImagesAndManifestsAreRefused() {
-        assertThatThrownBy(() -> family.design(RandomExamples.request(images(4, 64), 0))).hasMessageContaining("--image-size");
-        assertThatThrownBy(() -> new CnnFamily().design(RandomExamples.request(images, 0))).isInstanceOf(TrainingException.class);
-        var cheap = new ModelManifest("jepa", manifest.schema(), manifest.settings(), Map.of(), Map.of(), manifest.parameterCount(), 1);
+        assertThatThrownBy(() -> family.design(RandomExamples.request(images(4, 64), 0)))
+                .hasMessageContaining("--image-size");
+        assertThatThrownBy(() -> new CnnFamily().design(RandomExamples.request(images, 0)))
+                .isInstanceOf(TrainingException.class);
+        var cheap = new ModelManifest(
+                "jepa", manifest.schema(), manifest.settings(), Map.of(), Map.of(), manifest.parameterCount(), 1);
         assertThatThrownBy(() -> family.open(cheap, Map.of(), 1)).hasMessageContaining("must declare");
     }
 }

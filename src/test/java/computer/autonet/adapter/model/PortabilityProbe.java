@@ -15,6 +15,7 @@ final class PortabilityProbe {
     static final String HASHES = """
             LLAMA bf23b72c06da220add61c4012d63c095
             GENERATION 580721a7e56aa6bc145df2b6c25c984d
+            JEPA 2a006d46c45bfc853a7f835a0ddb960c
             TABLE 9d1e22b1b67549537e79160507f4a411
             REGRESSION 85ac652b95065117d0085758ccf8225d
             IMAGE f5a6e502b81bb7190c1eedd7adce2eb1
@@ -39,8 +40,17 @@ final class PortabilityProbe {
         return Subprocess.output(command);
     }
 
+    private static String jepaHash(int threads) {
+        var family = new JepaFamily();
+        KnownAnswer small = family.knownAnswer();
+        var run = new KnownAnswer(
+                small.design(), RandomExamples.of(small.examples().schema(), 40, 2), "");
+        return "JEPA " + run.compute(family, threads).substring(0, 32) + "\n";
+    }
+
     static String hashes(int threads) {
         return SampleDecoder.hashes(threads)
+                + jepaHash(threads)
                 + Stream.of(SampleModel.values())
                         .map(sample -> sample + " "
                                 + new KnownAnswer(sample.design(), sample.examples(60), "")

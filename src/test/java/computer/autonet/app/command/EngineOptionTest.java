@@ -9,7 +9,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import picocli.CommandLine;
 
-/** DJL-01 */
 class EngineOptionTest {
     private final EngineOption option = CommandLine.populateCommand(new EngineOption(), "--engine", "djl");
 

@@ -83,7 +83,7 @@ class ForgedAdapterTest {
         Queue<Trainer> forgers = new ArrayDeque<>(List.of(forger()));
         var ended = new CompletableFuture<RoundSummary>();
         try (var importer = new DataImporter(ReadOptions.DEFAULTS, note -> {})) {
-            var locations = new TrainWorkflow.Locations(folder, Optional.empty(), Optional.empty());
+            var locations = new TrainWorkflow.Locations(folder, Optional.empty(), Optional.empty(), Optional.empty());
             TrainingJob job = new TrainWorkflow(screen, importer, honest, locations)
                     .prepare(text, flags)
                     .job();

@@ -35,11 +35,15 @@ class JepaAccuracyTest {
 
     @Test
     void theProbeGainsThreePointsAndTheRankDoubles() throws IOException {
-        JsonNode metrics = new TrainRuns(folder).train("encoder", "fashion", "--model=jepa", "--probe=fashion", "--threads=1").get("metrics");
+        JsonNode metrics = new TrainRuns(folder)
+                .train("encoder", "fashion", "--model=jepa", "--probe=fashion", "--threads=1")
+                .get("metrics");
 
         System.out.println(metrics);
-        assertThat(metrics.get("accuracy").asDouble()).isGreaterThanOrEqualTo(metrics.get("baselineAccuracy").asDouble() + 0.03);
-        assertThat(metrics.get("effectiveRank").asDouble()).isGreaterThanOrEqualTo(2 * metrics.get("baselineEffectiveRank").asDouble());
+        assertThat(metrics.get("accuracy").asDouble())
+                .isGreaterThanOrEqualTo(metrics.get("baselineAccuracy").asDouble() + 0.03);
+        assertThat(metrics.get("effectiveRank").asDouble())
+                .isGreaterThanOrEqualTo(2 * metrics.get("baselineEffectiveRank").asDouble());
         assertThat(metrics.get("collapsed").asBoolean()).isFalse();
     }
 
@@ -49,15 +53,36 @@ class JepaAccuracyTest {
         Path ablated = folder.resolve("ablated");
         try (var importer = new DataImporter(ReadOptions.DEFAULTS, note -> {})) {
             DataAnalysis data = importer.analyzeUnlabelled(Path.of("fashion"));
-            var files = Map.of(Preprocessing.FILE, BlobRef.of(data.preprocessing().toBytes()));
+            var files =
+                    Map.of(Preprocessing.FILE, BlobRef.of(data.preprocessing().toBytes()));
             var family = new JepaFamily();
-            ModelManifest manifest = family.design(new ModelFamily.Request(files, RandomExamples.of(data.schema(), 1, 1), 1, Optional.empty(), 0), 64, false).manifest();
-            ModelFolder.write(ablated,
-                    new SavedModel(manifest, Map.of(), data.files(), Parameters.of(family.open(manifest, Map.of(), 1).initial(1))),
+            ModelManifest manifest = family.design(
+                            new ModelFamily.Request(
+                                    files, RandomExamples.of(data.schema(), 1, 1), 1, Optional.empty(), 0),
+                            64,
+                            false)
+                    .manifest();
+            ModelFolder.write(
+                    ablated,
+                    new SavedModel(
+                            manifest,
+                            Map.of(),
+                            data.files(),
+                            Parameters.of(family.open(manifest, Map.of(), 1).initial(1))),
                     new ModelCard("", List.of(), Map.of(), List.of(), "", List.of(), ""));
         }
 
-        JsonNode metrics = new TrainRuns(folder).train("encoder", "fashion", "--from", ablated, "--solvers=1", "--rounds=1", "--steps=300", "--threads=1").get("metrics");
+        JsonNode metrics = new TrainRuns(folder)
+                .train(
+                        "encoder",
+                        "fashion",
+                        "--from",
+                        ablated,
+                        "--solvers=1",
+                        "--rounds=1",
+                        "--steps=300",
+                        "--threads=1")
+                .get("metrics");
 
         System.out.println(metrics);
         assertThat(metrics.get("collapsed").asBoolean()).isTrue();

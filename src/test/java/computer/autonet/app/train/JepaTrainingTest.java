@@ -35,7 +35,17 @@ class JepaTrainingTest {
             Files.copy(images.get(i), flat.resolve(i + ".png"));
         }
 
-        JsonNode result = new TrainRuns(folder).train("encoder", flat, "--model=jepa", "--probe", labelled, "--image-size=10", "--rounds=1", "--steps=2", "--batch=2");
+        JsonNode result = new TrainRuns(folder)
+                .train(
+                        "encoder",
+                        flat,
+                        "--model=jepa",
+                        "--probe",
+                        labelled,
+                        "--image-size=10",
+                        "--rounds=1",
+                        "--steps=2",
+                        "--batch=2");
 
         assertThat(result.get("task").asText()).isEqualTo("embedding");
         assertThat(result.at("/metrics/baselineAccuracy").asDouble()).isGreaterThan(0.9);
@@ -45,12 +55,18 @@ class JepaTrainingTest {
         FloatAssertions.assertClose("an embedding", embedding(flat, "djl"), embedding(flat, "cpu"));
         Path csv = folder.resolve("embeddings.csv");
         Printed.by(TrainRuns.words("predict", folder.resolve("encoder"), labelled, "--out", csv));
-        assertThat(Files.readAllLines(csv)).hasSize(images.size() + 1).first().asString().startsWith("input,file,e0,").endsWith(",e63");
+        assertThat(Files.readAllLines(csv))
+                .hasSize(images.size() + 1)
+                .first()
+                .asString()
+                .startsWith("input,file,e0,")
+                .endsWith(",e63");
     }
 
     private float[] embedding(Path images, String engine) throws IOException {
         var json = new ObjectMapper();
-        String printed = Printed.by(TrainRuns.words("predict", folder.resolve("encoder"), images, "--engine", engine, "--json"));
+        String printed =
+                Printed.by(TrainRuns.words("predict", folder.resolve("encoder"), images, "--engine", engine, "--json"));
         return json.treeToValue(json.readTree(printed).at("/predictions/0/embedding"), float[].class);
     }
 

@@ -121,15 +121,39 @@ class RemoteTrainingTest {
                 { role = coordinator, identity = coordinator-1 }, { role = coordinator, identity = coordinator-2 }
                 { role = coordinator, identity = coordinator-3 }
                 """;
-        Identity proposer = NodeKeystore.existing(network().resolve("a.p12"), network().resolve("a.password")).signer("proposer").identity();
-        try (Forked node = node("--work", work, "--sponsors", TinyProject.owner(network()).identity())) {
-            String options = "project create --name=encoder --dataset=digits --model=jepa --private-data --solvers=1 --truths=1 --rounds=1 --steps=200 --batch=8 --phase-seconds=600 --fund=300 --json";
-            String project = new ObjectMapper().readTree(Printed.by(TrainRuns.words(List.of(options.split(" ", -1)), "--proposer", proposer, gateway(node), TrainRuns.identity(network(), "owner", "owner")))).get("project").asText();
-            try (Forked worker = Forked.start(folder.resolve("worker.txt"), List.of(), TrainRuns.words("worker", "--engine=djl", "--data=digits", "--project=" + project, "--work-dir=" + folder.resolve("work"), gateway(node), TrainRuns.identity(network(), "b", "solver-1")))) {
+        Identity proposer = NodeKeystore.existing(
+                        network().resolve("a.p12"), network().resolve("a.password"))
+                .signer("proposer")
+                .identity();
+        try (Forked node =
+                node("--work", work, "--sponsors", TinyProject.owner(network()).identity())) {
+            String options =
+                    "project create --name=encoder --dataset=digits --model=jepa --private-data --solvers=1 --truths=1 --rounds=1 --steps=200 --batch=8 --phase-seconds=600 --fund=300 --json";
+            String project = new ObjectMapper()
+                    .readTree(Printed.by(TrainRuns.words(
+                            List.of(options.split(" ", -1)),
+                            "--proposer",
+                            proposer,
+                            gateway(node),
+                            TrainRuns.identity(network(), "owner", "owner"))))
+                    .get("project")
+                    .asText();
+            try (Forked worker = Forked.start(
+                    folder.resolve("worker.txt"),
+                    List.of(),
+                    TrainRuns.words(
+                            "worker",
+                            "--engine=djl",
+                            "--data=digits",
+                            "--project=" + project,
+                            "--work-dir=" + folder.resolve("work"),
+                            gateway(node),
+                            TrainRuns.identity(network(), "b", "solver-1")))) {
                 assertThat(worker.await("done", 400)).contains("worked in 1 round");
             }
 
-            JsonNode result = new TrainRuns(folder).train("model", "--resume", project, gateway(node), "--probe=digits");
+            JsonNode result =
+                    new TrainRuns(folder).train("model", "--resume", project, gateway(node), "--probe=digits");
             assertThat(result.at("/rounds/0/accepted").asInt()).isOne();
             assertThat(result.at("/metrics/accuracy").asDouble()).isGreaterThan(0.5);
             assertOneLayerIsFetched(gateway(node), project, "target.patches");
@@ -141,7 +165,11 @@ class RemoteTrainingTest {
         Printed.by(TrainRuns.words("model", "get", project, gateway, "--layer", name, "--out", file));
         var layer = Safetensors.read(ByteBuffer.wrap(Files.readAllBytes(file)));
         var whole = Safetensors.read(ByteBuffer.wrap(Files.readAllBytes(folder.resolve("model/model.safetensors"))));
-        assertThat(layer.names()).hasSize(2).allSatisfy(tensor -> assertThat(layer.tensor(tensor)).usingRecursiveComparison().isEqualTo(whole.tensor(tensor)));
+        assertThat(layer.names())
+                .hasSize(2)
+                .allSatisfy(tensor -> assertThat(layer.tensor(tensor))
+                        .usingRecursiveComparison()
+                        .isEqualTo(whole.tensor(tensor)));
     }
 
     @Test

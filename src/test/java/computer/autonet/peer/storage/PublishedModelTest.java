@@ -84,12 +84,19 @@ class PublishedModelTest {
     /** The second model is as large as a LoRA adapter, and its sampled trace of 140 MB goes to disk. */
     @ParameterizedTest
     @CsvSource({"16384, 441, 2, 0, 8000000", "8192, 8, 24, 2, 460000"})
-    void aTrainedModelIsPublishedAsFourPlusOneAndSurvivesTheLossOfAnyNode(int features, int classes, int steps, int samples, int parameters) throws Exception {
-        EncodedExamples data = RandomExamples.of(new ExampleSchema(new ExampleSchema.Features(features, List.of()), new ExampleSchema.Classes(classes)), 2, 1);
-        ModelManifest model = ModelFamily.named("mlp").design(new ModelFamily.Request(Map.of(), data, 1_000, Optional.empty(), 0)).manifest();
+    void aTrainedModelIsPublishedAsFourPlusOneAndSurvivesTheLossOfAnyNode(
+            int features, int classes, int steps, int samples, int parameters) throws Exception {
+        EncodedExamples data = RandomExamples.of(
+                new ExampleSchema(new ExampleSchema.Features(features, List.of()), new ExampleSchema.Classes(classes)),
+                2,
+                1);
+        ModelManifest model = ModelFamily.named("mlp")
+                .design(new ModelFamily.Request(Map.of(), data, 1_000, Optional.empty(), 0))
+                .manifest();
         assertThat(model.parameterCount()).isGreaterThan(parameters);
         try (var nodes = new Storers(folder, 5)) {
-            ProjectState.Founded project = train(client(nodes), new TrainingPlan(model, 1, steps, 2, 10, 1), data, samples);
+            ProjectState.Founded project =
+                    train(client(nodes), new TrainingPlan(model, 1, steps, 2, 10, 1), data, samples);
 
             assertThat(project.base()).isNotEqualTo(project.terms().initialModel());
             assertThat(folder.resolve("work")).isDirectoryNotContaining("glob:**/" + WorkStore.TRACE_PREFIX + "*");
@@ -107,51 +114,100 @@ class PublishedModelTest {
     private NetworkClient client(Storers nodes) {
         var grants = new TreeMap<Identity, Amount>();
         IntStream.range(0, 6).forEach(person -> grants.put(Town.key(person).identity(), Amount.ofTokens(100_000)));
-        var genesis = new Genesis("models", KnownVersions.latest(), 1, grants, Tables.empty(), Town.key(6).identity(), List.of());
+        var genesis = new Genesis(
+                "models",
+                KnownVersions.latest(),
+                1,
+                grants,
+                Tables.empty(),
+                Town.key(6).identity(),
+                List.of());
         var materializer = Materializer.createMaterializer(nodes.kit.system());
         var rules = new NodeGateway(new InMemoryNetwork(genesis, materializer), materializer);
-        return new NetworkClient((GatewayApi) Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[] {GatewayApi.class}, (proxy, method, arguments) -> {
-            if (method.getName().equals("getOverlay")) {
-                return CompletableFuture.completedFuture(GetOverlayResponse.newBuilder()
-                        .addAllNodes(Collections.nCopies(nodes.all.get(0).overlay().neighbours().size(), OverlayNode.getDefaultInstance())).build());
-            }
-            if (method.getName().equals("putBlob")) {
-                List<PutBlobRequest> chunks = ((List<?>) arguments[0]).stream().map(PutBlobRequest.class::cast).toList();
-                Claim claim = ((StorageCodec.Read.Valid<Claim>) StorageCodec.claim(Ids.bytes(chunks.get(0).getKeep()), genesis.networkId())).value();
-                if (claim.policy().isPresent()) {
-                    return store(nodes, claim, chunks);
-                }
-            }
-            return method.invoke(rules, arguments);
-        }));
+        return new NetworkClient((GatewayApi) Proxy.newProxyInstance(
+                getClass().getClassLoader(), new Class<?>[] {GatewayApi.class}, (proxy, method, arguments) -> {
+                    if (method.getName().equals("getOverlay")) {
+                        return CompletableFuture.completedFuture(GetOverlayResponse.newBuilder()
+                                .addAllNodes(Collections.nCopies(
+                                        nodes.all.get(0).overlay().neighbours().size(),
+                                        OverlayNode.getDefaultInstance()))
+                                .build());
+                    }
+                    if (method.getName().equals("putBlob")) {
+                        List<PutBlobRequest> chunks = ((List<?>) arguments[0])
+                                .stream().map(PutBlobRequest.class::cast).toList();
+                        Claim claim = ((StorageCodec.Read.Valid<Claim>) StorageCodec.claim(
+                                        Ids.bytes(chunks.get(0).getKeep()), genesis.networkId()))
+                                .value();
+                        if (claim.policy().isPresent()) {
+                            return store(nodes, claim, chunks);
+                        }
+                    }
+                    return method.invoke(rules, arguments);
+                }));
     }
 
     /** Signs the claim again, because the storage nodes have another network id. */
     private CompletionStage<PutBlobResponse> store(Storers nodes, Claim claim, List<PutBlobRequest> chunks) {
-        byte[] content = ByteString.copyFrom(chunks.stream().map(PutBlobRequest::getChunk).toList()).toByteArray();
-        return nodes.sending(0, Storers.claim(Storers.ADA, content, claim.policy().orElseThrow().toString(), claim.untilMillis()), content, () -> {})
+        byte[] content = ByteString.copyFrom(
+                        chunks.stream().map(PutBlobRequest::getChunk).toList())
+                .toByteArray();
+        return nodes.sending(
+                        0,
+                        Storers.claim(
+                                Storers.ADA,
+                                content,
+                                claim.policy().orElseThrow().toString(),
+                                claim.untilMillis()),
+                        content,
+                        () -> {})
                 .thenApply(stored -> {
                     spread.complete(stored);
-                    return PutBlobResponse.newBuilder().setId(Ids.bytes(claim.blob().hash())).build();
+                    return PutBlobResponse.newBuilder()
+                            .setId(Ids.bytes(claim.blob().hash()))
+                            .build();
                 });
     }
 
-    private ProjectState.Founded train(NetworkClient client, TrainingPlan plan, EncodedExamples data, int samples) throws Exception {
+    private ProjectState.Founded train(NetworkClient client, TrainingPlan plan, EncodedExamples data, int samples)
+            throws Exception {
         Executor executor = ForkJoinPool.commonPool();
-        OwnerData uploaded = Town.get(new DatasetUpload(client, OWNER, executor).upload(1, index -> data, data.select(new int[] {0}), List.of()));
-        BlobId initial = Town.get(client.putBlob(OWNER, Parameters.of(trainer.initial(plan.model(), 1)).encode()));
-        var terms = ProjectTerms.withOwnerData("large", plan.toRecipe(), initial, 1, Amount.ofTokens(10), 1, 3, 3, PhaseTimes.each(3_600_000), samples, uploaded);
-        ProcessId account = Town.get(client.network()).owned(Kind.ACCOUNT, OWNER.identity().address());
-        ProcessId project = Town.get(client.submit(OWNER, account, new AccountCommand.Create(new ProjectCommand.Found(OWNER.identity(), terms), Amount.ofTokens(1_000), Asset.ATN))).created().get(0);
+        OwnerData uploaded = Town.get(new DatasetUpload(client, OWNER, executor)
+                .upload(1, index -> data, data.select(new int[] {0}), List.of()));
+        BlobId initial = Town.get(client.putBlob(
+                OWNER, Parameters.of(trainer.initial(plan.model(), 1)).encode()));
+        var terms = ProjectTerms.withOwnerData(
+                "large",
+                plan.toRecipe(),
+                initial,
+                1,
+                Amount.ofTokens(10),
+                1,
+                3,
+                3,
+                PhaseTimes.each(3_600_000),
+                samples,
+                uploaded);
+        ProcessId account =
+                Town.get(client.network()).owned(Kind.ACCOUNT, OWNER.identity().address());
+        ProcessId project = Town.get(client.submit(
+                        OWNER,
+                        account,
+                        new AccountCommand.Create(
+                                new ProjectCommand.Found(OWNER.identity(), terms), Amount.ofTokens(1_000), Asset.ATN)))
+                .created()
+                .get(0);
         WorkListener listener = (who, role, event) -> {
             if (event instanceof WorkEvent.Troubled trouble) {
                 spread.completeExceptionally(new AssertionError(trouble.what()));
             }
         };
-        try (var engine = new WorkEngine(client, trainer, new WorkFolder(folder.resolve("work")), executor, () -> true, listener)) {
+        try (var engine = new WorkEngine(
+                client, trainer, new WorkFolder(folder.resolve("work")), executor, () -> true, listener)) {
             Participant solver = engine.solver(Town.key(1), project, Stake.USUAL, Duties.OWED);
             engine.aggregator(Town.key(2), project, Stake.USUAL, Duties.OWED);
-            IntStream.range(3, 6).forEach(person -> engine.coordinator(Town.key(person), project, Stake.USUAL, Duties.OWED));
+            IntStream.range(3, 6)
+                    .forEach(person -> engine.coordinator(Town.key(person), project, Stake.USUAL, Duties.OWED));
             spread.thenCompose(stored -> solver.finished()).get(4, TimeUnit.MINUTES);
         }
         return (ProjectState.Founded) Town.get(client.project(project)).state();

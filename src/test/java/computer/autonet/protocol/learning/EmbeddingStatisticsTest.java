@@ -8,12 +8,14 @@ import org.junit.jupiter.api.Test;
 /** JEPA-05 */
 class EmbeddingStatisticsTest {
     /** Around (5, 5, 5), along the orthogonal directions 3 (1, 2, 2) and (2, 1, -2). */
-    private static final EmbeddingStatistics PLANE = EmbeddingStatistics.of(new float[][] {{8, 11, 11}, {2, -1, -1}, {7, 6, 3}, {3, 4, 7}});
+    private static final EmbeddingStatistics PLANE =
+            EmbeddingStatistics.of(new float[][] {{8, 11, 11}, {2, -1, -1}, {7, 6, 3}, {3, 4, 7}});
 
     @Test
     void spreadAndRankFollowFromTheSingularValues() {
         assertThat(PLANE.spread()).isCloseTo(Math.sqrt(15), within(1e-9));
-        assertThat(PLANE.effectiveRank()).isCloseTo(Math.exp(-0.75 * Math.log(0.75) - 0.25 * Math.log(0.25)), within(1e-5));
+        assertThat(PLANE.effectiveRank())
+                .isCloseTo(Math.exp(-0.75 * Math.log(0.75) - 0.25 * Math.log(0.25)), within(1e-5));
     }
 
     @Test
@@ -27,6 +29,8 @@ class EmbeddingStatisticsTest {
 
     @Test
     void aWideSpreadAlongOneLineIsACollapseToo() {
-        assertThat(EmbeddingStatistics.of(new float[][] {{0, 0}, {9, 9}, {20, 20}}).isCollapsed(new EmbeddingStatistics(0.1, 7))).isTrue();
+        assertThat(EmbeddingStatistics.of(new float[][] {{0, 0}, {9, 9}, {20, 20}})
+                        .isCollapsed(new EmbeddingStatistics(0.1, 7)))
+                .isTrue();
     }
 }

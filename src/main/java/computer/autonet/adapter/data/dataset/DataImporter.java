@@ -176,8 +176,10 @@ public final class DataImporter implements AutoCloseable {
         if (preprocessing.target() instanceof NumberTarget number) {
             return (float) ((Float.parseFloat(example.label) - number.mean()) / number.scale());
         }
-        if (preprocessing.target() instanceof Preprocessing.NoTarget) { return 0; }
- Integer index = classes.get(example.label);
+        if (preprocessing.target() instanceof Preprocessing.NoTarget) {
+            return 0;
+        }
+        Integer index = classes.get(example.label);
         if (index == null) {
             throw new DataException(
                     Reason.DATA_MISMATCH,

@@ -226,7 +226,9 @@ public record Preprocessing(InputEncoding input, TargetEncoding target) {
         if (target instanceof NextTokenTarget) {
             return LearningTask.GENERATION;
         }
- if (target instanceof NoTarget) { return LearningTask.EMBEDDING; }
+        if (target instanceof NoTarget) {
+            return LearningTask.EMBEDDING;
+        }
         return target instanceof ClassTarget ? LearningTask.CLASSIFICATION : LearningTask.REGRESSION;
     }
 

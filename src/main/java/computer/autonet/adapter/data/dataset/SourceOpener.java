@@ -64,7 +64,10 @@ final class SourceOpener {
     }
 
     DataAnalysis infer(Path path, Supplier<Path> pretrained) {
- refuseIf(options.task().equals(Optional.of(LearningTask.EMBEDDING)), "only jepa learns embeddings", "give images and --model jepa");
+        refuseIf(
+                options.task().equals(Optional.of(LearningTask.EMBEDDING)),
+                "only jepa learns embeddings",
+                "give images and --model jepa");
         DataPath data = DataPath.of(path, scratch);
         if (data.hasImages()) {
             return inferImages(data.file());
@@ -122,13 +125,17 @@ final class SourceOpener {
 
     DataAnalysis inferUnlabelled(Path path) {
         Path images = requireImages(path);
-        refuseIf(options.task().filter(task -> task != LearningTask.EMBEDDING).isPresent(), "this model learns without labels", "leave out --task");
+        refuseIf(
+                options.task().filter(task -> task != LearningTask.EMBEDDING).isPresent(),
+                "this model learns without labels",
+                "leave out --task");
         return inferImages(images, false);
     }
 
     DataAnalysis openProbe(Path path, Preprocessing.InputEncoding input) {
         Path images = requireImages(path);
-        ClassTarget target = ClassTarget.of("class", ImageCollection.training(images).classes(), path.toString());
+        ClassTarget target =
+                ClassTarget.of("class", ImageCollection.training(images).classes(), path.toString());
         return open(images, Map.of(Preprocessing.FILE, new Preprocessing(input, target).toBytes()), Purpose.TRAINING);
     }
 
@@ -153,7 +160,8 @@ final class SourceOpener {
                         || options.task().equals(Optional.of(LearningTask.REGRESSION)),
                 path + " holds images, which have classes and no columns",
                 "leave out --label, --text, --ignore, --categorical, --decimal and --task");
-        Preprocessing.TargetEncoding target = labelled ? ClassTarget.of("class", images.classes(), path.toString()) : new Preprocessing.NoTarget();
+        Preprocessing.TargetEncoding target =
+                labelled ? ClassTarget.of("class", images.classes(), path.toString()) : new Preprocessing.NoTarget();
         var input = new ImageInput(images.grid(options.imageSize()));
         List<String> heldOut = ImageFolder.heldOut(path);
         return new DataAnalysis(
@@ -165,7 +173,9 @@ final class SourceOpener {
                                 + (heldOut.isEmpty()
                                         ? ""
                                         : "; folders not used for training: " + String.join(", ", heldOut)),
-                        target instanceof ClassTarget classes ? List.of(DataSummary.classes("class", classes.labels())) : List.of()));
+                        target instanceof ClassTarget classes
+                                ? List.of(DataSummary.classes("class", classes.labels()))
+                                : List.of()));
     }
 
     DataAnalysis open(Path path, Map<String, byte[]> files, Purpose purpose) {

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Computes a round's average, identically for aggregators and for the coordinators that check it (WORK-10). */
 class Averages {
- private static final long SPREAD_WAIT_SECONDS = 10;
+    private static final long SPREAD_WAIT_SECONDS = 10;
 
     /** A model and the attempt that it belongs to. */
     private record Computed(Hash reference, byte[] model) {}
@@ -65,9 +65,15 @@ class Averages {
 
     /** DURABLE-01. It follows the act and is awaited only briefly, so that slow storage nodes cost nobody a deadline. */
     private CompletionStage<Void> spread(byte[] model) {
-        return context.network().dispersal()
-                .spread(context.key(), context.me().address(), model, warning -> context.tell(new WorkEvent.Troubled(warning)))
-                .toCompletableFuture().completeOnTimeout(null, SPREAD_WAIT_SECONDS, TimeUnit.SECONDS);
+        return context.network()
+                .dispersal()
+                .spread(
+                        context.key(),
+                        context.me().address(),
+                        model,
+                        warning -> context.tell(new WorkEvent.Troubled(warning)))
+                .toCompletableFuture()
+                .completeOnTimeout(null, SPREAD_WAIT_SECONDS, TimeUnit.SECONDS);
     }
 
     Optional<String> owed(ProjectView situation) {

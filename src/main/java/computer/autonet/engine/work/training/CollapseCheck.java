@@ -24,8 +24,12 @@ record CollapseCheck(Trainer trainer, ModelManifest model, List<Examples> heldOu
         var kept = new TreeMap<>(updates);
         return trainer.warmUp(model)
                 .thenComposeAsync(open -> statistics(trainer.initial(model, 0)), executor)
-                .thenCompose(untrained -> Sequentially.each(List.copyOf(updates.entrySet()), update -> statistics(update.getValue().toArray())
-                        .thenApply(found -> isCollapsed(found, untrained) ? Optional.of(update.getKey()) : Optional.<Identity>empty())))
+                .thenCompose(untrained -> Sequentially.each(
+                        List.copyOf(updates.entrySet()),
+                        update -> statistics(update.getValue().toArray())
+                                .thenApply(found -> isCollapsed(found, untrained)
+                                        ? Optional.of(update.getKey())
+                                        : Optional.<Identity>empty())))
                 .thenApply(collapsed -> {
                     collapsed.forEach(solver -> solver.ifPresent(kept::remove));
                     return kept;
@@ -33,12 +37,17 @@ record CollapseCheck(Trainer trainer, ModelManifest model, List<Examples> heldOu
     }
 
     private static boolean isCollapsed(List<EmbeddingStatistics> found, List<EmbeddingStatistics> untrained) {
-        return 2 * IntStream.range(0, found.size()).filter(set -> found.get(set).isCollapsed(untrained.get(set))).count() >= found.size();
+        return 2
+                        * IntStream.range(0, found.size())
+                                .filter(set -> found.get(set).isCollapsed(untrained.get(set)))
+                                .count()
+                >= found.size();
     }
 
     private CompletionStage<List<EmbeddingStatistics>> statistics(float[] parameters) {
         return Sequentially.each(heldOut, set -> {
-            var images = (EncodedExamples) set.select(IntStream.range(0, Math.min(MAX_IMAGES, set.count())).toArray());
+            var images = (EncodedExamples) set.select(
+                    IntStream.range(0, Math.min(MAX_IMAGES, set.count())).toArray());
             return trainer.predict(model, parameters, images).thenApplyAsync(EmbeddingStatistics::of, executor);
         });
     }

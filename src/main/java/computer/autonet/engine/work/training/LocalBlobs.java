@@ -59,7 +59,10 @@ public record LocalBlobs(WorkStore store) {
     public BlobSource orElse(NetworkClient network, Executor executor) {
         return blob -> load(blob.id())
                 .<CompletionStage<byte[]>>map(CompletableFuture::completedFuture)
-                .orElseGet(() -> network.readBlob(blob.id(), blob.size(), executor, content -> { save(blob.id(), content); return content; }));
+                .orElseGet(() -> network.readBlob(blob.id(), blob.size(), executor, content -> {
+                    save(blob.id(), content);
+                    return content;
+                }));
     }
 
     private static String key(BlobId id) {

@@ -25,9 +25,9 @@ import java.util.function.UnaryOperator;
  */
 public record OpenedTrace(Trace trace, SortedMap<Integer, TrainingPoint> shown) {
     /** What a node takes unless it is set up otherwise. */
- public static final long LARGEST_BLOB = 256L << 20;
+    public static final long LARGEST_BLOB = 256L << 20;
 
- /** From one point of a training to the next. */
+    /** From one point of a training to the next. */
     public interface Step {
         CompletionStage<TrainingPoint> from(TrainingPoint point);
     }

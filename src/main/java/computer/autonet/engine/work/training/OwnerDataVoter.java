@@ -54,8 +54,11 @@ final class OwnerDataVoter {
         checked.forEach(one ->
                 one.update().filter(Parameters::isTrainable).ifPresent(update -> updates.put(one.solver(), update)));
         var selector = new AverageSelector(terms.law(), base, updates, model -> validate(terms, model));
-        List<Identity> slots = terms.solvers().stream().filter(updates::containsKey).toList();
-        return Recipes.model(terms.recipe()).schema().learnsEmbeddings() ? selector.selectAll(slots) : selector.select(slots);
+        List<Identity> slots =
+                terms.solvers().stream().filter(updates::containsKey).toList();
+        return Recipes.model(terms.recipe()).schema().learnsEmbeddings()
+                ? selector.selectAll(slots)
+                : selector.select(slots);
     }
 
     private CompletionStage<Trainer.Measured> validate(TaskTerms terms, Parameters model) {

@@ -85,9 +85,9 @@ public final class OwnerDataset {
         terms.ownerData().ifPresent(data -> {
             context.outcomes().checkedDatasets.forget(context.project());
             data.blobs().forEach(copies::remove);
-            });
- terms.recipe().manifest().ifPresent(model -> model.blobs().forEach(copies::removeIfDiskIsLow));
- new TraceStore(context.store(), context.project(), context.me()).clear();
+        });
+        terms.recipe().manifest().ifPresent(model -> model.blobs().forEach(copies::removeIfDiskIsLow));
+        new TraceStore(context.store(), context.project(), context.me()).clear();
     }
 
     /** The parameters that a task starts from, once the trainer has the frozen weights too. */

@@ -215,11 +215,8 @@ public class SolverDuty implements Duty {
     }
 
     private CompletionStage<OpenedTrace> shown(ProcessId task, TaskTerms terms, Parameters base, List<Integer> places) {
-        return traces.open(task, base,
-                terms.recipe().segments(),
-                places,
-                point -> advance(terms, point),
-                context.executor());
+        return traces.open(
+                task, base, terms.recipe().segments(), places, point -> advance(terms, point), context.executor());
     }
 
     /** The recipe, with this solver's own order of examples (WORK-06). */
@@ -302,7 +299,9 @@ public class SolverDuty implements Duty {
             ProcessId task, TaskTerms terms, Parameters base, Examples examples) {
         TrainingPlan recipe = plan(terms);
         int every = Math.max(1, recipe.steps() / TOLD_STEPS);
-        Optional<TraceStore.Recording> recording = terms.isSampled() ? Optional.of(traces.begin(task, base, terms.recipe().segments())) : Optional.empty();
+        Optional<TraceStore.Recording> recording = terms.isSampled()
+                ? Optional.of(traces.begin(task, base, terms.recipe().segments()))
+                : Optional.empty();
         return context.trainer()
                 .train(recipe, base.toArray(), examples, (point, steps, loss) -> {
                     recording.ifPresent(trace -> trace.add(point));
@@ -313,7 +312,7 @@ public class SolverDuty implements Duty {
                 })
                 .thenApply(trained -> {
                     recording.ifPresent(trace -> trace.finish(trained.trace()));
-return trained;
+                    return trained;
                 });
     }
 }

@@ -47,7 +47,9 @@ public final class TraceStore {
     /** Whether there is room for such a trace now; otherwise a solver trains a second time. */
     public static boolean fits(WorkStore store, int segments, int parameters) {
         return isSmall(segments, parameters)
-                || store.freeBytes() >= LocalBlobs.RESERVE_BYTES + OpenedTrace.size(segments, Math.min(segments, MAX_STORED_POINTS), parameters);
+                || store.freeBytes()
+                        >= LocalBlobs.RESERVE_BYTES
+                                + OpenedTrace.size(segments, Math.min(segments, MAX_STORED_POINTS), parameters);
     }
 
     private static boolean isSmall(int segments, int parameters) {
@@ -106,7 +108,13 @@ public final class TraceStore {
     }
 
     /** The trace of a task with the points at these places and the last one. */
-    CompletionStage<OpenedTrace> open(ProcessId task, Parameters base, int segments, List<Integer> places, OpenedTrace.Step step, Executor executor) {
+    CompletionStage<OpenedTrace> open(
+            ProcessId task,
+            Parameters base,
+            int segments,
+            List<Integer> places,
+            OpenedTrace.Step step,
+            Executor executor) {
         InMemory known = small;
         if (known != null && known.task().equals(task)) {
             return CompletableFuture.completedFuture(known.run().only(places));
@@ -117,14 +125,18 @@ public final class TraceStore {
         }
         var shown = new TreeMap<Integer, TrainingPoint>();
         CompletionStage<Void> done = Duty.NOTHING;
-        for (int place : Stream.concat(places.stream().sorted(), Stream.of(segments)).toList()) {
-            done = done.thenComposeAsync(earlier -> restore(new OpenedTrace(trace.get(), shown), base, place, step, executor), executor)
+        for (int place :
+                Stream.concat(places.stream().sorted(), Stream.of(segments)).toList()) {
+            done = done.thenComposeAsync(
+                            earlier -> restore(new OpenedTrace(trace.get(), shown), base, place, step, executor),
+                            executor)
                     .thenAccept(point -> shown.put(place, point));
         }
         return done.thenApply(all -> new OpenedTrace(trace.get(), shown));
     }
 
-    private CompletionStage<TrainingPoint> restore(OpenedTrace known, Parameters base, int place, OpenedTrace.Step step, Executor executor) {
+    private CompletionStage<TrainingPoint> restore(
+            OpenedTrace known, Parameters base, int place, OpenedTrace.Step step, Executor executor) {
         int from = place + 1;
         Optional<TrainingPoint> found = Optional.empty();
         while (found.isEmpty()) {
@@ -140,19 +152,25 @@ public final class TraceStore {
 
     private Optional<TrainingPoint> find(OpenedTrace known, int place, int parameters) {
         List<Hash> roots = known.trace().points();
-        return Optional.ofNullable(known.shown().get(place)).or(() -> key(place, roots.size() - 1)
-                .flatMap(store::load)
-                .filter(bytes -> bytes.length == TrainingPoint.size(parameters))
-                .map(bytes -> TrainingPoint.read(ByteBuffer.wrap(bytes), parameters))
-                .filter(point -> point.root().equals(roots.get(place))));
+        return Optional.ofNullable(known.shown().get(place))
+                .or(() -> key(place, roots.size() - 1)
+                        .flatMap(store::load)
+                        .filter(bytes -> bytes.length == TrainingPoint.size(parameters))
+                        .map(bytes -> TrainingPoint.read(ByteBuffer.wrap(bytes), parameters))
+                        .filter(point -> point.root().equals(roots.get(place))));
     }
 
     private Optional<Trace> storedTrace(ProcessId task, int segments) {
-        return store.load(rootsKey()).filter(bytes -> bytes.length == (segments + 2) * Hash.SIZE).flatMap(bytes -> {
-            IntFunction<Hash> hash = i -> Hash.of(Arrays.copyOfRange(bytes, i * Hash.SIZE, (i + 1) * Hash.SIZE));
-            return Optional.of(new Trace(IntStream.rangeClosed(0, segments).mapToObj(hash).toList()))
-                    .filter(trace -> checksum(task, trace).equals(hash.apply(segments + 1)));
-        });
+        return store.load(rootsKey())
+                .filter(bytes -> bytes.length == (segments + 2) * Hash.SIZE)
+                .flatMap(bytes -> {
+                    IntFunction<Hash> hash =
+                            i -> Hash.of(Arrays.copyOfRange(bytes, i * Hash.SIZE, (i + 1) * Hash.SIZE));
+                    return Optional.of(new Trace(IntStream.rangeClosed(0, segments)
+                                    .mapToObj(hash)
+                                    .toList()))
+                            .filter(trace -> checksum(task, trace).equals(hash.apply(segments + 1)));
+                });
     }
 
     private static Hash checksum(ProcessId task, Trace trace) {

@@ -94,12 +94,15 @@ public final class UpdateEvaluator {
     public CompletionStage<Result> of(
             Parameters base, SortedMap<Identity, Parameters> updates, List<Parameters> known, Progress progress) {
         return model instanceof ModelManifest manifest && manifest.schema().learnsEmbeddings()
- ? new CollapseCheck(trainer, manifest, truths, executor).withoutCollapsed(updates).thenCompose(rest -> evaluate(base, rest, known, progress))
- : evaluate(base, updates, known, progress);
+                ? new CollapseCheck(trainer, manifest, truths, executor)
+                        .withoutCollapsed(updates)
+                        .thenCompose(rest -> evaluate(base, rest, known, progress))
+                : evaluate(base, updates, known, progress);
     }
 
-    private CompletionStage<Result> evaluate(Parameters base, SortedMap<Identity, Parameters> updates, List<Parameters> known, Progress progress) {
- var steps = new ClippedSteps(base, updates);
+    private CompletionStage<Result> evaluate(
+            Parameters base, SortedMap<Identity, Parameters> updates, List<Parameters> known, Progress progress) {
+        var steps = new ClippedSteps(base, updates);
         var free = new FreeDirections(base, known);
         List<Identity> solvers = List.copyOf(updates.keySet());
         List<Supplier<Parameters>> models = new ArrayList<>();

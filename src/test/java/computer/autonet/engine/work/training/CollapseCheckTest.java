@@ -10,6 +10,7 @@ import computer.autonet.adapter.training.DispatchingTrainer;
 import computer.autonet.base.Identity;
 import computer.autonet.engine.work.Town;
 import computer.autonet.port.training.EncodedExamples;
+import computer.autonet.port.training.Examples;
 import computer.autonet.port.training.ModelFamily;
 import computer.autonet.port.training.ModelManifest;
 import computer.autonet.port.training.Trainer;
@@ -22,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class CollapseCheckTest {
@@ -31,20 +33,28 @@ class CollapseCheckTest {
         ImportedData data;
         EncodedExamples shard;
         try (var importer = new DataImporter(ReadOptions.DEFAULTS, note -> {})) {
-            data = importer.split(importer.analyzeUnlabelled(Path.of("digits")), Optional.empty(), 1, 1);
+            data = importer.split(importer.analyzeUnlabelled(Path.of("fashion")), Optional.empty(), 1, 1);
             shard = data.shards().get(0);
         }
-        ModelManifest model = new JepaFamily().design(new ModelFamily.Request(Map.of(), shard, shard.count(), Optional.empty(), 0), 16, true).manifest();
+        ModelManifest model = new JepaFamily()
+                .design(new ModelFamily.Request(Map.of(), shard, shard.count(), Optional.empty(), 0), 16, true)
+                .manifest();
         Trainer trainer = DispatchingTrainer.withThreads(1);
         float[] base = trainer.initial(model, 1);
-        float[] trained = Town.get(trainer.train(new TrainingPlan(model, 1, 150, 4, 10_000), base, shard)).parameters();
+        float[] trained = Town.get(trainer.train(new TrainingPlan(model, 1, 40, 8, 3_000), base, shard))
+                .parameters();
+        List<Examples> heldOut =
+                List.of(data.validation().select(IntStream.range(0, 96).toArray()));
         Identity honest = Town.key(1).identity();
         Identity collapsed = Town.key(2).identity();
         var updates = new TreeMap<>(Map.of(honest, Parameters.of(trained), collapsed, blinded(model, trained)));
 
-        UpdateEvaluator.Result result = Town.get(new UpdateEvaluator(Law.FIRST, Law.WHOLE, trainer, model, List.of(data.validation()), Runnable::run)
-                .of(Parameters.of(base), updates, List.of(), (number, models) -> {}));
+        UpdateEvaluator.Result result =
+                Town.get(new UpdateEvaluator(Law.FIRST, Law.WHOLE, trainer, model, heldOut, Runnable::run)
+                        .of(Parameters.of(base), updates, List.of(), (number, models) -> {}));
 
+        assertThat(Town.get(new CollapseCheck(trainer, model, heldOut, Runnable::run).withoutCollapsed(updates)))
+                .containsOnlyKeys(honest);
         assertThat(result.scores()).containsOnlyKeys(honest).containsEntry(honest, Law.WHOLE);
     }
 

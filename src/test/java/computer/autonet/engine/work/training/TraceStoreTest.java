@@ -35,7 +35,10 @@ class TraceStoreTest {
 
     /** A new instance each time, as after a restart. */
     private static TraceStore traces(WorkStore store) {
-        return new TraceStore(store, new ProcessId(Kind.PROJECT, Hash.digest("project")), Town.key(1).identity());
+        return new TraceStore(
+                store,
+                new ProcessId(Kind.PROJECT, Hash.digest("project")),
+                Town.key(1).identity());
     }
 
     private void train(WorkStore store) {
@@ -52,10 +55,17 @@ class TraceStoreTest {
 
     private int segmentsRecomputedToShow(ProcessId task, Integer... places) {
         recomputed = 0;
-        OpenedTrace run = Town.get(traces(folder).open(task, BASE, SEGMENTS, List.of(places), point -> {
-            recomputed++;
-            return CompletableFuture.completedFuture(next(point));
-        }, Runnable::run));
+        OpenedTrace run = Town.get(traces(folder)
+                .open(
+                        task,
+                        BASE,
+                        SEGMENTS,
+                        List.of(places),
+                        point -> {
+                            recomputed++;
+                            return CompletableFuture.completedFuture(next(point));
+                        },
+                        Runnable::run));
         assertThat(run.trace().points()).isEqualTo(roots);
         assertThat(run.shown()).containsKeys(places).containsKey(SEGMENTS).hasSize(places.length + 1);
         assertThat(run.agrees(BASE.toArray(), SEGMENTS, 1)).isTrue();
@@ -68,7 +78,8 @@ class TraceStoreTest {
 
         assertThat(segmentsRecomputedToShow(TASK, 0, 7, 39)).isZero();
         assertThat(segmentsRecomputedToShow(TASK, 8, 40)).isEqualTo(2);
-        assertThat(segmentsRecomputedToShow(new ProcessId(Kind.TASK, Hash.digest("other")), 7)).isEqualTo(SEGMENTS);
+        assertThat(segmentsRecomputedToShow(new ProcessId(Kind.TASK, Hash.digest("other")), 7))
+                .isEqualTo(SEGMENTS);
         traces(folder).clear();
         assertThat(folder.files).isEmpty();
     }
