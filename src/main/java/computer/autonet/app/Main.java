@@ -10,6 +10,7 @@ import computer.autonet.adapter.training.DispatchingTrainer;
 import computer.autonet.app.bench.BenchCommand;
 import computer.autonet.app.command.CassandraCommand;
 import computer.autonet.app.command.ChainCommand;
+import computer.autonet.app.command.ChallengeCommand;
 import computer.autonet.app.command.ClusterCommand;
 import computer.autonet.app.command.GrowCommand;
 import computer.autonet.app.command.JudgeCommand;
@@ -22,6 +23,7 @@ import computer.autonet.app.command.RestoreCommand;
 import computer.autonet.app.command.ResurrectCommand;
 import computer.autonet.app.command.SoakCommand;
 import computer.autonet.app.command.TestCommand;
+import computer.autonet.app.command.WatchdogCommand;
 import computer.autonet.app.command.WorkerCommand;
 import computer.autonet.app.data.DataCommand;
 import computer.autonet.app.data.PredictCommand;
@@ -134,6 +136,7 @@ public final class Main implements Runnable {
         commands.put("cassandra", CassandraCommand::new);
         commands.put("chain", ChainCommand::new);
         commands.put("worker", WorkerCommand::new);
+        commands.put("watchdog", WatchdogCommand::new);
         commands.put("node", NodeCommand::new);
         commands.put("cluster", ClusterCommand::new);
         commands.put("operator", OperatorCommand::new);
@@ -168,7 +171,9 @@ public final class Main implements Runnable {
                 (group, client) -> () -> ClientCommands.line(client.get(), next).addSubcommand(new GrowCommand()));
         commands.computeIfPresent(
                 "task",
-                (group, client) -> () -> ClientCommands.line(client.get(), next).addSubcommand(new RepeatCommand()));
+                (group, client) -> () -> ClientCommands.line(client.get(), next)
+                        .addSubcommand(new RepeatCommand())
+                        .addSubcommand(new ChallengeCommand()));
         var line = new CommandLine(new Main());
         if (commands.containsKey(name) || VERSION.contains(name)) {
             commands.keySet().retainAll(Set.of(name));

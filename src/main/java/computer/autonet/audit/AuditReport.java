@@ -2,10 +2,16 @@ package computer.autonet.audit;
 
 import computer.autonet.base.Amount;
 import computer.autonet.base.Asset;
+import computer.autonet.base.BlobId;
 import computer.autonet.base.Hash;
+import computer.autonet.base.ProcessId;
 import computer.autonet.base.Tables;
+import computer.autonet.protocol.process.ProcessState;
+import computer.autonet.protocol.project.ProjectState;
+import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.stream.Stream;
 
 /**
  * The result of verifying an export.
@@ -27,10 +33,23 @@ public record AuditReport(
         Optional<Certified> certified,
         SortedMap<Asset, Amount> issued,
         Optional<SortedMap<Asset, Amount>> held,
-        Optional<Finding> problem) {
+        Optional<Finding> problem,
+        List<Withdrawn> withdrawn) {
     public AuditReport {
         issued = Tables.copyOf(issued);
+        withdrawn = List.copyOf(withdrawn);
         held = held.map(Tables::copyOf);
+    }
+
+    /** A model that a challenge has withdrawn. The logs that record this are valid. */
+    public record Withdrawn(ProcessId project, int round, BlobId model, ProcessId trial) {
+        static Stream<Withdrawn> in(ProcessState<?> process) {
+            return process.domain() instanceof ProjectState.Founded state
+                    ? state.nonFinal().withdrawn().stream()
+                            .map(each -> new Withdrawn(
+                                    process.id(), each.round(), state.models().get(each.round() - 1), each.trial()))
+                    : Stream.empty();
+        }
     }
 
     /** How far an export is certified. */
@@ -49,7 +68,7 @@ public record AuditReport(
     /** A verdict on an export of which nothing could be checked. */
     static AuditReport unread(Finding problem) {
         return new AuditReport(
-                "", 0, 0, 0, 0, 0, Optional.empty(), Tables.empty(), Optional.empty(), Optional.of(problem));
+                "", 0, 0, 0, 0, 0, Optional.empty(), Tables.empty(), Optional.empty(), Optional.of(problem), List.of());
     }
 
     public boolean holds() {

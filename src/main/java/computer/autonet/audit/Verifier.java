@@ -185,7 +185,10 @@ public final class Verifier {
                                         .sum())),
                 issued(genesis, logs),
                 held,
-                problem);
+                problem,
+                logs.values().stream()
+                        .flatMap(log -> AuditReport.Withdrawn.in(log.state()))
+                        .toList());
     }
 
     /** The common pool may have been given fewer threads than there are cores. */

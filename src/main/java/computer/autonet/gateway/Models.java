@@ -39,8 +39,20 @@ final class Models {
                                 ? "retry when a round is published; project show reports the progress"
                                 : "wait for the round, or ask for round 0, the latest");
             }
-            return models.get((round == 0 ? models.size() : round) - 1);
+            return round == 0 ? latest(models) : models.get(round - 1);
         });
+    }
+
+    /** CHAL-06. */
+    private static Model latest(List<Model> models) {
+        return models.stream()
+                .filter(model -> !model.hasWithdrawnBy())
+                .reduce((earlier, later) -> later)
+                .orElseThrow(() -> Problem.of(
+                        Status.Code.NOT_FOUND,
+                        "NO_SUCH_MODEL",
+                        "every model of the project was withdrawn after a challenge",
+                        "wait for the next round; model list names the trials"));
     }
 
     private static List<Model> models(ProcessId project, ProjectState.Founded state) {
@@ -60,6 +72,10 @@ final class Models {
                     }
                 }
             }
+            model.setPending(state.getFinality().getPendingList().stream().anyMatch(held -> held.getRound() == round));
+            state.getFinality().getWithdrawnList().stream()
+                    .filter(withdrawn -> withdrawn.getRound() == round)
+                    .forEach(withdrawn -> model.setWithdrawnBy(withdrawn.getTrial()));
             models.add(model.build());
         }
         return models;

@@ -37,6 +37,7 @@ import computer.autonet.protocol.project.DeclaredModel;
 import computer.autonet.protocol.project.OwnerData;
 import computer.autonet.protocol.task.DataAssignment;
 import computer.autonet.protocol.task.RoundReport;
+import computer.autonet.protocol.task.Safeguards;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.reflect.ParameterizedType;
@@ -64,7 +65,30 @@ class GoldenJournalTest {
 
     /** Optional records that were added after version 1. The samples of version 1 leave them out. */
     private static final List<Type> EXTENSIONS =
-            List.of(OwnerData.class, DataAssignment.class, RoundReport.class, DeclaredModel.class);
+            List.of(OwnerData.class, DataAssignment.class, RoundReport.class, DeclaredModel.class, Safeguards.class);
+
+    /** The other components that came with {@link Safeguards}, and their values in version 1. */
+    private static final Map<String, Object> WITH_SAFEGUARDS = Map.of(
+            "Docket.challenge",
+            Optional.empty(),
+            "DataShare.checks",
+            Optional.empty(),
+            "DataShare.dataKey",
+            Optional.empty(),
+            "Vote.witnesses",
+            Tables.empty(),
+            "TaskResult.sampleBeacon",
+            Optional.empty(),
+            "TaskState.Evidence.missed",
+            List.of(),
+            "TaskState.Evidence.unopened",
+            List.of(),
+            "AggregationTerms.challengeable",
+            false,
+            "ProjectCommand.Published.signers",
+            List.of(),
+            "ProjectState.Founded.finality",
+            Optional.empty());
 
     private Optional<Type> extension = Optional.empty();
     private Asset asset = Asset.ATN;
@@ -317,7 +341,11 @@ class GoldenJournalTest {
         List<Class<?>> types = new ArrayList<>();
         for (RecordComponent component : c.getRecordComponents()) {
             types.add(component.getType());
-            values.add(sample(component.getGenericType()));
+            Object absent = WITH_SAFEGUARDS.get(name(c) + "." + component.getName());
+            values.add(
+                    absent != null && !extension.equals(Optional.of(Safeguards.class))
+                            ? absent
+                            : sample(component.getGenericType()));
         }
         var constructor = c.getDeclaredConstructor(types.toArray(Class<?>[]::new));
         constructor.setAccessible(true);

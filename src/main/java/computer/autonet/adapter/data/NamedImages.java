@@ -20,6 +20,13 @@ public final class NamedImages implements ImageSets {
                 .findFirst();
     }
 
+    @Override
+    public OptionalInt heldOutPerRound(String name) {
+        return named(name).stream()
+                .mapToInt(set -> Partition.of(set, 0).truth(0).count())
+                .findFirst();
+    }
+
     private static Optional<DataSet> named(String name) {
         boolean known = DataSets.INSIDE.contains(name) || DataSets.isIdx(Path.of(name));
         return known ? Optional.of(DataSets.named(name)) : Optional.empty();

@@ -4,6 +4,7 @@ import computer.autonet.port.training.Examples;
 import computer.autonet.port.training.GreyImages;
 import computer.autonet.port.training.ModelDefinition;
 import computer.autonet.port.training.ModelSpec;
+import computer.autonet.port.training.TrainedSegment;
 import computer.autonet.port.training.Trainer;
 import computer.autonet.port.training.TrainingException;
 import computer.autonet.port.training.TrainingPlan;
@@ -86,6 +87,11 @@ public final class PyTorchTrainer implements Trainer {
 
     @Override
     public CompletionStage<TrainingPoint> advance(TrainingPlan recipe, TrainingPoint from, Examples examples) {
+        return segment(recipe, from, examples).thenApply(TrainedSegment::end);
+    }
+
+    @Override
+    public CompletionStage<TrainedSegment> segment(TrainingPlan recipe, TrainingPoint from, Examples examples) {
         var network = new Network(ModelSpec.require(recipe.model()));
         return submit(engine -> {
             sameSize(recipe.model(), network, from.parameters());
@@ -93,7 +99,7 @@ public final class PyTorchTrainer implements Trainer {
             sameSize(recipe.model(), network, from.second());
             recipe.model().requireAccepts(examples);
             KnownRuns.check(engine);
-            return engine.advance(network, recipe, from, (GreyImages) examples);
+            return engine.segment(network, recipe, from, (GreyImages) examples);
         });
     }
 

@@ -7,6 +7,7 @@ import computer.autonet.base.Hash;
 import computer.autonet.port.training.GreyImages;
 import computer.autonet.port.training.ModelSpec;
 import computer.autonet.port.training.Trace;
+import computer.autonet.port.training.TrainedSegment;
 import computer.autonet.port.training.Trainer.Measured;
 import computer.autonet.port.training.Trainer.Predicted;
 import computer.autonet.port.training.Trainer.Trained;
@@ -78,14 +79,16 @@ final class TorchEngine {
     Trained train(Network network, TrainingPlan recipe, float[] base, GreyImages examples, Watcher watcher) {
         var run = new TorchRun(engine, network, recipe, TrainingPoint.start(base), examples);
         var points = new ArrayList<Hash>();
+        float[] losses = new float[recipe.steps()];
         TrainingPoint point = TrainingPoint.start(base);
         points.add(point.root());
         try (NDManager manager = engine.newBaseManager()) {
             while (point.step() < recipe.steps()) {
-                double loss = run.toNextPoint(manager);
+                float[] segment = run.toNextPoint(manager);
+                System.arraycopy(segment, 0, losses, point.step(), segment.length);
                 point = run.point();
                 points.add(point.root());
-                if (!watcher.reached(point, recipe.steps(), loss)) {
+                if (!watcher.reached(point, recipe.steps(), losses[point.step() - 1])) {
                     throw new TrainingException(
                             TrainingException.Reason.CANCELLED,
                             "training was stopped after step " + point.step(),
@@ -93,15 +96,15 @@ final class TorchEngine {
                 }
             }
         }
-        return new Trained(point.parameters(), new Trace(points));
+        return new Trained(point.parameters(), new Trace(points), losses);
     }
 
-    TrainingPoint advance(Network network, TrainingPlan recipe, TrainingPoint from, GreyImages examples) {
+    TrainedSegment segment(Network network, TrainingPlan recipe, TrainingPoint from, GreyImages examples) {
         var run = new TorchRun(engine, network, recipe, from, examples);
         try (NDManager manager = engine.newBaseManager()) {
-            run.toNextPoint(manager);
+            float[] losses = run.toNextPoint(manager);
+            return new TrainedSegment(run.point(), losses);
         }
-        return run.point();
     }
 
     /** On blank images, for {@value #TIMED_STEPS} steps; after the second step it begins none once a second is over. */

@@ -54,15 +54,15 @@ final class TorchRun {
         return point;
     }
 
-    /** Takes as many steps as lie before the next point, and tells the loss of the last. */
-    double toNextPoint(NDManager manager) {
+    /** Takes as many steps as lie before the next point, and returns their losses. */
+    float[] toNextPoint(NDManager manager) {
         int step = optimizer.point().step();
         int next = Math.min(recipe.steps(), (step / recipe.segmentSteps() + 1) * recipe.segmentSteps());
-        double loss = 0;
-        for (; step < next; step++) {
-            loss = step(manager);
+        float[] losses = new float[Math.max(0, next - step)];
+        for (int i = 0; i < losses.length; i++) {
+            losses[i] = (float) step(manager);
         }
-        return loss;
+        return losses;
     }
 
     private void draw() {

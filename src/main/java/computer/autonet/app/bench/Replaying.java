@@ -10,6 +10,7 @@ import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
+import computer.autonet.engine.work.training.LossDigest;
 import computer.autonet.engine.work.training.OpenedTrace;
 import computer.autonet.engine.work.training.Recipes;
 import computer.autonet.engine.work.training.TrainingReplay;
@@ -23,11 +24,13 @@ import computer.autonet.protocol.crypto.Salt;
 import computer.autonet.protocol.crypto.Sealing;
 import computer.autonet.protocol.learning.Parameters;
 import computer.autonet.protocol.task.Commitments;
+import computer.autonet.protocol.task.ReplayChecks;
 import computer.autonet.protocol.task.Update;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -42,6 +45,11 @@ import java.util.stream.IntStream;
  */
 final class Replaying implements Benchmark {
     private static final int SOLVERS = 3;
+    private static final int SEATS = 3;
+
+    /** Enough for the coarse clock of processor time. */
+    private static final int WITNESS_REPEATS = 10_000;
+
     private static final int LONG_STEPS = 1_280;
     private static final int LONG_SAMPLES = 4;
 
@@ -171,14 +179,40 @@ final class Replaying implements Benchmark {
             figures.put(name + "TrainingCpuMillis", training / turns);
             figures.put(name + "CheckCpuMillis", checking / turns);
             figures.put(name + "CheckPercent", 100 * checking / training);
+            double witness = witnessMillis();
+            figures.put(name + "WitnessCpuMicros", 1_000 * witness);
+            figures.put(name + "WitnessPercent", 100 * witness / (checking / turns));
+        }
+
+        /** What forced errors add to one check: the digest of the losses, the test of all seats' checks, and one's own witness. */
+        private double witnessMillis() {
+            List<float[]> losses = Collections.nCopies(
+                    samples,
+                    await(trainer.segment(plan, TrainingPoint.start(base.toArray()), data))
+                            .losses());
+            List<Identity> seats = IntStream.range(0, SEATS)
+                    .mapToObj(seat -> new Identity(Hash.digest("seat " + seat)))
+                    .toList();
+            ReplayChecks checks = ReplayChecks.of(shared.salt(), LossDigest.of(losses), seats);
+            return cpuMillis(() -> {
+                        for (int i = 0; i < WITNESS_REPEATS; i++) {
+                            Hash digest = LossDigest.of(losses);
+                            List<Hash> witnesses = checks.witnesses(digest);
+                            if (!checks.areOpenedBy(witnesses)
+                                    || !witnesses.contains(checks.witness(digest, seats.get(0)))) {
+                                throw new IllegalStateException("honest witnesses do not fit their checks");
+                            }
+                        }
+                    })
+                    / WITNESS_REPEATS;
         }
 
         private void check(Shown sample) {
             GreyImages read = GreyImages.parse(shared.open());
-            TrainingReplay.Finding found = await(TrainingReplay.ofSample(
+            TrainingReplay.Result found = await(TrainingReplay.ofSample(
                     claim, plan, base, read, sample.places(), sample.run().open(), trainer, ForkJoinPool.commonPool()));
-            if (!read.root().equals(data.root()) || found != TrainingReplay.Finding.STANDS) {
-                throw new IllegalStateException("honest training failed verification: " + found);
+            if (!read.root().equals(data.root()) || found.finding() != TrainingReplay.Finding.STANDS) {
+                throw new IllegalStateException("honest training failed verification: " + found.finding());
             }
         }
     }

@@ -101,7 +101,7 @@ public final class RepeatCommand implements Callable<Integer> {
         try (Session session = gateway.open(new GrpcConnector())) {
             ProcessId id = session.process(Kind.TASK, task);
             TaskHistory history = session.await(TaskHistory.read(session.client(), id));
-            RevealedWork work = history.workOf(named(history.solvers()));
+            RevealedWork work = history.workOf(named(solver, history.solvers()));
             // Not by the session: a training may take longer than an answer.
             return conclude(work, repeat(session, work).toCompletableFuture().join());
         }
@@ -137,7 +137,7 @@ public final class RepeatCommand implements Callable<Integer> {
         return 1;
     }
 
-    private Identity named(List<Identity> drawn) {
+    static Identity named(String solver, List<Identity> drawn) {
         String digits = solver.toLowerCase(Locale.ROOT);
         List<Identity> found =
                 drawn.stream().filter(who -> who.toString().startsWith(digits)).toList();

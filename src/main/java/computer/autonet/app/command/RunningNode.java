@@ -21,6 +21,7 @@ import computer.autonet.app.work.ProjectTargets;
 import computer.autonet.app.work.ProjectWork;
 import computer.autonet.app.work.WorkReporter;
 import computer.autonet.base.HostPort;
+import computer.autonet.base.ProcessId;
 import computer.autonet.cli.common.CliException;
 import computer.autonet.cli.common.OutputOptions;
 import computer.autonet.cli.common.Report;
@@ -82,6 +83,7 @@ final class RunningNode {
      */
     End run(Trainer trainer, boolean again) {
         Optional<JoinPolicy> policy = JoinPolicy.of(config);
+        List<ProcessId> courts = JoinPolicy.courts(config.getStringList("autonet.accepted-courts"));
         Node node = start(trainer);
         ExecutorService threads = Executors.newFixedThreadPool(2, work -> {
             var thread = new Thread(work, "autonet-work");
@@ -97,6 +99,7 @@ final class RunningNode {
                 threads,
                 node.awareness()::fresh,
                 new WorkReporter(console, false));
+        engine.acceptCourts(courts);
         var certifier = new Certifier(
                         node.client(),
                         engine::members,

@@ -28,6 +28,7 @@ import computer.autonet.engine.work.WorkEngine;
 import computer.autonet.port.keys.KeyFiles;
 import computer.autonet.protocol.crypto.NativeBulk;
 import computer.autonet.protocol.crypto.SigningKey;
+import computer.autonet.protocol.project.Earning;
 import computer.autonet.protocol.project.Member;
 import computer.autonet.protocol.project.MemberKey;
 import computer.autonet.protocol.project.ProjectState;
@@ -114,6 +115,13 @@ public final class WorkerCommand implements Callable<Integer> {
     boolean keepDataPrivate;
 
     @Option(
+            names = "--accept-court",
+            paramLabel = "ID",
+            description =
+                    "A court that may slash your stake, by its full id; repeatable. Projects that name another court are not joined.")
+    List<String> acceptedCourts = List.of();
+
+    @Option(
             names = "--threads",
             paramLabel = "N",
             description = "Threads for training; results do not depend on them (default: ${DEFAULT-VALUE}).")
@@ -146,6 +154,7 @@ public final class WorkerCommand implements Callable<Integer> {
         ParticipantConfig job = job();
         job.requireReadable();
         JoinPolicy policy = JoinPolicy.parse(minPay, maxStake);
+        List<ProcessId> courts = JoinPolicy.courts(acceptedCourts);
         Optional<ProcessId> target = auto ? Optional.empty() : Optional.of(gateway.process(Kind.PROJECT, project));
         KeyFiles.Store keys = signer.open(new Pkcs12KeyFiles());
         SigningKey key = keys.signer(signer.name());
@@ -173,6 +182,7 @@ public final class WorkerCommand implements Callable<Integer> {
                     .state());
             NativeBulk.useForSealing();
             var engine = new WorkEngine(client, trainer, new WorkFolder(workDir), threads, outside::serving, doings);
+            engine.acceptCourts(courts);
             past.follow(client);
             // Workers may share the folder.
             var snapshot =
@@ -296,6 +306,18 @@ public final class WorkerCommand implements Callable<Integer> {
         }
         Amount earned = member == null ? Amount.ZERO : member.earned();
         Amount charged = member == null ? Amount.ZERO : member.charged();
+        if (state instanceof ProjectState.Founded founded
+                && !founded.nonFinal().pending().isEmpty()) {
+            Amount held = founded.nonFinal().pending().stream()
+                    .flatMap(round -> round.earnings().stream())
+                    .filter(earning -> earning.member().equals(key))
+                    .map(Earning::amount)
+                    .reduce(Amount.ZERO, Amount::plus);
+            console.say(
+                    "held",
+                    held.toTokens(SHOWN_DECIMALS) + " ATN will be paid when the challenge windows close",
+                    event -> event.with("held", held));
+        }
         console.say(
                 "done",
                 text + ", earned " + earned.toTokens(SHOWN_DECIMALS) + " ATN, charged "

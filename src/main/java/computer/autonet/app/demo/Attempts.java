@@ -1,6 +1,7 @@
 package computer.autonet.app.demo;
 
 import computer.autonet.base.Amount;
+import computer.autonet.base.Identity;
 import computer.autonet.cli.common.CliException;
 import computer.autonet.codec.RefusalWording;
 import computer.autonet.codec.SealedEntry;
@@ -9,9 +10,11 @@ import computer.autonet.protocol.project.Earning;
 import computer.autonet.protocol.project.MemberKey;
 import computer.autonet.protocol.project.ProjectEvent;
 import computer.autonet.protocol.project.RoundSummary;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
@@ -30,6 +33,7 @@ final class Attempts {
             RoundSummary summary,
             List<Earning> earnings,
             SortedMap<MemberKey, Amount> charges,
+            List<ProjectEvent.StampSlashed> stamps,
             long roundOpenedMillis,
             long endedMillis) {}
 
@@ -51,6 +55,8 @@ final class Attempts {
     private final LinkedBlockingQueue<Item> items = new LinkedBlockingQueue<>();
     private final SortedMap<MemberKey, Amount> charges = new TreeMap<>();
     private final Map<MemberKey, Balance> balances = new ConcurrentHashMap<>();
+    private final List<ProjectEvent.StampSlashed> stamps = new ArrayList<>();
+    private final Set<Identity> stampers = ConcurrentHashMap.newKeySet();
     private int round;
     private long roundOpenedMillis;
 
@@ -73,15 +79,24 @@ final class Attempts {
                         ended.summary(),
                         ended.earnings(),
                         new TreeMap<>(charges),
+                        List.copyOf(stamps),
                         roundOpenedMillis,
                         entry.draft().timestampMillis())));
                 charges.clear();
+                stamps.clear();
+            } else if (event instanceof ProjectEvent.StampSlashed stamp) {
+                stamps.add(stamp);
+                stampers.add(stamp.seat());
             } else if (event instanceof ProjectEvent.Completed) {
                 items.add(new Over(""));
             } else if (event instanceof ProjectEvent.Paused paused) {
                 items.add(new Over(paused.reason()));
             }
         }
+    }
+
+    boolean missedAForcedError(Identity seat) {
+        return stampers.contains(seat);
     }
 
     /** It has all attempts that {@link #next} has given. */

@@ -10,8 +10,12 @@ import java.util.function.Predicate;
 final class Caught {
     private Caught() {}
 
-    static String by(List<RoundSummary> rounds, DemoParticipants.Player player, Attempts.Balance balance) {
+    static String by(List<RoundSummary> rounds, DemoParticipants.Player player, Attempts attempts) {
         var key = new MemberKey(player.role(), player.identity());
+        Attempts.Balance balance = attempts.balance(key);
+        if (attempts.missedAForcedError(player.identity())) {
+            return "a forced error";
+        }
         if (any(rounds, round -> round.wrong().contains(key))) {
             return switch (player.role()) {
                 case SOLVER -> "its training, repeated";

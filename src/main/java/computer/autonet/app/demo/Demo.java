@@ -326,7 +326,7 @@ final class Demo {
                     player.behaviourLabel(),
                     atn(balance.earned()),
                     atn(withheld.plus(balance.charged())),
-                    withheld.isZero() ? Caught.by(state.summaries(), player, balance) : "silence"));
+                    withheld.isZero() ? Caught.by(state.summaries(), player, attempts) : "silence"));
         }
         Path export = dataDir.resolve("export-" + stamp("HHmmss-SSS"));
         Exporter.Exported exported = export(GatewayLogSource.of(node.api()), export, participants, screen);

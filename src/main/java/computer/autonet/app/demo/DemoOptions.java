@@ -18,7 +18,7 @@ import picocli.CommandLine.Option;
 final class DemoOptions {
     private static final String KINDS =
             "A solver can be random, copycat, silent, signflip, idle, forge, lazy, scaled, near-copy, poison, pair (of 2), "
-                    + "trio or late-joiner; a coordinator lazy, copy, liar, rubbish, cartel (of 2) or late-joiner; a proposer "
+                    + "trio or late-joiner; a coordinator lazy, copy, liar, stamp, rubbish, cartel (of 2) or late-joiner; a proposer "
                     + "withhold, huge, mislabel, insider or late-joiner; an aggregator copy or late-joiner; the host of a solver's account "
                     + "clock; a member of the network's committee withhold.";
 

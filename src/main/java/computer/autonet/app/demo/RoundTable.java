@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** The table of rounds on the screen, each measured on images that no party of the protocol has seen. */
 final class RoundTable {
@@ -61,6 +62,12 @@ final class RoundTable {
             } else {
                 rounds.add(published(attempt));
             }
+            attempt.stamps()
+                    .forEach(stamp -> screen.line(
+                            "       forced error by %s, missed by %s: slashed %s ATN",
+                            stamp.solvers().stream().map(cast::nameOf).sorted().collect(Collectors.joining(" and ")),
+                            cast.nameOf(stamp.seat()),
+                            brief(stamp.amount())));
             earnings(attempt);
         }
         return rounds;

@@ -29,6 +29,7 @@ import computer.autonet.protocol.project.PhaseTimes;
 import computer.autonet.protocol.project.ProjectCommand;
 import computer.autonet.protocol.project.ProjectTerms;
 import computer.autonet.protocol.role.Role;
+import computer.autonet.protocol.task.Safeguards;
 import java.math.BigInteger;
 import java.util.List;
 
@@ -96,18 +97,19 @@ record TrainingScenario(
         BlobId blob =
                 client.putBlob(cast.owner(), initial).toCompletableFuture().join();
         var terms = new ProjectTerms(
-                "demo",
-                Recipes.toProject(recipe),
-                blob,
-                rounds,
-                REWARD,
-                cast.ready(Role.SOLVER),
-                cast.ready(Role.COORDINATOR),
-                DemoParticipants.PROPOSERS,
-                List.of(),
-                ATTEMPTS,
-                phases,
-                privateData);
+                        "demo",
+                        Recipes.toProject(recipe),
+                        blob,
+                        rounds,
+                        REWARD,
+                        cast.ready(Role.SOLVER),
+                        cast.ready(Role.COORDINATOR),
+                        DemoParticipants.PROPOSERS,
+                        List.of(),
+                        ATTEMPTS,
+                        phases,
+                        privateData)
+                .with(Safeguards.usual(node.genesis().law(), privateData));
         var founding = new ProjectCommand.Found(cast.owner().identity(), terms);
         Amount budget = new Amount(REWARD.units().multiply(BigInteger.valueOf(rounds)));
         ProcessId account = ProcessId.owned(

@@ -38,6 +38,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
@@ -169,7 +170,11 @@ final class EmbeddedNetwork implements AutoCloseable {
     ProcessId start(Screen screen) {
         node.joined().toCompletableFuture().join();
         var offer = new ProjectLauncher.Offer(
-                Amount.ofTokens(REWARD_ATN * job.rounds()), List.of(), PhaseTimes.each(PHASE.toMillis()), true);
+                Amount.ofTokens(REWARD_ATN * job.rounds()),
+                List.of(),
+                PhaseTimes.each(PHASE.toMillis()),
+                true,
+                Optional.empty());
         ProcessId project = new ProjectLauncher(session, OWNER, screen).launch(job, offer);
         for (LocalWorker worker : workers) {
             WorkEngine engine = engineFor.apply(worker.role());

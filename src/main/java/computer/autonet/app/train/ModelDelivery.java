@@ -64,7 +64,10 @@ record ModelDelivery(Session session, Trainer trainer, Screen screen, Path out, 
 
     TrainingResult deliver(ProjectFollower.Finished run, LocalInputs inputs) throws IOException {
         if (run.rounds().isEmpty()) {
-            throw new UserError("NO_SUCH_MODEL", "the project was closed before it published a model", "train again");
+            throw new UserError(
+                    "NO_SUCH_MODEL",
+                    "the project was closed before it published a model, or all its models were withdrawn",
+                    "train again");
         }
         RoundSummary last = run.rounds().get(run.rounds().size() - 1);
         SavedModel initial = inputs.initial();

@@ -52,6 +52,7 @@ final class ProjectFollower {
     private final List<RoundSummary> rounds = new ArrayList<>();
     private final SortedMap<MemberKey, Amount> pay = new TreeMap<>();
     private boolean complete;
+    private int pendingRounds;
 
     /** The text {@code afterPause} tells the user what to do if the project pauses. */
     ProjectFollower(Session session, ProcessId project, Screen screen, TrainingProgress progress, String afterPause) {
@@ -69,13 +70,13 @@ final class ProjectFollower {
         var entries = new LinkedBlockingQueue<SealedEntry>();
         try (Subscription watch = session.client().watch(project, 0, entries::add)) {
             long nextSlot = 0;
-            while (!complete) {
+            while (!isOver()) {
                 SealedEntry entry = entries.poll(POLL_MILLIS, TimeUnit.MILLISECONDS);
                 if (entry != null) {
                     nextSlot++;
                     entry.draft().events().forEach(event -> take(event, metric, encoder));
                 }
-                if (entries.isEmpty() && !complete) {
+                if (entries.isEmpty() && !isOver()) {
                     try {
                         showState(nextSlot);
                     } catch (UnreachableException | CliException e) {
@@ -91,8 +92,29 @@ final class ProjectFollower {
         return new Finished(project, terms, rounds, pay, encoder);
     }
 
+    /** A model is delivered only when it can no longer be withdrawn. */
+    private boolean isOver() {
+        return complete && pendingRounds == 0;
+    }
+
+    private void takeFinality(Event event) {
+        if (event instanceof ProjectEvent.PayHeld) {
+            pendingRounds++;
+        } else if (event instanceof ProjectEvent.RoundSettled settled) {
+            pendingRounds--;
+            settled.earnings().forEach(earning -> pay.merge(earning.member(), earning.amount(), Amount::plus));
+        } else if (event instanceof ProjectEvent.ModelsWithdrawn withdrawn) {
+            rounds.removeIf(round -> withdrawn.rounds().contains(round.round()));
+            withdrawn
+                    .rounds()
+                    .forEach(round -> screen.line(
+                            "%5d  withdrawn by %s", round, withdrawn.trial().brief()));
+        }
+    }
+
     private void take(Event event, Metric metric, Optional<EncoderMonitor> encoder) {
         complete |= event instanceof ProjectEvent.Completed;
+        takeFinality(event);
         if (!(event instanceof ProjectEvent.AttemptEnded ended)) {
             return;
         }

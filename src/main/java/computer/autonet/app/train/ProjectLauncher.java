@@ -16,6 +16,7 @@ import computer.autonet.engine.work.training.DatasetUpload;
 import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.protocol.account.AccountCommand;
 import computer.autonet.protocol.account.AccountEvent;
+import computer.autonet.protocol.challenge.ChallengeTerms;
 import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.process.Input;
@@ -27,6 +28,7 @@ import computer.autonet.protocol.project.ProjectState;
 import computer.autonet.protocol.project.ProjectTerms;
 import computer.autonet.protocol.project.SamplingBond;
 import computer.autonet.protocol.project.Stage;
+import computer.autonet.protocol.task.Safeguards;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -48,12 +50,20 @@ record ProjectLauncher(Session session, SigningKey owner, Screen screen) {
      * @param members empty if the data is public
      * @param reproducible whether seeds follow from the job alone instead of the beacon
      */
-    record Offer(Amount budget, List<Identity> members, PhaseTimes phases, boolean reproducible) {}
+    record Offer(
+            Amount budget,
+            List<Identity> members,
+            PhaseTimes phases,
+            boolean reproducible,
+            Optional<ChallengeTerms> challenges) {}
 
     ProcessId launch(TrainingJob job, Offer offer) {
         Hash fingerprint = Commitment.tagged("autonet/train-offer/1")
                 .with(job.fingerprint())
                 .with(offer.budget().toString())
+                .with(offer.challenges()
+                        .map(terms -> terms.court() + " " + terms.windowMillis())
+                        .orElse(""))
                 .withAll(offer.members().stream().map(Identity::address).toList())
                 .hash();
         String name = "train " + job.initial().manifest().family() + " "
@@ -90,7 +100,7 @@ record ProjectLauncher(Session session, SigningKey owner, Screen screen) {
         return state.get();
     }
 
-    /** The latest project of that name, unless its owner closed it early. */
+    /** The latest project of that name, unless its owner closed it early or its last model was withdrawn. */
     private Optional<ProcessId> find(String name) {
         return session.entries(session.account(owner.identity().address()), 0).stream()
                 .map(SealedEntry::draft)
@@ -105,7 +115,7 @@ record ProjectLauncher(Session session, SigningKey owner, Screen screen) {
                 .filter(project -> {
                     ProjectState.Founded state = awaitCreation(project);
                     return !(state.stage() instanceof Stage.Complete)
-                            || state.models().size() == state.terms().rounds();
+                            || state.latestRound() == state.terms().rounds();
                 });
     }
 
@@ -174,16 +184,17 @@ record ProjectLauncher(Session session, SigningKey owner, Screen screen) {
 
     private static ProjectTerms terms(String name, TrainingJob job, Offer offer, int samples, OwnerData data) {
         return ProjectTerms.withOwnerData(
-                name,
-                job.plan().toRecipe(),
-                job.initial().id(),
-                job.rounds(),
-                offer.budget().share(1, job.rounds()),
-                job.solvers(),
-                job.coordinators(),
-                ATTEMPTS,
-                offer.phases(),
-                samples,
-                data.withSchedule(offer.reproducible(), true));
+                        name,
+                        job.plan().toRecipe(),
+                        job.initial().id(),
+                        job.rounds(),
+                        offer.budget().share(1, job.rounds()),
+                        job.solvers(),
+                        job.coordinators(),
+                        ATTEMPTS,
+                        offer.phases(),
+                        samples,
+                        data.withSchedule(offer.reproducible(), true))
+                .with(new Safeguards(job.forcedErrors(), job.aggregation(), offer.challenges(), List.of()));
     }
 }

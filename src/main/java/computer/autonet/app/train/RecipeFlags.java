@@ -4,6 +4,7 @@ import computer.autonet.adapter.data.dataset.ImportedData;
 import computer.autonet.adapter.data.hub.PretrainedModel;
 import computer.autonet.app.settings.UserError;
 import computer.autonet.cli.common.Topic;
+import computer.autonet.cli.training.SafeguardOptions;
 import computer.autonet.engine.work.training.OpenedTrace;
 import computer.autonet.port.training.ModelDesigner;
 import computer.autonet.port.training.ModelFamily;
@@ -19,6 +20,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** The flags of {@code train} that choose the model and how it is trained and checked. */
@@ -29,6 +31,9 @@ final class RecipeFlags {
     private static final int MIN_COORDINATORS = 3;
     /** Forward multiply-adds of a training that takes about a second. Sampling a shorter one saves nothing worth its risk. */
     private static final double MIN_SAMPLED_COST = 2e9;
+
+    @Mixin
+    SafeguardOptions safeguards = new SafeguardOptions();
 
     @Option(
             names = "--model",
@@ -160,7 +165,9 @@ final class RecipeFlags {
                 solvers,
                 coordinators,
                 Objects.requireNonNullElse(
-                        samples, isShort ? 0 : defaultSamples(plan.toRecipe(), manifest.parameterCount())));
+                        samples, isShort ? 0 : defaultSamples(plan.toRecipe(), manifest.parameterCount())),
+                safeguards.forcedErrors(),
+                safeguards.aggregation());
     }
 
     /** Full replay if the samples of so large a model would not fit a blob. */

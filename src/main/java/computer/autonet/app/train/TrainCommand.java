@@ -19,6 +19,7 @@ import computer.autonet.cli.common.OutputOptions;
 import computer.autonet.cli.common.Program;
 import computer.autonet.cli.common.Report;
 import computer.autonet.cli.common.Session;
+import computer.autonet.protocol.challenge.ChallengeTerms;
 import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.project.PhaseTimes;
 import java.io.IOException;
@@ -57,8 +58,8 @@ public final class TrainCommand implements Callable<Integer> {
     private static final int INTERRUPTED = 130;
     private static final int MAX_THREADS = 64;
     private static final int MAX_DEFAULT_THREADS = 8;
-    private static final List<String> NETWORK_ONLY =
-            List.of("--as", "--budget", "--member", "--detach", "--resume", "--phase-seconds");
+    private static final List<String> NETWORK_ONLY = List.of(
+            "--as", "--budget", "--member", "--detach", "--resume", "--phase-seconds", "--court", "--challenge-window");
 
     @Spec
     CommandSpec spec = CommandSpec.create();
@@ -175,12 +176,16 @@ public final class TrainCommand implements Callable<Integer> {
                 .sorted()
                 .toList();
         try (Session session = gateway.open(new GrpcConnector())) {
+            Optional<ChallengeTerms> challenges =
+                    recipe.safeguards.challenges(session, false, warning -> screen.line("warning    %s", warning));
             TrainWorkflow.Prepared prepared = workflow.prepare(Objects.requireNonNull(data), recipe);
             PhaseTimes phases = network.phaseSeconds == null
                     ? workflow.deadlines(prepared.job())
                     : PhaseTimes.each(network.phaseSeconds * 1_000L);
             ProcessId project = new ProjectLauncher(session, owner, screen)
-                    .launch(prepared.job(), new ProjectLauncher.Offer(network.budget(), members, phases, false));
+                    .launch(
+                            prepared.job(),
+                            new ProjectLauncher.Offer(network.budget(), members, phases, false, challenges));
             screen.line(
                     "funded     %s ATN; the data is %s",
                     network.budget(),

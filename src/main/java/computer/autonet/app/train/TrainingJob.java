@@ -5,6 +5,7 @@ import computer.autonet.base.Commitment;
 import computer.autonet.base.Hash;
 import computer.autonet.port.training.SavedModel;
 import computer.autonet.port.training.TrainingPlan;
+import computer.autonet.protocol.learning.Aggregation;
 import computer.autonet.protocol.project.PhaseTimes;
 import java.time.Duration;
 
@@ -16,7 +17,9 @@ record TrainingJob(
         int rounds,
         int solvers,
         int coordinators,
-        int samples) {
+        int samples,
+        boolean forcedErrors,
+        Aggregation aggregation) {
     private static final long MIN_PHASE_MILLIS = 60_000;
     /** Participants stake only if they need at most half of a phase, so this admits machines three times slower than the owner's. */
     private static final int MARGIN = 6;
@@ -38,6 +41,8 @@ record TrainingJob(
                 .with(solvers)
                 .with(coordinators)
                 .with(samples)
+                .with(forcedErrors ? 1 : 0)
+                .with(aggregation.label())
                 .hash();
     }
 

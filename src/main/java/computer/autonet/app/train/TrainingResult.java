@@ -8,6 +8,8 @@ import computer.autonet.cli.common.Program;
 import computer.autonet.cli.common.Report;
 import computer.autonet.port.training.Metric;
 import computer.autonet.port.training.SavedModel;
+import computer.autonet.protocol.law.Unit;
+import computer.autonet.protocol.learning.Aggregation;
 import computer.autonet.protocol.project.ProjectTerms;
 import computer.autonet.protocol.project.Recipe;
 import computer.autonet.protocol.project.RoundSummary;
@@ -53,6 +55,14 @@ record TrainingResult(
                                 .toPlainString(),
                         recipe.seed()));
         lines.put("replay", replay(terms));
+        if (terms.safeguardsOrNone().aggregation() != Aggregation.FEDAVG) {
+            lines.put("aggregate", terms.aggregationRule().name());
+        }
+        terms.challenges()
+                .ifPresent(challenges -> lines.put(
+                        "challenges",
+                        "at " + challenges.court().brief() + ", for " + Unit.TIME.write(challenges.windowMillis())
+                                + " after each round"));
         return lines;
     }
 

@@ -240,8 +240,9 @@ public final class AutoJoiner implements AutoCloseable {
             return;
         }
         Law law = await(client.law());
-        Optional<String> objection =
-                policy.objection(project, account(id.hash()).balance(), law);
+        Optional<String> objection = policy.objection(
+                        project, account(id.hash()).balance(), law)
+                .or(() -> work.courtObjection(project.terms()));
         if (objection.isPresent()) {
             say("skips", id, part, objection.get());
             return;

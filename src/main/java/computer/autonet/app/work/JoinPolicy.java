@@ -3,6 +3,8 @@ package computer.autonet.app.work;
 import com.typesafe.config.Config;
 import computer.autonet.app.settings.UserError;
 import computer.autonet.base.Amount;
+import computer.autonet.base.Kind;
+import computer.autonet.base.ProcessId;
 import computer.autonet.cli.common.Parse;
 import computer.autonet.engine.work.Stake;
 import computer.autonet.port.keys.Keys;
@@ -31,6 +33,11 @@ public record JoinPolicy(Amount minPay, Optional<Amount> maxStake) {
     public static JoinPolicy parse(String minPay, String maxStake) {
         return new JoinPolicy(
                 Parse.amount(minPay), maxStake.isEmpty() ? Optional.empty() : Optional.of(Parse.amount(maxStake)));
+    }
+
+    /** CHAL-09: only full ids, because anyone can create a court whose id has a chosen prefix. */
+    public static List<ProcessId> courts(List<String> ids) {
+        return ids.stream().map(id -> Parse.process(Kind.COURT, id)).toList();
     }
 
     /** A node's policy, if it joins automatically. */

@@ -13,7 +13,6 @@ import computer.autonet.port.training.Examples;
 import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.process.Refusal;
 import computer.autonet.protocol.project.MemberKey;
-import computer.autonet.protocol.project.OwnerData;
 import computer.autonet.protocol.project.ProjectTerms;
 
 /** Starts one participant for one project, after checking its data and its consent to share them (JOIN-01, JOIN-02). */
@@ -21,7 +20,7 @@ record ParticipantStarter(NetworkClient client, WorkEngine engine, Keys keys, Pr
     Participant start(ParticipantConfig job, ProcessId project, ProjectTerms terms) {
         SigningKey key = keys.signer(job.identity());
         if (!terms.admits(job.role(), key.identity())) {
-            Refusal refusal = OwnerData.notAdmitted(new MemberKey(job.role(), key.identity()));
+            Refusal refusal = terms.notAdmitted(new MemberKey(job.role(), key.identity()));
             throw new UserError(
                     refusal.code().name(),
                     RefusalWording.plain(refusal.detail()),
@@ -57,8 +56,13 @@ record ParticipantStarter(NetworkClient client, WorkEngine engine, Keys keys, Pr
                 LocalData.of(job.requiredData(), terms.recipe(), client).training();
         String disclosure = "only model updates are uploaded, not the examples";
         if (!terms.privateData()) {
-            disclosure =
-                    "all " + examples.count() + " examples are uploaded, and each round's coordinators can read them";
+            disclosure = "all " + examples.count() + " examples are uploaded, and "
+                    + (terms.safeguardsOrNone().openData() ? "anyone" : "each round's coordinators") + " can read them"
+                    + (terms.challenges()
+                                    .filter(challenges -> !challenges.openData())
+                                    .isPresent()
+                            ? "; a challenge makes them public"
+                            : "");
             requireConsent(job, disclosure);
         }
         listener.discloses(project, job.identity(), disclosure);

@@ -24,6 +24,7 @@ import computer.autonet.protocol.project.Stage;
 import computer.autonet.protocol.role.Role;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -236,6 +237,11 @@ public final class ProjectWork implements AutoCloseable {
         return Optional.of(starter.start(job, project, terms));
     }
 
+    /** CHAL-09. */
+    Optional<String> courtObjection(ProjectTerms terms) {
+        return engine.courtObjection(terms).map(Throwable::getMessage);
+    }
+
     private void next() {
         ProcessId project;
         synchronized (this) {
@@ -321,6 +327,13 @@ public final class ProjectWork implements AutoCloseable {
                 continue;
             }
             try {
+                Optional<String> objection = courtObjection(founded.terms());
+                // A stake that is already locked carries duties, whatever the operator accepts now.
+                if (objection.isPresent()
+                        && Collections.disjoint(participants, founded.roster().keySet())) {
+                    listener.failed(project, new IllegalStateException(objection.get()));
+                    return;
+                }
                 var unused = starter.start(job, project, founded.terms());
             } catch (RuntimeException e) {
                 listener.failed(project, Causes.of(e));
@@ -370,6 +383,8 @@ public final class ProjectWork implements AutoCloseable {
             count(holder, new MemberKey(Role.COORDINATOR, charged.member()), Flow.CHARGED, charged.amount());
         } else if (event instanceof ProjectEvent.AttemptEnded attempt) {
             attempt.earnings().forEach(earning -> count(holder, earning.member(), Flow.EARNED, earning.amount()));
+        } else if (event instanceof ProjectEvent.RoundSettled settled) {
+            settled.earnings().forEach(earning -> count(holder, earning.member(), Flow.EARNED, earning.amount()));
         }
     }
 

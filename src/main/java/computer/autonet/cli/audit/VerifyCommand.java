@@ -86,6 +86,17 @@ public final class VerifyCommand implements Callable<Integer> {
                 .with("found", verdict.held(Asset.ATN))
                 .with("programs", skipsPrograms ? "not computed again" : "computed again")
                 .with("problem", problem);
+        if (!verdict.withdrawn().isEmpty()) {
+            report.with(
+                    "withdrawn models",
+                    verdict.withdrawn().stream()
+                            .map(each -> new Report()
+                                    .with("project", each.project())
+                                    .with("round", each.round())
+                                    .with("model", each.model())
+                                    .with("trial", each.trial()))
+                            .toList());
+        }
         List<Report> assets = assets(verdict);
         output.print(assets.isEmpty() ? report : report.with("assets", assets));
         if (problem.isPresent()) {

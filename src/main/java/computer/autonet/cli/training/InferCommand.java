@@ -68,6 +68,10 @@ public final class InferCommand implements Callable<Integer> {
         Samples.requireExists(input, equipment.images());
         try (Session session = gateway.open(equipment.connector())) {
             RemoteModel remote = RemoteModel.find(session, project, round);
+            if (remote.model().hasWithdrawnBy()) {
+                output.progress("warning: the model of round " + round
+                        + " was withdrawn after a challenge; leave out --round for the latest good one");
+            }
             Report report = ModelCommands.report(remote.model());
             ModelDefinition definition = RemoteModel.definition(remote.model());
             if (definition instanceof ModelManifest manifest) {

@@ -65,14 +65,14 @@ public final class ModelCommands implements Runnable {
             @Parameters(paramLabel = "PROJECT", description = "The project.") String project) {
         try (Session session = gateway.open(equipment.connector())) {
             ProcessId id = session.process(Kind.PROJECT, project);
-            List<Report> rows = session
-                    .await(session.gateway()
+            List<Model> models = session.await(session.gateway()
                             .listModels(ListModelsRequest.newBuilder()
                                     .setProject(Ids.toProto(id))
                                     .build()))
-                    .getModelsList()
-                    .stream()
-                    .map(model -> withMetric(model, output.json()))
+                    .getModelsList();
+            boolean allFinal = models.stream().allMatch(ModelCommands::isFinal);
+            List<Report> rows = models.stream()
+                    .map(model -> withMetric(report(model, !allFinal), model, output.json()))
                     .toList();
             output.print(new Report().with("project", id).with("models", rows));
         }
@@ -89,20 +89,35 @@ public final class ModelCommands implements Runnable {
         return 0;
     }
 
+    private static boolean isFinal(Model model) {
+        return !model.hasWithdrawnBy() && !model.getPending();
+    }
+
     static Report report(Model model) {
-        return new Report()
+        return report(model, !isFinal(model));
+    }
+
+    private static Report report(Model model, boolean withStatus) {
+        Report report = new Report()
                 .with("round", model.getRound())
                 .with("model", new BlobId(Ids.hash(model.getId())))
                 .with("shape", RemoteModel.definition(model));
+        if (withStatus) {
+            Optional<ProcessId> trial =
+                    model.hasWithdrawnBy() ? Optional.of(Ids.fromProto(model.getWithdrawnBy())) : Optional.empty();
+            report.with("status", trial.isPresent() ? "withdrawn" : model.getPending() ? "pending" : "final")
+                    .with("withdrawn by", trial);
+        }
+        return report;
     }
 
-    private static Report withMetric(Model model, boolean json) {
+    private static Report withMetric(Report row, Model model, boolean json) {
         if (!model.hasReport()) {
-            return report(model);
+            return row;
         }
         Metric metric = RemoteModel.definition(model).schema().metric();
         double value = (double) model.getReport().getValueMicros() / Law.WHOLE;
-        return report(model).with(metric.label(), json ? (Object) value : metric.format(value));
+        return row.with(metric.label(), json ? (Object) value : metric.format(value));
     }
 
     @Command(

@@ -6,6 +6,7 @@ import computer.autonet.base.Identity;
 import computer.autonet.cli.common.CliContext;
 import computer.autonet.cli.common.CliException;
 import computer.autonet.cli.common.Parse;
+import computer.autonet.cli.common.PercentConverter;
 import computer.autonet.cli.common.Report;
 import computer.autonet.cli.common.TimeConverters;
 import computer.autonet.cli.common.Topic;
@@ -15,7 +16,8 @@ import computer.autonet.port.training.ModelDesigner;
 import computer.autonet.port.training.ModelFamily;
 import computer.autonet.port.training.ModelSpec;
 import computer.autonet.port.training.TrainingPlan;
-import computer.autonet.protocol.law.Unit;
+import computer.autonet.protocol.law.Law;
+import computer.autonet.protocol.law.Parameter;
 import computer.autonet.protocol.learning.Parameters;
 import computer.autonet.protocol.project.PhaseTimes;
 import computer.autonet.protocol.project.ProjectTerms;
@@ -32,15 +34,16 @@ import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.TypeConversionException;
 
 /** Flags that set the terms of a new project. */
 @Topic("Project")
 final class NewProjectOptions {
     private static final Pattern SHAPE = Pattern.compile("(\\d{1,4})x(\\d{1,4})x(\\d{1,4})");
     private static final long MILLIS = 1_000;
+
+    /** The law's default limit. Every smaller size that was measured pays honest solvers less (docs/challenges.md). */
+    private static final long ADVISED_HELD_OUT = Parameter.TRUTH_EXAMPLES.byDefault();
 
     @Option(names = "--name", paramLabel = "TEXT", required = true, description = "For people.")
     String name = "";
@@ -149,9 +152,24 @@ final class NewProjectOptions {
     boolean privateData;
 
     @Option(
+            names = "--member",
+            paramLabel = "ID",
+            arity = "1..*",
+            split = ",",
+            description =
+                    "With --private-data: a consortium. Only these may solve, and each accepted update earns a fixed share.")
+    List<String> members = new ArrayList<>();
+
+    @Option(
+            names = "--open-data",
+            description =
+                    "With --court: solvers publish their data, so that anyone can challenge an update. Otherwise only its committee can.")
+    boolean openData;
+
+    @Option(
             names = "--work-pay",
             paramLabel = "PERCENT",
-            converter = Share.class,
+            converter = PercentConverter.class,
             description = "Share of the solvers' reward paid for training verified by replay; the rest is for "
                     + "usefulness. 25%% to 100%%, not with --private-data; default: 50%%.")
     @Nullable
@@ -160,7 +178,7 @@ final class NewProjectOptions {
     @Option(
             names = "--private-weight",
             paramLabel = "PERCENT",
-            converter = Share.class,
+            converter = PercentConverter.class,
             description = "With --private-data: factor applied to an update's step in the average and to its "
                     + "reward. 25%% to 100%%; default: 50%%.")
     @Nullable
@@ -202,18 +220,6 @@ final class NewProjectOptions {
     @Option(names = "--fund", paramLabel = "ATN", description = "Amount to send to the project's escrow.")
     @Nullable
     String fund;
-
-    /** Reads percent as millionths. */
-    static final class Share implements ITypeConverter<Long> {
-        @Override
-        public Long convert(String text) {
-            try {
-                return Unit.SHARE.parseUnambiguous(text);
-            } catch (IllegalArgumentException e) {
-                throw new TypeConversionException(e.getMessage());
-            }
-        }
-    }
 
     Amount funds() {
         return fund == null ? Amount.ZERO : Parse.amount(fund);
@@ -283,6 +289,23 @@ final class NewProjectOptions {
                             + rounds,
                     "ask for fewer; or, if proposers have other images, give --dataset their shape");
         }
+    }
+
+    /** On private data, solvers outside a consortium earn only for gains that stand out from the measurement's noise (SCORE-09). */
+    Optional<String> heldOutWarning(ProjectTerms terms, Law law, ImageSets images) {
+        if (!terms.privateData() || terms.isConsortium()) {
+            return Optional.empty();
+        }
+        int limit = terms.phases().examples(law, terms.recipe(), solvers, truths);
+        OptionalInt perRound =
+                terms.recipe().manifest().isEmpty() ? images.heldOutPerRound(dataset) : OptionalInt.empty();
+        int size = perRound.isPresent() ? Math.min(limit, perRound.getAsInt() / truths) : limit;
+        return size >= ADVISED_HELD_OUT
+                ? Optional.empty()
+                : Optional.of("held-out sets of at most " + size
+                        + " examples are too small to tell a gain from noise, so honest solvers may earn nothing after the first rounds; "
+                        + (size == limit ? "raise --phase-seconds" : "give proposers more data") + " for sets of "
+                        + ADVISED_HELD_OUT + ", or list a consortium with --member");
     }
 
     ProjectTerms terms(StartingPoint start, List<Identity> named) {

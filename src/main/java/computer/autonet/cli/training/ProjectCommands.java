@@ -34,9 +34,11 @@ import computer.autonet.protocol.project.ProjectState;
 import computer.autonet.protocol.project.ProjectTerms;
 import computer.autonet.protocol.project.Stage;
 import computer.autonet.protocol.role.Role;
+import computer.autonet.protocol.task.Safeguards;
 import computer.autonet.v1.ListProcessesRequest;
 import java.math.BigInteger;
 import java.util.List;
+import java.util.function.Consumer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -82,7 +84,8 @@ public final class ProjectCommands implements Runnable {
             @Mixin GatewayOptions gateway,
             @Mixin SignerOptions signer,
             @Mixin MandateOptions mandate,
-            @Mixin NewProjectOptions options) {
+            @Mixin NewProjectOptions options,
+            @Mixin SafeguardOptions safeguards) {
         mandate.check();
         NewProjectOptions.StartingPoint start = options.startingPoint(equipment, output::progress);
         ModelDefinition model = start.plan().model();
@@ -93,9 +96,21 @@ public final class ProjectCommands implements Runnable {
         List<Identity> named = options.proposers.stream()
                 .map(who -> new Identity(signer.owner(equipment.keyFiles(), who)))
                 .toList();
-        ProjectTerms terms = options.terms(start, named);
+        ProjectTerms plain = options.terms(start, named);
+        List<Identity> members = options.members.stream()
+                .map(who -> new Identity(signer.owner(equipment.keyFiles(), who)))
+                .distinct()
+                .toList();
+        Consumer<String> warn = text -> output.progress("warning: " + text);
         try (Session session = gateway.open(equipment.connector())) {
-            requireFit(terms, session.await(session.client().law()));
+            Law law = session.await(session.client().law());
+            ProjectTerms terms = plain.with(new Safeguards(
+                    safeguards.forcedErrors()
+                            && Safeguards.usual(law, plain.privateData()).forcedErrors(),
+                    safeguards.aggregation(),
+                    safeguards.challenges(session, options.openData, warn),
+                    members));
+            requireFit(terms, law);
             if (model instanceof ModelSpec) {
                 options.requireTruth(equipment.images());
             }
@@ -116,6 +131,7 @@ public final class ProjectCommands implements Runnable {
             Receipt receipt = session.submit(key, account, mandate.create(founding, funds));
             ProcessId project = founded(session, receipt);
             output.progress("founded " + project);
+            options.heldOutWarning(terms, law, equipment.images()).ifPresent(warn);
             BigInteger paid = funds.units().divide(terms.reward().units().max(BigInteger.ONE));
             if (paid.compareTo(BigInteger.valueOf(terms.rounds())) < 0) {
                 output.progress("the escrow pays for " + paid + " of " + terms.rounds()

@@ -7,6 +7,7 @@ import computer.autonet.cli.common.Report;
 import computer.autonet.codec.RefusalWording;
 import computer.autonet.port.training.ModelDefinition;
 import computer.autonet.port.training.TrainingException;
+import computer.autonet.protocol.challenge.ChallengeTerms;
 import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.law.Unit;
 import computer.autonet.protocol.project.OwnerData;
@@ -51,7 +52,7 @@ public final class ProjectReport {
                         .with("earned", member.earned())
                         .with("charged", member.charged())
                         .with("leaving", member.leaving())));
-        return new Report()
+        Report report = new Report()
                 .with("project", id)
                 .with("name", terms.name())
                 .with("owner", state.owner())
@@ -70,6 +71,7 @@ public final class ProjectReport {
                 .with(
                         "rounds",
                         state.summaries().stream().map(ProjectReport::round).toList());
+        return SafeguardReport.add(report, state);
     }
 
     /** Anybody can create a project, so its manifest may be malformed. */
@@ -85,6 +87,10 @@ public final class ProjectReport {
     private static String pay(ProjectTerms terms) {
         if (terms.ownerData().isPresent()) {
             return "in full for each update that replays";
+        }
+        if (terms.isConsortium()) {
+            return "a fixed share for each accepted update of "
+                    + Report.count(terms.safeguardsOrNone().consortium().size(), "member");
         }
         return (terms.privateData() ? "at most " : Unit.SHARE.write(terms.workPay()) + " for work, ")
                 + Unit.SHARE.write(terms.usefulnessPay())
@@ -110,6 +116,12 @@ public final class ProjectReport {
                             .orElse(", public")
                     + "; committees replay " + (terms.samples() == 0 ? "all" : Report.count(terms.samples(), "segment"))
                     + " of each training";
+        }
+        if (terms.isConsortium()) {
+            return "private, so nobody checks the training: it counts " + Unit.SHARE.write(terms.weight());
+        }
+        if (terms.safeguardsOrNone().openData()) {
+            return "open to everyone; training is " + training(terms);
         }
         return data(terms.privateData(), terms.weight(), terms.samples());
     }
@@ -193,6 +205,10 @@ public final class ProjectReport {
                     + "; once that is fixed, the owner continues it with project resume, or ends it with "
                     + "project close";
         }
+        int pending = state.nonFinal().pending().size();
+        if (stage instanceof Stage.Gathering && pending >= ChallengeTerms.MAX_PENDING_ROUNDS) {
+            return "waiting for the oldest of " + pending + " pending rounds to be settled";
+        }
         if (stage instanceof Stage.Gathering gathering) {
             return gathering.turns().isPresent()
                     ? "waiting for the beacon that says who proposes when"
@@ -201,7 +217,8 @@ public final class ProjectReport {
         if (stage instanceof Stage.Funding) {
             return "setting the reward aside";
         }
-        return state.models().size() < state.terms().rounds() ? "closed by its owner" : "complete";
+        return (state.models().size() < state.terms().rounds() ? "closed by its owner" : "complete")
+                + (pending == 0 ? "" : "; waiting for challenges of " + Report.count(pending, "round"));
     }
 
     /** Whom an attempt needs and the project does not have. */

@@ -37,7 +37,7 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "task",
         mixinStandardHelpOptions = true,
-        description = "Show a project's round, or replay a solver's training.")
+        description = "Show a project's round, replay a solver's training, or challenge it.")
 public final class TaskCommands implements Runnable {
     private final CliContext equipment;
 
@@ -51,7 +51,7 @@ public final class TaskCommands implements Runnable {
 
     @Override
     public void run() {
-        throw new ParameterException(spec.commandLine(), "give a command: show or repeat");
+        throw new ParameterException(spec.commandLine(), "give a command: show, repeat or challenge");
     }
 
     @Command(
@@ -72,7 +72,13 @@ public final class TaskCommands implements Runnable {
             ProjectState project = session.await(
                             session.client().project(terms(state).project()))
                     .state();
-            output.print(report(id, state, summary(id, project)));
+            Report report = report(id, state, summary(id, project));
+            if (project instanceof ProjectState.Founded founded) {
+                founded.nonFinal()
+                        .withdrawnBy(terms(state).round())
+                        .ifPresent(trial -> report.with("round withdrawn by", trial));
+            }
+            output.print(report);
         }
         return 0;
     }
@@ -102,6 +108,16 @@ public final class TaskCommands implements Runnable {
                                         .map(Identity::brief)
                                         .toList()))
                 .with("steps", terms.recipe().steps());
+        TaskState.evidenceOf(state)
+                .map(TaskState.Evidence::missed)
+                .filter(missed -> !missed.isEmpty())
+                .ifPresent(missed -> report.with(
+                        "missed forced errors",
+                        missed.stream()
+                                .map(error -> new Report()
+                                        .with("slashed seat", error.seat())
+                                        .with("solver", error.solver()))
+                                .toList()));
         return state instanceof TaskState.Decided decided
                 ? report.with("average", average(ended)).with("participants", participants(decided.result(), ended))
                 : report.with(
@@ -235,6 +251,9 @@ public final class TaskCommands implements Runnable {
         }
         if (state instanceof TaskState.Sharing) {
             return "solvers share their data with the committee";
+        }
+        if (state instanceof TaskState.Witnessing) {
+            return "solvers reveal their forced errors";
         }
         if (state instanceof TaskState.Pleading pleading) {
             return Report.count(pleading.conviction().convicted().size(), "solver") + " convicted, who can appeal";

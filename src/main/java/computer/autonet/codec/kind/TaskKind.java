@@ -55,7 +55,10 @@ public final class TaskKind implements KindDefinition<TaskState, TaskCommand, Ta
 
     @Override
     public List<BlobId> blobsInUse(TaskState state) {
-        return TaskState.evidenceOf(state).filter(evidence -> !(state instanceof TaskState.Decided)).stream()
+        return TaskState.evidenceOf(state)
+                .filter(evidence -> !(state instanceof TaskState.Decided)
+                        || evidence.terms().safeguardsOrNone().challenges().isPresent())
+                .stream()
                 .flatMap(evidence -> evidence.data().values().stream())
                 .flatMap(share -> share.blobs().stream())
                 .toList();

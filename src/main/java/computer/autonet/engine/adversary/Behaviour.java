@@ -52,6 +52,8 @@ public enum Behaviour implements Duties {
     COPY(Role.COORDINATOR, Role.AGGREGATOR),
     /** A coordinator that measures and then lies about the scores. */
     LIAR(Role.COORDINATOR),
+    /** A coordinator that copies the solvers' checks instead of proving a replay. */
+    STAMP(Role.COORDINATOR),
     /** A coordinator that certifies a model that nobody computed. */
     RUBBISH(Role.COORDINATOR),
     /** Two coordinators that agree on what they will have measured. */
@@ -209,6 +211,7 @@ public enum Behaviour implements Duties {
             case LAZY, CARTEL -> new LazyCoordinator(context);
             case COPY -> new CopyCoordinator(context);
             case LIAR -> new LiarCoordinator(context);
+            case STAMP -> new StampingCoordinator(context);
             case RUBBISH -> new RubbishCoordinator(context);
             case LATE_JOINER -> new LateJoiner(context, OWED.coordinator(context));
             default -> OWED.coordinator(context);

@@ -30,7 +30,8 @@ public final class LazyCoordinator extends CoordinatorDuty {
         var scores = new TreeMap<Identity, Long>();
         evidence.solutions().keySet().forEach(solver -> scores.put(solver, Law.WHOLE));
         Hash madeUp = Hash.digest("lazy " + evidence.terms().reference());
-        var vote = new Vote(scores, List.of(), List.of(), List.of(), madeUp);
+        var vote = StampingCoordinator.stamped(
+                new Vote(scores, List.of(), List.of(), List.of(), madeUp), evidence, context.me());
         return CompletableFuture.completedFuture(
                 evidence.terms().hasOwnerData() ? vote.with(RoundReport.of("accuracy", 1, 0, List.of())) : vote);
     }

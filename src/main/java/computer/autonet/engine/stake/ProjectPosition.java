@@ -40,7 +40,7 @@ public final class ProjectPosition extends StakePosition {
     /** STAKE-03. */
     @Override
     long reserveMillis(Law law) {
-        return 2 * state.terms().phases().attemptMillis(law);
+        return state.terms().stakeReserveMillis(law);
     }
 
     /** A leaving member finishes the running attempt (PROJ-14). */

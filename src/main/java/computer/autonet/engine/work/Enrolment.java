@@ -38,7 +38,6 @@ import computer.autonet.protocol.process.Code;
 import computer.autonet.protocol.process.Refusal;
 import computer.autonet.protocol.project.Member;
 import computer.autonet.protocol.project.MemberKey;
-import computer.autonet.protocol.project.OwnerData;
 import computer.autonet.protocol.project.ProjectCommand;
 import computer.autonet.protocol.project.ProjectState;
 import computer.autonet.protocol.project.ProjectTerms;
@@ -53,6 +52,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
 
 /**
  * Joins a participant to a project: it declares the project, then locks its stake, each once (WORK-11). A participant that has
@@ -67,6 +67,7 @@ final class Enrolment {
     private final Stake stake;
     private final Optional<Hash> data;
     private final Declarations declarations;
+    private final Function<ProjectTerms, Optional<RefusedException>> objection;
     private final Optional<CommitteeSeat> seat;
     private volatile boolean declared;
 
@@ -86,6 +87,7 @@ final class Enrolment {
             Stake stake,
             Optional<Hash> data,
             Declarations declarations,
+            Function<ProjectTerms, Optional<RefusedException>> objection,
             Optional<CommitteeSeat> seat) {
         this.seat = seat;
         this.context = context;
@@ -93,6 +95,7 @@ final class Enrolment {
         this.stake = stake;
         this.data = data;
         this.declarations = declarations;
+        this.objection = objection;
     }
 
     /** Nothing is being done beside the participant's own work. */
@@ -297,19 +300,23 @@ final class Enrolment {
     private CompletionStage<Void> able(ProjectState.Founded project) {
         ProjectTerms terms = project.terms();
         requireMemory(Recipes.model(terms.recipe()));
+        objection.apply(terms).ifPresent(refusal -> {
+            throw refusal;
+        });
+        if (!terms.admits(context.role(), context.me())) {
+            Refusal refusal = terms.notAdmitted(new MemberKey(context.role(), context.me()));
+            throw new RefusedException(
+                    refusal.code().name(),
+                    RefusalWording.plain(refusal.detail()),
+                    RefusalWording.plain(refusal.remedy()));
+        }
         if (terms.ownerData().isEmpty()) {
             refuseUnless(
                     context.role() != Role.SOLVER || data.isPresent(),
                     "this project's solvers bring their own data, and this one has none");
             return able(project, DatasetSize.NONE);
         }
-        if (!terms.admits(context.role(), context.me())) {
-            Refusal refusal = OwnerData.notAdmitted(new MemberKey(context.role(), context.me()));
-            throw new RefusedException(
-                    refusal.code().name(),
-                    RefusalWording.plain(refusal.detail()),
-                    RefusalWording.plain(refusal.remedy()));
-        }
+
         return new OwnerDataset(context).prefetch(project).thenCompose(size -> able(project, size));
     }
 

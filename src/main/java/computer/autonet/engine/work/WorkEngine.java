@@ -4,6 +4,7 @@ import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
 import computer.autonet.base.ProcessId;
 import computer.autonet.client.NetworkClient;
+import computer.autonet.client.RefusedException;
 import computer.autonet.engine.work.training.CachingTrainer;
 import computer.autonet.engine.work.training.Duties;
 import computer.autonet.engine.work.training.Duty;
@@ -16,7 +17,9 @@ import computer.autonet.engine.work.training.WorkListener;
 import computer.autonet.port.training.Examples;
 import computer.autonet.port.training.Trainer;
 import computer.autonet.port.training.WorkStore;
+import computer.autonet.protocol.challenge.ChallengeTerms;
 import computer.autonet.protocol.crypto.SigningKey;
+import computer.autonet.protocol.project.ProjectTerms;
 import computer.autonet.protocol.role.Role;
 import java.lang.ref.WeakReference;
 import java.time.Duration;
@@ -24,6 +27,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
@@ -47,6 +51,7 @@ public final class WorkEngine implements AutoCloseable {
     private final WorkListener listener;
     private final Declarations declarations = new Declarations();
     private final SharedLogs logs;
+    private final Set<ProcessId> acceptedCourts = ConcurrentHashMap.newKeySet();
     private final AtomicBoolean stakeCheckScheduled = new AtomicBoolean();
     private final List<Participant> participants = new CopyOnWriteArrayList<>();
 
@@ -73,6 +78,23 @@ public final class WorkEngine implements AutoCloseable {
         this.executor = executor;
         this.fresh = fresh;
         this.listener = listener;
+    }
+
+    /** CHAL-09: a project's court can slash its members, so participants stake only under courts that the operator names here. */
+    public void acceptCourts(Collection<ProcessId> courts) {
+        acceptedCourts.addAll(courts);
+    }
+
+    /** Why participants do not stake in a project with these terms, if its court is the reason. */
+    public Optional<RefusedException> courtObjection(ProjectTerms terms) {
+        return terms.challenges()
+                .map(ChallengeTerms::court)
+                .filter(court -> !acceptedCourts.contains(court))
+                .map(
+                        court -> new RefusedException(
+                                "COURT_NOT_ACCEPTED",
+                                "the project's stakes can be slashed by " + court,
+                                "if you trust its jurors (court show), name it with worker --accept-court or in a node's autonet.accepted-courts"));
     }
 
     /** Begins to propose, with at least the role's minimum stake. */
@@ -144,6 +166,7 @@ public final class WorkEngine implements AutoCloseable {
                 stake,
                 data,
                 declarations,
+                this::courtObjection,
                 role == Role.COORDINATOR ? Optional.of(seat(context, duties)) : Optional.empty());
         var participant = new Participant(context, enrolment, duty, logs, fresh, open);
         participants.add(participant);

@@ -10,4 +10,7 @@ public interface ImageSets {
 
     /** For how many rounds a set has fresh truth (DATA-02); nothing if no set has that name. */
     OptionalInt rounds(String name);
+
+    /** How many held-out images all proposers together have for one round; nothing if no set has that name. */
+    OptionalInt heldOutPerRound(String name);
 }

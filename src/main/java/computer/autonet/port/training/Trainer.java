@@ -86,7 +86,7 @@ public interface Trainer {
      *
      * @param parameters the new parameters
      * @param trace of all points of the run (TRAIN-06)
-     * @param losses the mean batch loss of each step; empty for class cpu-1
+     * @param losses the mean batch loss of each step; empty if the trainer reports none
      */
     record Trained(float[] parameters, Trace trace, float[] losses) {
         public Trained(float[] parameters, Trace trace) {

@@ -21,6 +21,7 @@ import java.util.SortedMap;
  * @param aggregators in the drawn order; the first one that delivers is paid
  * @param sealMillis how long all have to compute the model and seal its name
  * @param openMillis how long they have to open it
+ * @param challengeable whether the project needs to know who signed the model, and may replace an open job (CHAL-06)
  */
 public record AggregationTerms(
         ProcessId project,
@@ -34,13 +35,44 @@ public record AggregationTerms(
         SortedMap<Identity, Amount> weights,
         List<Identity> aggregators,
         long sealMillis,
-        long openMillis) {
+        long openMillis,
+        boolean challengeable) {
     public AggregationTerms {
         updates = List.copyOf(updates);
         certifiers = List.copyOf(certifiers);
         reserves = List.copyOf(reserves);
         weights = Tables.copyOf(weights);
         aggregators = List.copyOf(aggregators);
+    }
+
+    /** For a project without challenge terms. */
+    public AggregationTerms(
+            ProcessId project,
+            ProcessId task,
+            Hash reference,
+            int round,
+            Recipe recipe,
+            List<Update> updates,
+            List<Seat> certifiers,
+            List<Identity> reserves,
+            SortedMap<Identity, Amount> weights,
+            List<Identity> aggregators,
+            long sealMillis,
+            long openMillis) {
+        this(
+                project,
+                task,
+                reference,
+                round,
+                recipe,
+                updates,
+                certifiers,
+                reserves,
+                weights,
+                aggregators,
+                sealMillis,
+                openMillis,
+                false);
     }
 
     /** AGG-07: what a seat or a reserve weighs in a dispute. */

@@ -117,7 +117,8 @@ public final class AggregatorRules implements Rules<AggregatorState, AggregatorC
                         model,
                         terms.aggregators().stream().filter(right).findFirst(),
                         silent,
-                        wrong));
+                        wrong,
+                        terms.challengeable() ? members(job, right) : List.of()));
     }
 
     /** Those of whom this is true, once for each role in which they computed the model. */
@@ -163,7 +164,7 @@ public final class AggregatorRules implements Rules<AggregatorState, AggregatorC
                         context.origin() + " is not the project of this aggregator",
                         "a project averages in its own aggregator process");
             }
-            if (state.job().isPresent()) {
+            if (state.job().isPresent() && !terms.challengeable()) {
                 return Decision.refuse(Code.WRONG_PHASE, "a job is open", "give one job at a time");
             }
             return Acts.<AggregatorEvent>in(context)

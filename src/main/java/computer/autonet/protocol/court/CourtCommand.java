@@ -10,6 +10,8 @@ import computer.autonet.protocol.account.AccountCommand;
 import computer.autonet.protocol.account.Backed;
 import computer.autonet.protocol.account.Backing;
 import computer.autonet.protocol.account.Founding;
+import computer.autonet.protocol.challenge.Challenge;
+import computer.autonet.protocol.challenge.ChallengeTerms;
 import computer.autonet.protocol.committee.Beacon;
 import computer.autonet.protocol.constitution.ConstitutionalText;
 import computer.autonet.protocol.process.Act;
@@ -229,6 +231,37 @@ public sealed interface CourtCommand extends Command {
         }
     }
 
+    /**
+     * From a challenger's account, which has locked the fees of the first panel (COURT-09).
+     *
+     * @param challenge a {@link Challenge} of the subject's kind
+     */
+    record FileChallenge(ProcessId subject, Command challenge, Optional<Backing> backing)
+            implements CourtCommand, Backed {
+        /** As a signer writes it. */
+        public FileChallenge(ProcessId subject, Challenge challenge) {
+            this(subject, challenge, Optional.empty());
+        }
+
+        @Override
+        public FileChallenge with(Backing value) {
+            return new FileChallenge(subject, challenge, Optional.of(value));
+        }
+
+        @Override
+        public Optional<Refusal> unfit(Backing value, Context context) {
+            return challenge instanceof Challenge
+                    ? ChallengeTerms.unlessEnacted("challenges", context.law())
+                    : CourtRules.refuse(
+                            "the enclosed command is not a challenge", "enclose a challenge of the subject's kind");
+        }
+
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.on(this);
+        }
+    }
+
     /** An answer to each command. */
     interface Visitor<R> {
         R on(Found command);
@@ -242,6 +275,8 @@ public sealed interface CourtCommand extends Command {
         R on(Review command);
 
         R on(Refer command);
+
+        R on(FileChallenge command);
 
         R on(Contest command);
 

@@ -6,6 +6,7 @@ import computer.autonet.base.Kind;
 import computer.autonet.base.Tables;
 import computer.autonet.protocol.account.Backing;
 import computer.autonet.protocol.account.Payment;
+import computer.autonet.protocol.challenge.Challenge;
 import computer.autonet.protocol.constitution.ConstitutionCommand;
 import computer.autonet.protocol.court.CourtState.Founded;
 import computer.autonet.protocol.draw.Seeds;
@@ -182,6 +183,24 @@ record CourtHandler(Founded state, Context context) implements CourtCommand.Visi
                         .accept();
     }
 
+    /** COURT-09. */
+    @Override
+    public Decision<CourtEvent> on(CourtCommand.FileChallenge command) {
+        Optional<Refusal> against = unlessLocked(command.backing(), CourtCommand.Claim.PURPOSE, fees(0))
+                .or(() -> command.unfit(command.backing().orElseThrow(), context));
+        if (against.isPresent()) {
+            return new Decision.Refused<>(against.get());
+        }
+        if (terms().models() > 0) {
+            return invalid("language models judge at this court", "use a court whose jurors compute");
+        }
+        return Acts.<CourtEvent>in(context)
+                .ask(
+                        command.subject(),
+                        ((Challenge) command.challenge()).with(command.backing().orElseThrow()))
+                .accept();
+    }
+
     /** COURT-06. */
     @Override
     public Decision<CourtEvent> on(CourtCommand.Contest command) {
@@ -286,6 +305,9 @@ record CourtHandler(Founded state, Context context) implements CourtCommand.Visi
         TextReview.tell(docket, command.ruling(), sitting, context);
         sitting.record(new CourtEvent.Settled(command.number(), dues.losers(), dues.winners(), lost));
         Referral.tell(docket, command.ruling(), sitting);
+        docket.challenge()
+                .ifPresent(referred ->
+                        sitting.acts().send(referred.subject(), referred.verdict(docket.trial(), command.ruling())));
         sitting.dismiss();
         return sitting.accepted();
     }

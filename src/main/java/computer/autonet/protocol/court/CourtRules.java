@@ -3,6 +3,8 @@ package computer.autonet.protocol.court;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
 import computer.autonet.protocol.account.AccountCommand;
+import computer.autonet.protocol.challenge.Challenge;
+import computer.autonet.protocol.challenge.ChallengeAdmitted;
 import computer.autonet.protocol.constitution.ConstitutionCommand;
 import computer.autonet.protocol.constitution.ConstitutionEvent;
 import computer.autonet.protocol.court.CourtState.Founded;
@@ -95,6 +97,11 @@ public final class CourtRules implements Rules<CourtState, CourtCommand, CourtEv
                     .filter(ProposalEvent.Referred.class::isInstance)
                     .forEach(about -> sitting.open(
                             Referral.filing(refer.fees(), (ProposalEvent.Referred) about, sitting.state(), context)));
+        } else if (ours instanceof Challenge challenge) {
+            events.stream()
+                    .filter(ChallengeAdmitted.class::isInstance)
+                    .forEach(facts -> sitting.open(
+                            ReferredChallenge.filing(challenge, (ChallengeAdmitted) facts, sitting.state(), context)));
         } else if (ours instanceof ConstitutionCommand.Refer refer) {
             events.stream()
                     .filter(ConstitutionEvent.Referred.class::isInstance)
@@ -111,6 +118,8 @@ public final class CourtRules implements Rules<CourtState, CourtCommand, CourtEv
             sitting.release(Fund.of(refer.fees()));
         } else if (ours instanceof ConstitutionCommand.Refer refer) {
             sitting.release(Fund.of(refer.fees()));
+        } else if (ours instanceof Challenge challenge) {
+            sitting.release(Fund.of(challenge.fees().orElseThrow()));
         } else if (ours instanceof TrialCommand.Appeal) {
             sitting.state().trials().forEach((number, docket) -> {
                 if (context.sentBy(docket.trial()) && !docket.over()) {

@@ -69,6 +69,7 @@ final class Dispute {
                 Fund.of(lock),
                 context.timestampMillis(),
                 Optional.empty(),
+                Optional.empty(),
                 Optional.empty());
     }
 

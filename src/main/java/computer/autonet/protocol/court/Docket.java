@@ -21,6 +21,7 @@ import java.util.Optional;
  * @param raisedMillis when the matter was known first; whoever has enlisted since is not drawn, having perhaps come for its sake
  * @param proposal what is told how it ended, if jurors decide about that
  * @param confidential whether parties show jurors the evidence (TRIAL-07)
+ * @param challenge present while one is being tried (COURT-09)
  */
 public record Docket(
         ProcessId trial,
@@ -35,12 +36,45 @@ public record Docket(
         Optional<Hash> text,
         long raisedMillis,
         Optional<ProcessId> proposal,
-        boolean confidential) {
+        boolean confidential,
+        Optional<ReferredChallenge> challenge) {
     public Docket {
         parties = List.copyOf(parties);
         rulings = List.copyOf(rulings);
         funds = List.copyOf(funds);
         seated = List.copyOf(seated);
+    }
+
+    /** Without an open challenge. */
+    public Docket(
+            ProcessId trial,
+            String question,
+            List<Hash> parties,
+            List<Ruling> rulings,
+            Amount sum,
+            List<Fund> funds,
+            List<Identity> seated,
+            long askedMillis,
+            boolean over,
+            Optional<Hash> text,
+            long raisedMillis,
+            Optional<ProcessId> proposal,
+            boolean confidential) {
+        this(
+                trial,
+                question,
+                parties,
+                rulings,
+                sum,
+                funds,
+                seated,
+                askedMillis,
+                over,
+                text,
+                raisedMillis,
+                proposal,
+                confidential,
+                Optional.empty());
     }
 
     private static <T> List<T> joined(List<T> some, List<T> more) {
@@ -63,7 +97,8 @@ public record Docket(
                 text,
                 raisedMillis,
                 proposal,
-                confidential);
+                confidential,
+                challenge);
     }
 
     Docket asked(long millis) {

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What a court is to try: a {@link Dispute}, a text ({@link TextReview}) or a proposal ({@link Referral}).
+ * What a court is to try: a {@link Dispute}, a text ({@link TextReview}), a proposal ({@link Referral}) or a challenge.
  *
  * @param name by which the court lists it
  * @param partial who cannot judge it: the parties, and whoever else has a part in it
@@ -23,7 +23,8 @@ record Filing(
         Fund fund,
         long raisedMillis,
         Optional<Hash> text,
-        Optional<ProcessId> proposal) {
+        Optional<ProcessId> proposal,
+        Optional<ReferredChallenge> challenge) {
     Filing {
         partial = List.copyOf(partial);
     }
@@ -42,6 +43,7 @@ record Filing(
                 text,
                 raisedMillis,
                 proposal,
-                matter.confidential());
+                matter.confidential(),
+                challenge);
     }
 }

@@ -51,7 +51,8 @@ final class Referral {
                 Fund.of(fees),
                 about.openedMillis(),
                 Optional.empty(),
-                Optional.of(context.sender()));
+                Optional.of(context.sender()),
+                Optional.empty());
     }
 
     /** Without a ruling it is not adopted. */

@@ -77,6 +77,7 @@ final class TextReview {
                 Fund.of(lock),
                 knownMillis,
                 Optional.of(judged.hash()),
+                Optional.empty(),
                 Optional.empty());
     }
 

@@ -1,7 +1,9 @@
 package computer.autonet.protocol.learning;
 
 import computer.autonet.base.Identity;
+import java.util.List;
 import java.util.SortedMap;
+import java.util.TreeMap;
 
 /**
  * A way to make one model of many updates: a pure function with the same bits on every machine, so that coordinators can
@@ -18,4 +20,11 @@ public interface AggregationRule {
      * @throws IllegalArgumentException if an update has another number of parameters than the base
      */
     Parameters aggregate(Parameters base, SortedMap<Identity, Parameters> updates);
+
+    /** The same of the solvers in {@code order}. A rule whose result depends on an order of summation uses this one. */
+    default Parameters aggregate(Parameters base, SortedMap<Identity, Parameters> updates, List<Identity> order) {
+        var chosen = new TreeMap<>(updates);
+        chosen.keySet().retainAll(order);
+        return aggregate(base, chosen);
+    }
 }

@@ -24,18 +24,22 @@ public final class ClippedSteps {
     public ClippedSteps(Parameters base, SortedMap<Identity, Parameters> updates) {
         this.base = base;
         this.updates = Tables.copyOf(updates);
-        this.updates.forEach((solver, update) -> {
-            if (update.count() != base.count()) {
-                throw new IllegalArgumentException("the update of " + solver + " has " + update.count()
-                        + " parameters, the model " + base.count() + "; train the recipe's model");
-            }
-            kept.put(solver, length(update));
-        });
+        requireSameSize(base, updates);
+        this.updates.forEach((solver, update) -> kept.put(solver, length(update)));
         List<Double> lengths = new ArrayList<>(kept.values());
         Collections.sort(lengths);
         kept.replaceAll((solver, length) -> {
             double longest = lengths.get((lengths.size() - 1) / 2);
             return length > longest ? longest / length : 1;
+        });
+    }
+
+    static void requireSameSize(Parameters base, SortedMap<Identity, Parameters> updates) {
+        updates.forEach((solver, update) -> {
+            if (update.count() != base.count()) {
+                throw new IllegalArgumentException("the update of " + solver + " has " + update.count()
+                        + " parameters, the model " + base.count() + "; train the recipe's model");
+            }
         });
     }
 

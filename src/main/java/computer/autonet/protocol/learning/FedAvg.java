@@ -40,6 +40,7 @@ public final class FedAvg implements AggregationRule {
     }
 
     /** The average of the updates of the solvers in {@code order}, summed in that order (OWNED-04). */
+    @Override
     public Parameters aggregate(Parameters base, SortedMap<Identity, Parameters> updates, List<Identity> order) {
         var chosen = new TreeMap<>(updates);
         chosen.keySet().retainAll(order);

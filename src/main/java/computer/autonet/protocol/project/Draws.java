@@ -18,6 +18,7 @@ import computer.autonet.protocol.process.Refusal;
 import computer.autonet.protocol.role.Role;
 import computer.autonet.protocol.role.Service;
 import computer.autonet.protocol.solver.SolverCommand;
+import computer.autonet.protocol.task.Safeguards;
 import computer.autonet.protocol.task.Seat;
 import computer.autonet.protocol.task.TaskCommand;
 import computer.autonet.protocol.task.TaskTerms;
@@ -162,7 +163,8 @@ final class Draws {
                         progress.state().terms().coordinators(),
                         progress.state().terms().phases(),
                         proposal.law(),
-                        terms.ownerData().map(data -> data.assignment(proposal, drawing.beacon())))));
+                        terms.ownerData().map(data -> data.assignment(proposal, drawing.beacon())),
+                        terms.safeguards().map(Safeguards::forTask))));
         progress.record(new ProjectEvent.TaskCreated(task, solvers));
     }
 

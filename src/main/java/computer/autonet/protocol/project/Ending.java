@@ -10,7 +10,6 @@ import computer.autonet.protocol.account.AccountCommand;
 import computer.autonet.protocol.account.Payment;
 import computer.autonet.protocol.coordinator.CoordinatorCommand;
 import computer.autonet.protocol.law.Law;
-import computer.autonet.protocol.law.Parameter;
 import computer.autonet.protocol.process.Context;
 import computer.autonet.protocol.rewards.Payout;
 import computer.autonet.protocol.role.Role;
@@ -27,16 +26,17 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.UnaryOperator;
 
 /** The end of an attempt: frees, charges and pays its members. */
 final class Ending {
     private final ProjectTransition progress;
     private final Context context;
+    private final StakePenalties penalties;
 
     Ending(ProjectTransition progress) {
         this.progress = progress;
         this.context = progress.context();
+        this.penalties = new StakePenalties(progress);
     }
 
     /** Where nobody has appealed. */
@@ -63,8 +63,8 @@ final class Ending {
             Optional<Identity> appellant) {
         Proposal proposal = running.proposal();
         dismiss(running, Optional.empty(), silent);
-        chargeSilence(proposal.law(), silent, compensated);
-        slash(proposal.law(), wrong, appellant);
+        penalties.chargeSilence(proposal.law(), silent, compensated);
+        penalties.slash(proposal.law(), wrong, appellant);
         List<Earning> earnings = new ArrayList<>();
         if (reason == VoidReason.NO_DATA) {
             // OWNED-09: an owner that prevents the replay still pays for the revealed updates.
@@ -85,9 +85,11 @@ final class Ending {
         TaskResult result = averaging.result();
         List<MemberKey> silent = MemberKey.together(result.silent(), published.silent());
         dismiss(averaging.task(), Optional.of(result), silent);
-        chargeSilence(proposal.law(), silent, List.of());
-        List<MemberKey> wrong = MemberKey.together(result.wrong(), published.wrong());
-        slash(proposal.law(), wrong, result.appellant());
+        penalties.chargeSilence(proposal.law(), silent, List.of());
+        boolean held = progress.state().terms().challenges().isPresent();
+        // CHAL-05: a challenge may yet prove the dissenters right.
+        List<MemberKey> wrong = MemberKey.together(result.wrong(), held ? List.of() : published.wrong());
+        penalties.slash(proposal.law(), wrong, result.appellant());
         // PROJ-23: for a round in which it signed something false, nobody earns as a coordinator.
         var dividends = new TreeMap<>(result.dividends());
         dividends.keySet().removeAll(MemberKey.in(Role.COORDINATOR, published.wrong()));
@@ -97,8 +99,12 @@ final class Ending {
         payout.coordinators().forEach((who, amount) -> earn(earnings, Role.COORDINATOR, who, amount));
         payout.proposers().forEach((who, amount) -> earn(earnings, Role.PROPOSER, who, amount));
         published.aggregator().ifPresent(who -> earn(earnings, Role.AGGREGATOR, who, payout.aggregator()));
-        pay(earnings);
-        releaseReward();
+        if (held) {
+            new RoundChallenges(progress).hold(averaging, published, earnings);
+        } else {
+            pay(earnings);
+            releaseReward();
+        }
         List<Identity> next = progress.turns(averaging.task().beacon(), proposal.round() + 1, proposal.law());
         end(
                 new RoundSummary(
@@ -115,7 +121,7 @@ final class Ending {
                         wrong,
                         total(earnings),
                         result.report()),
-                earnings);
+                held ? List.of() : earnings);
         if (proposal.round() >= progress.state().terms().rounds()) {
             progress.complete();
         } else if (keepsDiverging()) {
@@ -148,6 +154,19 @@ final class Ending {
                     result.accepted().stream().map(Update::solver).toList();
             return Payout.atFixedPrice(law, terms.reward(), terms.solvers(), accepted, dividends);
         }
+        if (terms.isConsortium()) {
+            // REWARD-07
+            List<Identity> accepted =
+                    result.accepted().stream().map(Update::solver).toList();
+            return Payout.of(
+                    law,
+                    terms.reward(),
+                    0,
+                    equally(result.truths(), terms.truths()),
+                    equally(accepted, terms.solvers()),
+                    Tables.empty(),
+                    dividends);
+        }
         return Payout.of(
                 law,
                 terms.reward(),
@@ -159,12 +178,14 @@ final class Ending {
     }
 
     private void pay(List<Earning> earnings) {
+        pay(progress.state().escrow().lock(), earnings);
+    }
+
+    void pay(long lock, List<Earning> earnings) {
         List<Payment> payments = earnings.stream()
                 .map(e -> new Payment(e.member().identity().address(), e.amount()))
                 .toList();
-        progress.send(
-                progress.escrow(),
-                new AccountCommand.Pay(progress.state().escrow().lock(), payments));
+        progress.send(progress.escrow(), new AccountCommand.Pay(lock, payments));
     }
 
     private static Amount total(List<Earning> earnings) {
@@ -210,36 +231,40 @@ final class Ending {
 
     /** PROJ-25: nobody is charged, because nobody knows who kept the process from answering. */
     void lapse() {
+        abandon(VoidReason.LAPSED);
+        progress.retry(VoidReason.LAPSED.name());
+    }
+
+    /** Ends an attempt that is past its proposals, without charges. */
+    void abandon(VoidReason reason) {
         Stage stage = progress.state().stage();
         if (stage instanceof Stage.Running running) {
             if (running.invitation().isPresent() || running.vacancy().isPresent()) {
                 // The task waits for its committee, and has no deadline of its own for that.
                 progress.send(running.task(), new TaskCommand.Committee(List.of(), Tables.empty()));
             }
-            fail(running, VoidReason.LAPSED, List.of(), List.of(), List.of());
+            abandon(running, reason);
         } else if (stage instanceof Stage.Averaging averaging) {
-            fail(averaging.task(), VoidReason.LAPSED, List.of(), List.of(), List.of());
+            abandon(averaging.task(), reason);
         } else if (stage instanceof Stage.Drawing drawing) {
             for (Identity solver : drawing.invitation().members()) {
                 progress.send(
                         context.owned(Kind.SOLVER, solver.address()),
                         new SolverCommand.Release(drawing.proposal().reference(), Service.UNUSED));
             }
-            endVoid(drawing.proposal(), Optional.empty(), VoidReason.LAPSED, List.of(), List.of());
-            progress.retry(VoidReason.LAPSED.name());
+            endVoid(drawing.proposal(), Optional.empty(), reason, List.of(), List.of());
+
         } else if (stage instanceof Stage.Seeding seeding) {
-            endVoid(seeding.proposal(), Optional.empty(), VoidReason.LAPSED, List.of(), List.of());
-            progress.retry(VoidReason.LAPSED.name());
+            endVoid(seeding.proposal(), Optional.empty(), reason, List.of(), List.of());
+
         } else {
-            end(
-                    ((Stage.Funding) stage).proposal(),
-                    Optional.empty(),
-                    VoidReason.LAPSED,
-                    List.of(),
-                    List.of(),
-                    List.of());
-            progress.retry(VoidReason.LAPSED.name());
+            end(((Stage.Funding) stage).proposal(), Optional.empty(), reason, List.of(), List.of(), List.of());
         }
+    }
+
+    private void abandon(Stage.Running running, VoidReason reason) {
+        dismiss(running, Optional.empty(), List.of());
+        endVoid(running.proposal(), Optional.of(running.task()), reason, List.of(), List.of());
     }
 
     /** The reward returns to the escrow's balance. */
@@ -331,79 +356,5 @@ final class Ending {
         progress.send(
                 context.owned(Kind.COORDINATOR, coordinator.address()),
                 new CoordinatorCommand.Unseat(reference, service, bonds));
-    }
-
-    /** PROJ-23, STAKE-04: what a truth unlike the others' costs does not depend on the stake. */
-    private void slash(Law law, List<MemberKey> wrong, Optional<Identity> appellant) {
-        Amount bond = progress.state().terms().truthBond(law);
-        Amount samplingBond = new SamplingBond(progress.state().terms(), law).amount();
-        for (MemberKey member : wrong) {
-            UnaryOperator<Amount> part = stake -> member.role() != Role.PROPOSER
-                    ? law.share(Parameter.FORGERY_SLASH, stake)
-                    : stake.covers(bond) ? bond : stake;
-            if (member.role() == Role.SOLVER && appellant.equals(Optional.of(member.identity()))) {
-                // TASK-19: who had another committee come for nothing.
-                charge(member, part, List.of()).ifPresent(pay -> progress.send(account(member), pay));
-            }
-            // OWNED-19: a solver loses at least its bond, once.
-            UnaryOperator<Amount> atLeastBond =
-                    stake -> member.role() != Role.SOLVER || part.apply(stake).covers(samplingBond)
-                            ? part.apply(stake)
-                            : stake.min(samplingBond);
-            // PROJ-31: an account takes messages in order, so it confirms the last one for all.
-            charge(member, atLeastBond, List.of()).ifPresent(pay -> {
-                int before = Tables.at(progress.state().roster(), member).unconfirmed();
-                progress.record(new ProjectEvent.Owing(member, before + 1));
-                progress.ask(account(member), pay);
-            });
-        }
-    }
-
-    private ProcessId account(MemberKey member) {
-        return context.accountOf(member.identity().address());
-    }
-
-    /**
-     * PROJ-12, REWARD-04: silence costs a small share of what is left of the stake.
-     *
-     * @param compensated PROJ-13: who trained for nothing because truths were kept
-     */
-    void chargeSilence(Law law, List<MemberKey> silent, List<Identity> compensated) {
-        for (MemberKey member : silent) {
-            charge(
-                            member,
-                            stake -> law.share(Parameter.SILENCE_CHARGE, stake),
-                            member.role() == Role.PROPOSER ? compensated : List.of())
-                    .ifPresent(pay -> progress.send(account(member), pay));
-        }
-    }
-
-    /**
-     * Takes a part of what is left of a member's stake.
-     *
-     * @param compensated who gets it, in equal parts; if nobody, the treasury
-     * @return what the member's account has to do; absent if there is nothing to take
-     */
-    private Optional<AccountCommand.Pay> charge(MemberKey key, UnaryOperator<Amount> part, List<Identity> compensated) {
-        Member member = progress.state().roster().get(key);
-        if (member == null) {
-            return Optional.empty();
-        }
-        Amount amount = part.apply(member.stake());
-        if (amount.isZero()) {
-            return Optional.empty();
-        }
-        List<Payment> payments = new ArrayList<>();
-        Amount rest = amount;
-        for (Identity solver : compensated) {
-            Amount equal = amount.share(1, compensated.size());
-            payments.add(new Payment(solver.address(), equal));
-            rest = rest.minus(equal);
-        }
-        if (!rest.isZero()) {
-            payments.add(new Payment(context.genesis().treasury().address(), rest));
-        }
-        progress.record(new ProjectEvent.Charged(key, amount));
-        return Optional.of(new AccountCommand.Pay(member.lock(), payments));
     }
 }

@@ -12,6 +12,9 @@ import computer.autonet.protocol.account.Backed;
 import computer.autonet.protocol.account.Backing;
 import computer.autonet.protocol.account.Founding;
 import computer.autonet.protocol.agreement.AgreementTerms;
+import computer.autonet.protocol.challenge.Challenge;
+import computer.autonet.protocol.challenge.ChallengeRuling;
+import computer.autonet.protocol.challenge.ChallengeVerdict;
 import computer.autonet.protocol.committee.Beacon;
 import computer.autonet.protocol.committee.Seeded;
 import computer.autonet.protocol.process.Act;
@@ -20,6 +23,7 @@ import computer.autonet.protocol.process.Command;
 import computer.autonet.protocol.process.Context;
 import computer.autonet.protocol.process.Refusal;
 import computer.autonet.protocol.role.Role;
+import computer.autonet.protocol.task.MissedError;
 import computer.autonet.protocol.task.TaskResult;
 import computer.autonet.protocol.task.VoidReason;
 import java.time.Duration;
@@ -282,13 +286,30 @@ public sealed interface ProjectCommand extends Command {
      * @param aggregator the first in the drawn order that delivered it, if one did
      * @param silent who opened no model
      * @param wrong who signed another one
+     * @param signers who signed this one, if it can be challenged
      */
     record Published(
-            Hash reference, BlobId model, Optional<Identity> aggregator, List<MemberKey> silent, List<MemberKey> wrong)
+            Hash reference,
+            BlobId model,
+            Optional<Identity> aggregator,
+            List<MemberKey> silent,
+            List<MemberKey> wrong,
+            List<MemberKey> signers)
             implements ProjectCommand {
         public Published {
+            signers = List.copyOf(signers);
             silent = List.copyOf(silent);
             wrong = List.copyOf(wrong);
+        }
+
+        /** For a project without challenge terms. */
+        public Published(
+                Hash reference,
+                BlobId model,
+                Optional<Identity> aggregator,
+                List<MemberKey> silent,
+                List<MemberKey> wrong) {
+            this(reference, model, aggregator, silent, wrong, List.of());
         }
 
         @Override
@@ -301,6 +322,56 @@ public sealed interface ProjectCommand extends Command {
     record Unpublished(Hash reference, List<MemberKey> silent) implements ProjectCommand {
         public Unpublished {
             silent = List.copyOf(silent);
+        }
+
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.on(this);
+        }
+    }
+
+    /** From the task: seats have copied forced errors. */
+    record ErrorsMissed(List<MissedError> missed) implements ProjectCommand {
+        public ErrorsMissed {
+            missed = List.copyOf(missed);
+        }
+
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.on(this);
+        }
+    }
+
+    /**
+     * From the project's court: somebody contests a pending round (CHAL-03).
+     *
+     * @param point the segment's first point, encrypted; not needed for the first segment or a sampled one
+     * @param dataKey the salt of the solver's data, unless the solver has published it
+     */
+    record ChallengeWork(ContestedWork work, Optional<BlobId> point, Optional<Hash> dataKey, Optional<Backing> fees)
+            implements ProjectCommand, Challenge {
+        /** A challenge that needs no evidence. */
+        public ChallengeWork(ContestedWork work) {
+            this(work, Optional.empty(), Optional.empty(), Optional.empty());
+        }
+
+        @Override
+        public ChallengeWork with(Backing value) {
+            return new ChallengeWork(work, point, dataKey, Optional.of(value));
+        }
+
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.on(this);
+        }
+    }
+
+    /** From the project's court: the verdict on a challenge. */
+    record Adjudge(ContestedWork work, Identity challenger, Optional<ChallengeVerdict> verdict)
+            implements ProjectCommand, ChallengeRuling {
+        @Override
+        public Adjudge with(ChallengeVerdict value) {
+            return new Adjudge(work, challenger, Optional.of(value));
         }
 
         @Override
@@ -342,5 +413,11 @@ public sealed interface ProjectCommand extends Command {
         R on(Published command);
 
         R on(Unpublished command);
+
+        R on(ErrorsMissed command);
+
+        R on(ChallengeWork command);
+
+        R on(Adjudge command);
     }
 }

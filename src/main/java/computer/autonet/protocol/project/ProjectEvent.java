@@ -6,6 +6,9 @@ import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
 import computer.autonet.base.ProcessId;
 import computer.autonet.base.Tables;
+import computer.autonet.protocol.challenge.ChallengeAdmitted;
+import computer.autonet.protocol.challenge.ChallengeRuling;
+import computer.autonet.protocol.challenge.ChallengeVerdict;
 import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.process.Event;
 import computer.autonet.protocol.role.Role;
@@ -421,14 +424,100 @@ public sealed interface ProjectEvent extends Event {
 
         @Override
         public ProjectState evolve(ProjectState state) {
+            return founded(state, this).paid(earnings).ended(summary);
+        }
+    }
+
+    /** Explains the preceding {@link Charged}: the seat copied forced errors of these solvers (FORCE-05). */
+    record StampSlashed(int round, Identity seat, List<Identity> solvers, Amount amount) implements ProjectEvent {
+        public StampSlashed {
+            solvers = List.copyOf(solvers);
+        }
+
+        @Override
+        public ProjectState evolve(ProjectState state) {
+            return state;
+        }
+    }
+
+    /** A round's challenge window opens. */
+    record PayHeld(PendingRound pending) implements ProjectEvent {
+        @Override
+        public ProjectState evolve(ProjectState state) {
             var f = founded(state, this);
-            for (Earning earning : earnings) {
-                Member member = f.roster().get(earning.member());
-                if (member != null) {
-                    f = f.with(earning.member(), member.earn(earning.amount()));
-                }
-            }
-            return f.ended(summary);
+            return f.with(f.nonFinal().with(pending));
+        }
+    }
+
+    /** A challenge is admitted, and the court opens a trial. */
+    record Challenged(ContestedWork work, Identity challenger, List<Hash> accused, long raisedMillis)
+            implements ProjectEvent, ChallengeAdmitted {
+        public Challenged {
+            accused = List.copyOf(accused);
+        }
+
+        @Override
+        public String question() {
+            return "Is " + work.describe() + " correct?";
+        }
+
+        @Override
+        public ChallengeRuling reply() {
+            return new ProjectCommand.Adjudge(work, challenger, Optional.empty());
+        }
+
+        @Override
+        public ProjectState evolve(ProjectState state) {
+            var f = founded(state, this);
+            return f.with(f.nonFinal()
+                    .update(work.task(), held -> held.withWindow(held.closesMillis(), held.openChallenges() + 1)));
+        }
+    }
+
+    /** A trial is over. The convicted lose that round's pay, and a solver its pay in all pending rounds. */
+    record ChallengeEnded(ContestedWork work, ChallengeVerdict verdict, List<MemberKey> convicted, long closesMillis)
+            implements ProjectEvent {
+        public ChallengeEnded {
+            convicted = List.copyOf(convicted);
+        }
+
+        @Override
+        public ProjectState evolve(ProjectState state) {
+            var f = founded(state, this);
+            List<MemberKey> forgers = MemberKey.all(Role.SOLVER, MemberKey.in(Role.SOLVER, convicted));
+            return f.with(f.nonFinal()
+                    .update(work.task(), held -> held.withWindow(closesMillis, held.openChallenges() - 1))
+                    .update(
+                            work.task(),
+                            held -> convicted.isEmpty()
+                                    ? held
+                                    : held.without(work).withoutPayOf(convicted))
+                    .updateAll(held -> held.withoutPayOf(forgers)));
+        }
+    }
+
+    record ModelsWithdrawn(List<Integer> rounds, ProcessId trial) implements ProjectEvent {
+        public ModelsWithdrawn {
+            rounds = List.copyOf(rounds);
+        }
+
+        @Override
+        public ProjectState evolve(ProjectState state) {
+            var f = founded(state, this);
+            return f.with(f.nonFinal().withdrawing(rounds, trial));
+        }
+    }
+
+    /** The oldest pending round is paid. Its model is final unless it was withdrawn. */
+    record RoundSettled(int round, List<Earning> earnings) implements ProjectEvent {
+        public RoundSettled {
+            earnings = List.copyOf(earnings);
+        }
+
+        @Override
+        public ProjectState evolve(ProjectState state) {
+            var f = founded(state, this);
+            return f.paid(earnings).with(f.nonFinal().withoutOldest());
         }
     }
 

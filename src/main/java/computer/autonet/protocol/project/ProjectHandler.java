@@ -67,12 +67,13 @@ record ProjectHandler(ProjectState.Founded state, Context context)
         Role role = Role.labelled(stake.purpose()).orElseThrow();
         var key = new MemberKey(role, new Identity(stake.owner()));
         if (!state.terms().admits(role, key.identity())) {
-            return new Decision.Refused<>(OwnerData.notAdmitted(key));
+            return new Decision.Refused<>(state.terms().notAdmitted(key));
         }
         Optional<Refusal> unwanted = switch (role) {
             case PROPOSER -> againstProposer(key.identity(), stake);
             case SOLVER -> state.terms().ownerData().flatMap(data -> againstStake(role, stake));
-            case COORDINATOR, AGGREGATOR -> Optional.empty();
+            case COORDINATOR -> state.terms().safeguards().flatMap(any -> againstStake(role, stake));
+            case AGGREGATOR -> Optional.empty();
         };
         if (unwanted.isPresent()) {
             return new Decision.Refused<>(unwanted.get());
@@ -438,7 +439,8 @@ record ProjectHandler(ProjectState.Founded state, Context context)
                         weights.values().stream().distinct().count() > 1 ? weights : Tables.empty(),
                         running.get().aggregators(),
                         state.terms().phases().aggregateMillis(),
-                        state.terms().phases().openMillis())));
+                        state.terms().phases().openMillis(),
+                        state.terms().challenges().isPresent())));
         return progress.accepted();
     }
 
@@ -492,5 +494,26 @@ record ProjectHandler(ProjectState.Founded state, Context context)
         var progress = progress();
         ProjectRules.unpublished(progress, averaging.get(), command.silent());
         return progress.accepted();
+    }
+
+    @Override
+    public Decision<ProjectEvent> on(ProjectCommand.ErrorsMissed command) {
+        Optional<Stage.Running> running = runningTask();
+        if (running.isEmpty()) {
+            return wrongPhase();
+        }
+        var progress = progress();
+        new StakePenalties(progress).slashStampers(running.get().proposal().law(), command.missed());
+        return progress.accepted();
+    }
+
+    @Override
+    public Decision<ProjectEvent> on(ProjectCommand.ChallengeWork command) {
+        return new RoundChallenges(progress()).admit(command);
+    }
+
+    @Override
+    public Decision<ProjectEvent> on(ProjectCommand.Adjudge command) {
+        return new RoundChallenges(progress()).enforce(command);
     }
 }

@@ -83,10 +83,19 @@ public final class ProjectRules implements Rules<ProjectState, ProjectCommand, P
         return acts.accept();
     }
 
-    /** A beacon, money or a proposer was waited for. */
+    /** A beacon, money or a proposer was waited for, or a challenge window has closed. */
     @Override
     public Decision.Accepted<ProjectEvent> onDeadline(ProjectState state, Context context) {
         var progress = new ProjectTransition((ProjectState.Founded) state, context);
+        long attemptDue = progress.state().attemptDueMillis();
+        if (progress.state().finality().isEmpty() || (attemptDue > 0 && attemptDue <= context.timestampMillis())) {
+            onAttemptDeadline(progress, context);
+        }
+        new RoundChallenges(progress).settleDue();
+        return progress.accepted();
+    }
+
+    private static void onAttemptDeadline(ProjectTransition progress, Context context) {
         if (progress.state().lapsed(context.timestampMillis())) {
             new Ending(progress).lapse();
         } else if (progress.state().stage() instanceof Stage.Funding) {
@@ -104,7 +113,6 @@ public final class ProjectRules implements Rules<ProjectState, ProjectCommand, P
         } else {
             progress.proposalsLate();
         }
-        return progress.accepted();
     }
 
     /** PROJ-07, PROJ-08: the reward is set aside; a solver takes part; a coordinator takes its seat; a slash is paid. */

@@ -18,6 +18,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.LongStream;
 
 /** Where a project stands. */
 public sealed interface ProjectState {
@@ -35,6 +36,7 @@ public sealed interface ProjectState {
      * @param summaries of attempts, the newest last, at most {@link #MAX_SUMMARIES}
      * @param models published so far, in the order of rounds
      * @param truths revealed so far, in that order, at most {@link #MAX_TRUTHS}
+     * @param finality present from the first round that can be challenged
      */
     record Founded(
             Identity owner,
@@ -49,7 +51,8 @@ public sealed interface ProjectState {
             Stage stage,
             List<RoundSummary> summaries,
             List<BlobId> models,
-            List<BlobId> truths)
+            List<BlobId> truths,
+            Optional<RoundFinality> finality)
             implements ProjectState {
         /** PROJ-03: what is kept of the past here; the log has all of it. One has up to 4.5 KB, and a state is sent whole. */
         public static final int MAX_SUMMARIES = 100;
@@ -66,15 +69,105 @@ public sealed interface ProjectState {
             truths = List.copyOf(truths);
         }
 
+        /** A project whose rounds are all final. */
+        public Founded(
+                Identity owner,
+                ProjectTerms terms,
+                Escrow escrow,
+                SortedMap<MemberKey, Member> roster,
+                SortedMap<MemberKey, Member> frozen,
+                List<Identity> turns,
+                int round,
+                int attempt,
+                long lapsesMillis,
+                Stage stage,
+                List<RoundSummary> summaries,
+                List<BlobId> models,
+                List<BlobId> truths) {
+            this(
+                    owner,
+                    terms,
+                    escrow,
+                    roster,
+                    frozen,
+                    turns,
+                    round,
+                    attempt,
+                    lapsesMillis,
+                    stage,
+                    summaries,
+                    models,
+                    truths,
+                    Optional.empty());
+        }
+
         /** What the current round trains from. */
         public BlobId base() {
-            return models.isEmpty() ? terms.initialModel() : models.get(models.size() - 1);
+            int latest = latestRound();
+            return latest == 0 ? terms.initialModel() : models.get(latest - 1);
+        }
+
+        /** The newest round whose model is not withdrawn; 0 if there is none. */
+        public int latestRound() {
+            int latest = models.size();
+            while (isWithdrawn(latest)) {
+                latest--;
+            }
+            return latest;
+        }
+
+        /** The pending and the withdrawn rounds. */
+        public RoundFinality nonFinal() {
+            return finality.orElse(RoundFinality.ALL_FINAL);
+        }
+
+        public boolean isWithdrawn(int number) {
+            return nonFinal().withdrawnBy(number).isPresent();
+        }
+
+        /** Whether the round's pay is held. */
+        public boolean isPending(int number) {
+            return nonFinal().pending().stream().anyMatch(held -> held.round() == number);
+        }
+
+        /** Whether the round's model is published and can never be withdrawn. */
+        public boolean isFinal(int number) {
+            return number >= 1 && number <= models.size() && !isPending(number) && !isWithdrawn(number);
+        }
+
+        Founded with(RoundFinality value) {
+            return new Founded(
+                    owner,
+                    terms,
+                    escrow,
+                    roster,
+                    frozen,
+                    turns,
+                    round,
+                    attempt,
+                    lapsesMillis,
+                    stage,
+                    summaries,
+                    models,
+                    truths,
+                    Optional.of(value));
+        }
+
+        Founded paid(List<Earning> earnings) {
+            Founded next = this;
+            for (Earning earning : earnings) {
+                Member member = next.roster.get(earning.member());
+                if (member != null) {
+                    next = next.with(earning.member(), member.earn(earning.amount()));
+                }
+            }
+            return next;
         }
 
         /** The task that made it, unless it is what the project began with. */
         public Optional<ProcessId> madeBase() {
             return summaries.stream()
-                    .filter(summary -> summary.model().isPresent())
+                    .filter(summary -> summary.model().isPresent() && !isWithdrawn(summary.round()))
                     .reduce((earlier, later) -> later)
                     .flatMap(RoundSummary::task);
         }
@@ -119,6 +212,7 @@ public sealed interface ProjectState {
         private boolean isBacked(MemberKey key, Member member) {
             return member.unconfirmed() == 0
                     || member.unconfirmed() == 1
+                            && !summaries.isEmpty()
                             && summaries.get(summaries.size() - 1).wrong().contains(key);
         }
 
@@ -144,6 +238,13 @@ public sealed interface ProjectState {
 
         /** When something happens by itself; 0: never. */
         long dueMillis() {
+            return LongStream.of(attemptDueMillis(), nonFinal().dueMillis())
+                    .filter(due -> due > 0)
+                    .min()
+                    .orElse(0);
+        }
+
+        long attemptDueMillis() {
             long due = stage.deadlineMillis();
             long lapses = lapsesMillis + stage.patienceMillis();
             return stage.lapses() && (due == 0 || lapses < due) ? lapses : due;
@@ -151,13 +252,17 @@ public sealed interface ProjectState {
 
         Founded extended(long byMillis) {
             Founded later = lapsing(lapsesMillis + byMillis);
+            if (finality.isPresent()) {
+                later = later.with(nonFinal()
+                        .updateAll(held -> held.withWindow(held.closesMillis() + byMillis, held.openChallenges())));
+            }
             return stage.deadlineMillis() > 0 ? later.with(stage.extended(byMillis)) : later;
         }
 
         Founded lapsing(long millis) {
             return new Founded(
                     owner, terms, escrow, roster, frozen, turns, round, attempt, millis, stage, summaries, models,
-                    truths);
+                    truths, finality);
         }
 
         Founded with(Escrow value) {
@@ -174,7 +279,8 @@ public sealed interface ProjectState {
                     stage,
                     summaries,
                     models,
-                    truths);
+                    truths,
+                    finality);
         }
 
         Founded with(Stage value) {
@@ -191,7 +297,8 @@ public sealed interface ProjectState {
                     value,
                     summaries,
                     models,
-                    truths);
+                    truths,
+                    finality);
         }
 
         Founded with(MemberKey key, Member member) {
@@ -235,7 +342,8 @@ public sealed interface ProjectState {
                     stage,
                     summaries,
                     models,
-                    truths);
+                    truths,
+                    finality);
         }
 
         Founded spent(BlobId truth) {
@@ -254,7 +362,8 @@ public sealed interface ProjectState {
                     stage,
                     summaries,
                     models,
-                    all);
+                    all,
+                    finality);
         }
 
         /** PROJ-05: a published round is followed by the next; a voided attempt by another one with a new number. */
@@ -280,7 +389,8 @@ public sealed interface ProjectState {
                     stage,
                     all,
                     published,
-                    truths);
+                    truths,
+                    finality);
         }
     }
 }

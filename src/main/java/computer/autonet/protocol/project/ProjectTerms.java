@@ -4,13 +4,16 @@ import computer.autonet.base.Amount;
 import computer.autonet.base.BlobId;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
+import computer.autonet.protocol.challenge.ChallengeTerms;
 import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.law.Parameter;
 import computer.autonet.protocol.law.Unit;
+import computer.autonet.protocol.learning.AggregationRule;
 import computer.autonet.protocol.process.Code;
 import computer.autonet.protocol.process.Refusal;
 import computer.autonet.protocol.rewards.Payout;
 import computer.autonet.protocol.role.Role;
+import computer.autonet.protocol.task.Safeguards;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
@@ -49,7 +52,8 @@ public record ProjectTerms(
         int samples,
         long workPay,
         long privateWeight,
-        Optional<OwnerData> ownerData) {
+        Optional<OwnerData> ownerData,
+        Optional<Safeguards> safeguards) {
     /** PROJ-02: bounds that keep a project's state small. */
     public static final int MAX_ROUNDS = 1_000;
 
@@ -69,6 +73,44 @@ public record ProjectTerms(
 
     public ProjectTerms {
         proposers = List.copyOf(proposers);
+    }
+
+    /** Terms without safeguards. */
+    public ProjectTerms(
+            String name,
+            Recipe recipe,
+            BlobId initialModel,
+            int rounds,
+            Amount reward,
+            int solvers,
+            int coordinators,
+            int truths,
+            List<Identity> proposers,
+            int attempts,
+            PhaseTimes phases,
+            boolean privateData,
+            int samples,
+            long workPay,
+            long privateWeight,
+            Optional<OwnerData> ownerData) {
+        this(
+                name,
+                recipe,
+                initialModel,
+                rounds,
+                reward,
+                solvers,
+                coordinators,
+                truths,
+                proposers,
+                attempts,
+                phases,
+                privateData,
+                samples,
+                workPay,
+                privateWeight,
+                ownerData,
+                Optional.empty());
     }
 
     /** Terms for solver-supplied data. */
@@ -171,13 +213,77 @@ public record ProjectTerms(
                 Optional.of(data));
     }
 
+    /** The same terms with these safeguards. {@link Safeguards#NONE} is left out, so version 1 of the rules accepts it. */
+    public ProjectTerms with(Safeguards value) {
+        return new ProjectTerms(
+                name,
+                recipe,
+                initialModel,
+                rounds,
+                reward,
+                solvers,
+                coordinators,
+                truths,
+                proposers,
+                attempts,
+                phases,
+                privateData,
+                samples,
+                workPay,
+                privateWeight,
+                ownerData,
+                value.equals(Safeguards.NONE) ? Optional.empty() : Optional.of(value));
+    }
+
+    public Safeguards safeguardsOrNone() {
+        return safeguards.orElse(Safeguards.NONE);
+    }
+
+    public AggregationRule aggregationRule() {
+        return safeguardsOrNone().aggregation().rule(weight());
+    }
+
+    public Optional<ChallengeTerms> challenges() {
+        return safeguardsOrNone().challenges();
+    }
+
+    public boolean isConsortium() {
+        return !safeguardsOrNone().consortium().isEmpty();
+    }
+
+    /** FORCE-05: twice a seat's pay, the least that a seat loses for a vote without a replay. */
+    Amount seatBond(Law law) {
+        return safeguardsOrNone().forcedErrors() || challenges().isPresent()
+                ? law.share(Parameter.COORDINATOR_PAY, reward).share(2, coordinators)
+                : Amount.ZERO;
+    }
+
+    /** STAKE-03, CHAL-02: how long a stake must remain locked to serve another attempt. */
+    public long stakeReserveMillis(Law law) {
+        return 2 * phases.attemptMillis(law)
+                + challenges().map(ChallengeTerms::liabilityMillis).orElse(0L);
+    }
+
+    /** The refusal for a participant that {@link #admits} excludes. */
+    public Refusal notAdmitted(MemberKey who) {
+        return isConsortium()
+                ? new Refusal(
+                        Code.NOT_AUTHORISED,
+                        who.identity().brief() + " is not a member of the project's consortium",
+                        "join in another role, or another project")
+                : OwnerData.notAdmitted(who);
+    }
+
     /** OWNED-08: what one update on owner-supplied data earns. */
     public Amount updatePay(Law law) {
         return Payout.perUpdate(law, reward, solvers);
     }
 
-    /** OWNED-02, OWNED-11: whether the terms for owner-supplied data, if there are any, let this identity join in this role. */
+    /** OWNED-02, OWNED-11, REWARD-07: whether the terms let this identity join in this role. */
     public boolean admits(Role role, Identity who) {
+        if (isConsortium()) {
+            return role != Role.SOLVER || safeguardsOrNone().consortium().contains(who);
+        }
         return ownerData.isEmpty()
                 || (role != Role.PROPOSER
                         && ownerData.get().membership().stream()
@@ -187,6 +293,10 @@ public record ProjectTerms(
     /** OWNED-12: the probability that one forged segment is not replayed. */
     public double escapeProbability() {
         return privateData ? 1 : Sampling.escapeProbability(recipe.segments(), samples, 1);
+    }
+
+    boolean isSampled() {
+        return samples > 0 && samples < recipe.segments();
     }
 
     boolean isReproducible() {
@@ -226,7 +336,8 @@ public record ProjectTerms(
         Amount bond = switch (role) {
             case PROPOSER -> truthBond(law);
             case SOLVER -> new SamplingBond(this, law).stake();
-            case COORDINATOR, AGGREGATOR -> Amount.ZERO;
+            case COORDINATOR -> seatBond(law).share(Law.WHOLE, law.get(Parameter.STAKE_LEFT));
+            case AGGREGATOR -> Amount.ZERO;
         };
         return least.covers(bond) ? least : bond;
     }
@@ -278,7 +389,9 @@ public record ProjectTerms(
         if (samples > 0 && privateData) {
             return no("segments to repeat of a training on private data", "make data public, or ask for no samples");
         }
-        return unfair(law).or(new SamplingBond(this, law)::unfit);
+        return unfair(law)
+                .or(new SamplingBond(this, law)::unfit)
+                .or(() -> safeguards.flatMap(chosen -> chosen.unfit(this, law)));
     }
 
     /** PROJ-32: what solvers do not earn returns to the owner, who has their updates all the same. */

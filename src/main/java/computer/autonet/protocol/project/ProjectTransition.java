@@ -8,6 +8,7 @@ import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
 import computer.autonet.base.Tables;
 import computer.autonet.protocol.account.AccountCommand;
+import computer.autonet.protocol.challenge.ChallengeTerms;
 import computer.autonet.protocol.committee.CommitteeCommand;
 import computer.autonet.protocol.draw.Draw;
 import computer.autonet.protocol.draw.Roster;
@@ -97,7 +98,8 @@ final class ProjectTransition {
             pause("it has seen " + state.truths().size() + " held-out sets; found another on its last model");
             return;
         }
-        if (!enough(Role.PROPOSER, state.terms().truths(), law)
+        if (state.nonFinal().pending().size() >= ChallengeTerms.MAX_PENDING_ROUNDS
+                || !enough(Role.PROPOSER, state.terms().truths(), law)
                 || !enough(Role.SOLVER, state.terms().solvers(), law)
                 || !enough(Role.COORDINATOR, state.terms().coordinators(), law)
                 || state.eligible(Role.COORDINATOR, law).owners()
@@ -248,7 +250,7 @@ final class ProjectTransition {
 
     /** PROJ-12: silence in its turn has its price, and its owner has to say that it is back. */
     void absent(MemberKey member, Law law) {
-        new Ending(this).chargeSilence(law, List.of(member), List.of());
+        new StakePenalties(this).chargeSilence(law, List.of(member), List.of());
         if (!Tables.at(state.roster(), member).away()) {
             record(new ProjectEvent.Attending(member, false));
         }
@@ -256,12 +258,13 @@ final class ProjectTransition {
 
     /** PROJ-25: from now on; the wait for a beacon does not count. */
     void bound() {
-        record(new ProjectEvent.Bounded(servesUntil(state, context)));
+        record(new ProjectEvent.Bounded(
+                context.timestampMillis() + 2 * state.terms().phases().attemptMillis(context.law())));
     }
 
     /** STAKE-03: a stake that its owner can have back before then does not serve another attempt; twice, for outages. */
     static long servesUntil(ProjectState.Founded state, Context context) {
-        return context.timestampMillis() + 2 * state.terms().phases().attemptMillis(context.law());
+        return context.timestampMillis() + state.terms().stakeReserveMillis(context.law());
     }
 
     /** PROJ-10: the project alone pays from this lock, and its escrow has no owner who could take it back. */
@@ -319,6 +322,13 @@ final class ProjectTransition {
 
     private void release(MemberKey key) {
         Member member = Tables.at(state.roster(), key);
+        if (state.nonFinal().holds(key)) {
+            // CHAL-02: it takes no new work, and is released when its last round is settled.
+            if (!member.leaving()) {
+                record(new ProjectEvent.Leaving(key));
+            }
+            return;
+        }
         record(new ProjectEvent.Left(key));
         send(
                 context.accountOf(key.identity().address()),
@@ -345,6 +355,18 @@ final class ProjectTransition {
         record(new ProjectEvent.Completed());
         releaseLeaving();
         sweep();
+    }
+
+    /** CHAL-02: does what waited for a pending round. A running attempt does that when it ends. */
+    void afterSettlement() {
+        if (state.stage() instanceof Stage.Gathering) {
+            openAttempt();
+        } else if (state.stage() instanceof Stage.Paused) {
+            releaseLeaving();
+        } else if (state.stage() instanceof Stage.Complete) {
+            releaseLeaving();
+            sweep();
+        }
     }
 
     void sweep() {

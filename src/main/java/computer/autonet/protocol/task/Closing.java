@@ -123,6 +123,7 @@ final class Closing {
         var excluded = new ArrayList<Identity>(terms.solvers());
         excluded.addAll(terms.truths().keySet());
         excluded.addAll(before);
+        excluded.addAll(evidence.stampers());
         acts.send(terms.project(), new ProjectCommand.DrawCommittee(terms.reference(), excluded, silent));
     }
 
@@ -158,8 +159,27 @@ final class Closing {
         }
     }
 
-    /** TASK-12, TASK-13: decided, or a fresh committee once, or void. */
+    /** FORCE-03: a seat that saw a forced error any earlier would keep its vote closed, and pay only for silence. */
     void votes(TaskState.Opening s) {
+        if (WitnessRules.witnessed(s).isEmpty()) {
+            count(s);
+        } else {
+            acts.event(new TaskEvent.VotesClosed(context.timestampMillis()
+                    + s.seating().evidence().terms().phases().openMillis()));
+        }
+    }
+
+    /** FORCE-04: the proof is arithmetic, so the slash waits for neither the tally nor an appeal. */
+    void witnesses(TaskState.Witnessing s) {
+        acts.event(new TaskEvent.WitnessesClosed());
+        if (!s.missed().isEmpty()) {
+            tell(s.votes().seating().evidence().terms().project(), new ProjectCommand.ErrorsMissed(s.missed()));
+        }
+        count(s.remainingVotes());
+    }
+
+    /** TASK-12, TASK-13: decided, or a fresh committee once, or void. */
+    private void count(TaskState.Opening s) {
         TaskState.Evidence evidence = s.seating().evidence();
         Tally tally = Tally.of(s);
         if (s.seating().contested().isPresent()) {

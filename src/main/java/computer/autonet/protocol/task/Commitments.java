@@ -62,7 +62,7 @@ public final class Commitments {
 
     /** A coordinator's, to its vote. */
     public static Hash vote(ProcessId task, Identity coordinator, Vote vote, Hash salt) {
-        return vote.extend(Commitment.tagged("autonet/vote/1")
+        Hash seal = vote.extend(Commitment.tagged("autonet/vote/1")
                 .with(task.hash())
                 .with(coordinator.address())
                 .withAll(numbers("autonet/score/1", vote.scores()))
@@ -76,6 +76,12 @@ public final class Commitments {
                 .with(vote.evidence())
                 .with(Hash.digest(salt.toArray()))
                 .hash());
+        return vote.witnesses().isEmpty()
+                ? seal
+                : Commitment.tagged("autonet/witnessed-vote/1")
+                        .with(seal)
+                        .withAll(vote.witnesses().values())
+                        .hash();
     }
 
     static List<Hash> copied(Vote vote) {

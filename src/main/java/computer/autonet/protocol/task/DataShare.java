@@ -1,6 +1,7 @@
 package computer.autonet.protocol.task;
 
 import computer.autonet.base.BlobId;
+import computer.autonet.base.Hash;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -11,8 +12,17 @@ import java.util.stream.Stream;
  * @param ciphertext the sealed set
  * @param keys a share of its salt for each seat, in the order of the seats (KEY-07)
  * @param run of its training (TRAIN-12), sealed, where the committee repeats only samples of it
+ * @param checks present with forced errors (FORCE-01)
+ * @param dataKey the salt of the data, if the terms ask for open data (CHAL-03)
  */
-public record DataShare(BlobId ciphertext, BlobId keys, Optional<BlobId> run) {
+public record DataShare(
+        BlobId ciphertext, BlobId keys, Optional<BlobId> run, Optional<ReplayChecks> checks, Optional<Hash> dataKey) {
+
+    /** Without safeguards. */
+    public DataShare(BlobId ciphertext, BlobId keys, Optional<BlobId> run) {
+        this(ciphertext, keys, run, Optional.empty(), Optional.empty());
+    }
+
     /** Where the committee repeats the whole training. */
     public DataShare(BlobId ciphertext, BlobId keys) {
         this(ciphertext, keys, Optional.empty());
@@ -25,5 +35,9 @@ public record DataShare(BlobId ciphertext, BlobId keys, Optional<BlobId> run) {
 
     public List<BlobId> blobs() {
         return Stream.concat(Stream.of(ciphertext, keys), run.stream()).toList();
+    }
+
+    public DataShare with(ReplayChecks value) {
+        return new DataShare(ciphertext, keys, run, Optional.of(value), dataKey);
     }
 }

@@ -252,6 +252,7 @@ sealed interface Tally {
                 bonds,
                 opening.seats(),
                 Optional.empty(),
-                agreed.report()));
+                agreed.report(),
+                evidence.terms().safeguardsOrNone().challenges().flatMap(any -> evidence.beacon())));
     }
 }

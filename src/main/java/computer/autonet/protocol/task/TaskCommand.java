@@ -101,6 +101,18 @@ public sealed interface TaskCommand extends Command {
         }
     }
 
+    /** Signed by a solver once the votes are open: each seat's witness, in the order of their addresses (FORCE-03). */
+    record OpenWitnesses(List<Hash> witnesses) implements TaskCommand, Act {
+        public OpenWitnesses {
+            witnesses = List.copyOf(witnesses);
+        }
+
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.on(this);
+        }
+    }
+
     /** An answer to each command. */
     interface Visitor<R> {
         R on(Open command);
@@ -118,6 +130,8 @@ public sealed interface TaskCommand extends Command {
         R on(SealVote command);
 
         R on(OpenVote command);
+
+        R on(OpenWitnesses command);
 
         R on(Plead command);
     }

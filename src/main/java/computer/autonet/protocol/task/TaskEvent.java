@@ -197,6 +197,43 @@ public sealed interface TaskEvent extends Event {
         }
     }
 
+    /** No further vote can be opened, so solvers may reveal their forced errors. */
+    record VotesClosed(long deadlineMillis) implements TaskEvent {
+        @Override
+        public TaskState evolve(TaskState state) {
+            if (state instanceof TaskState.Opening s) {
+                return new TaskState.Witnessing(s, WitnessRules.witnessed(s), List.of(), deadlineMillis);
+            }
+            throw impossible(state, this);
+        }
+    }
+
+    /** A solver has opened its witnesses, and caught the seats that copied a forced error. */
+    record WitnessesOpened(Identity solver, List<Identity> caught) implements TaskEvent {
+        public WitnessesOpened {
+            caught = List.copyOf(caught);
+        }
+
+        @Override
+        public TaskState evolve(TaskState state) {
+            if (state instanceof TaskState.Witnessing s) {
+                return s.with(solver, caught);
+            }
+            throw impossible(state, this);
+        }
+    }
+
+    /** The votes of caught seats are struck; the same entry counts the rest. */
+    record WitnessesClosed() implements TaskEvent {
+        @Override
+        public TaskState evolve(TaskState state) {
+            if (state instanceof TaskState.Witnessing s) {
+                return s.remainingVotes();
+            }
+            throw impossible(state, this);
+        }
+    }
+
     /** The first committee opened too few votes or did not agree; a fresh one is drawn. */
     record CommitteeFailed(List<Identity> silent) implements TaskEvent {
         public CommitteeFailed {

@@ -1,5 +1,6 @@
 package computer.autonet.protocol.task;
 
+import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
 import computer.autonet.base.Tables;
 import computer.autonet.protocol.project.MemberKey;
@@ -22,6 +23,7 @@ import java.util.SortedMap;
  * @param certifiers the committee that certifies the average
  * @param appellant a solver that asked for a second committee, which found the same: it is slashed twice (TASK-19)
  * @param report the committee's measurement of the average (OWNED-07)
+ * @param sampleBeacon chose the sampled segments; present only if the round can be challenged (CHAL-05)
  */
 public record TaskResult(
         List<Identity> truths,
@@ -37,7 +39,8 @@ public record TaskResult(
         List<Seat> bonds,
         List<Seat> certifiers,
         Optional<Identity> appellant,
-        Optional<RoundReport> report) {
+        Optional<RoundReport> report,
+        Optional<Hash> sampleBeacon) {
     public TaskResult {
         truths = List.copyOf(truths);
         accepted = List.copyOf(accepted);
@@ -51,6 +54,40 @@ public record TaskResult(
         dividends = Tables.copyOf(dividends);
         bonds = List.copyOf(bonds);
         certifiers = List.copyOf(certifiers);
+    }
+
+    /** A result without a sample that a challenge could refer to. */
+    public TaskResult(
+            List<Identity> truths,
+            List<Update> accepted,
+            List<Identity> unaveraged,
+            List<Identity> rejected,
+            List<MemberKey> silent,
+            List<MemberKey> wrong,
+            List<Identity> poorCoordinators,
+            SortedMap<Identity, Long> incentives,
+            SortedMap<Identity, Long> copied,
+            SortedMap<Identity, Long> dividends,
+            List<Seat> bonds,
+            List<Seat> certifiers,
+            Optional<Identity> appellant,
+            Optional<RoundReport> report) {
+        this(
+                truths,
+                accepted,
+                unaveraged,
+                rejected,
+                silent,
+                wrong,
+                poorCoordinators,
+                incentives,
+                copied,
+                dividends,
+                bonds,
+                certifiers,
+                appellant,
+                report,
+                Optional.empty());
     }
 
     /** A result without a measurement. */
@@ -107,6 +144,7 @@ public record TaskResult(
                 bonds,
                 certifiers,
                 inVain,
-                report);
+                report,
+                sampleBeacon);
     }
 }

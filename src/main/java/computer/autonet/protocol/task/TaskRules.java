@@ -55,6 +55,8 @@ public final class TaskRules implements Rules<TaskState, TaskCommand, TaskEvent>
             closing.seals(s);
         } else if (state instanceof TaskState.Opening s) {
             closing.votes(s);
+        } else if (state instanceof TaskState.Witnessing s) {
+            closing.witnesses(s);
         } else if (state instanceof TaskState.Pleading s) {
             closing.stands(
                     s.seating().evidence().terms(), s.conviction().silencing(MemberKey.all(Role.SOLVER, s.awaited())));
@@ -266,6 +268,12 @@ public final class TaskRules implements Rules<TaskState, TaskCommand, TaskEvent>
                                 : "no run of a training of which segments are repeated",
                         "share the run where the project's terms name samples, and nowhere else");
             }
+            if (!WitnessRules.fits(s, command.share())) {
+                return Decision.refuse(
+                        Code.INVALID_ARGUMENT,
+                        "the share's checks or data key do not fit the project's terms",
+                        "send one check per seat only with forced errors, and the key only with open data");
+            }
             var closing = new Closing(context);
             closing.event(new TaskEvent.DataShared(solver, command.share()));
             TaskState.Sharing next = s.with(solver, command.share());
@@ -322,6 +330,12 @@ public final class TaskRules implements Rules<TaskState, TaskCommand, TaskEvent>
                     .equals(seal)) {
                 return mismatch("sealed vote");
             }
+            if (!WitnessRules.fits(s.seating().evidence(), coordinator, command.vote())) {
+                return Decision.refuse(
+                        Code.INVALID_ARGUMENT,
+                        "the vote's witnesses do not fit the solvers' checks",
+                        "with forced errors, give the witness of each accepted or rejected update");
+            }
             var closing = new Closing(context);
             closing.event(new TaskEvent.VoteOpened(coordinator, command.vote()));
             TaskState.Opening next = s.with(coordinator, command.vote());
@@ -329,6 +343,13 @@ public final class TaskRules implements Rules<TaskState, TaskCommand, TaskEvent>
                 closing.votes(next);
             }
             return closing.accepted();
+        }
+
+        @Override
+        public Decision<TaskEvent> on(TaskCommand.OpenWitnesses command) {
+            return state instanceof TaskState.Witnessing s
+                    ? WitnessRules.open(s, command.witnesses(), context)
+                    : wrongPhase("Witnessing");
         }
 
         /** TASK-19. */

@@ -39,6 +39,9 @@ public sealed interface TaskState {
         if (state instanceof Opening s) {
             return evidenceOf(s.seating());
         }
+        if (state instanceof Witnessing s) {
+            return evidenceOf(s.votes());
+        }
         if (state instanceof Pleading s) {
             return evidenceOf(s.seating());
         }
@@ -161,6 +164,8 @@ public sealed interface TaskState {
      * @param keys hash of the encryption key of each seat of the committee; empty where data is private
      * @param data what solvers have shared with that committee
      * @param beacon that drew the committee, where it repeats only samples of each training
+     * @param missed the forced errors that seats of any committee copied
+     * @param unopened solvers that did not open their witnesses
      */
     record Evidence(
             TaskTerms terms,
@@ -169,17 +174,42 @@ public sealed interface TaskState {
             SortedMap<Identity, Update> solutions,
             SortedMap<Identity, Hash> keys,
             SortedMap<Identity, DataShare> data,
-            Optional<Hash> beacon) {
+            Optional<Hash> beacon,
+            List<MissedError> missed,
+            List<Identity> unopened) {
         public Evidence {
             keys = Tables.copyOf(keys);
             data = Tables.copyOf(data);
             commitments = Tables.copyOf(commitments);
             truths = Tables.copyOf(truths);
             solutions = Tables.copyOf(solutions);
+            missed = List.copyOf(missed);
+            unopened = List.copyOf(unopened);
+        }
+
+        /** Before any witnesses are due. */
+        public Evidence(
+                TaskTerms terms,
+                SortedMap<Identity, Hash> commitments,
+                SortedMap<Identity, Truth> truths,
+                SortedMap<Identity, Update> solutions,
+                SortedMap<Identity, Hash> keys,
+                SortedMap<Identity, DataShare> data,
+                Optional<Hash> beacon) {
+            this(terms, commitments, truths, solutions, keys, data, beacon, List.of(), List.of());
         }
 
         Evidence without(Identity proposer) {
-            return new Evidence(terms, commitments, Tables.without(truths, proposer), solutions, keys, data, beacon);
+            return new Evidence(
+                    terms,
+                    commitments,
+                    Tables.without(truths, proposer),
+                    solutions,
+                    keys,
+                    data,
+                    beacon,
+                    missed,
+                    unopened);
         }
 
         Evidence with(Update update) {
@@ -190,12 +220,13 @@ public sealed interface TaskState {
                 SortedMap<Identity, Update> updates,
                 SortedMap<Identity, Hash> seats,
                 SortedMap<Identity, DataShare> shares) {
-            return new Evidence(terms, commitments, truths, updates, seats, shares, beacon);
+            return new Evidence(terms, commitments, truths, updates, seats, shares, beacon, missed, unopened);
         }
 
         /** A new committee has seen nobody's data yet. */
         Evidence seated(SortedMap<Identity, Hash> seats, Optional<Hash> drawnBy) {
-            return new Evidence(terms, commitments, truths, solutions, seats, Tables.empty(), drawnBy);
+            return new Evidence(
+                    terms, commitments, truths, solutions, seats, Tables.empty(), drawnBy, missed, unopened);
         }
 
         /** TASK-18: what the committee repeats of this solver's training; nothing if it repeats the whole. */
@@ -205,6 +236,29 @@ public sealed interface TaskState {
                             Seeds.segments(drawn, terms.reference(), solver.address()),
                             terms.recipe().segments(),
                             terms.samples()));
+        }
+
+        /** The checks that a solver published for the present committee. */
+        public Optional<ReplayChecks> checks(Identity solver) {
+            return Optional.ofNullable(data.get(solver)).flatMap(DataShare::checks);
+        }
+
+        /** The seats that copied a forced error. */
+        public List<Identity> stampers() {
+            return missed.stream().map(MissedError::seat).distinct().sorted().toList();
+        }
+
+        private Evidence after(Witnessing phase) {
+            return new Evidence(
+                    terms,
+                    commitments,
+                    truths,
+                    solutions,
+                    keys,
+                    data,
+                    beacon,
+                    Stream.concat(missed.stream(), phase.missed().stream()).toList(),
+                    Stream.concat(unopened.stream(), phase.awaited().stream()).toList());
         }
 
         Evidence with(Identity solver, DataShare share) {
@@ -237,6 +291,7 @@ public sealed interface TaskState {
         List<MemberKey> silent() {
             var solvers = new ArrayList<>(missing(terms.solvers(), solutions));
             solvers.removeAll(abstained());
+            solvers.addAll(unopened);
             return MemberKey.together(
                     MemberKey.all(Role.PROPOSER, missing(terms.truths().keySet(), truths)),
                     MemberKey.all(Role.SOLVER, solvers));
@@ -417,7 +472,13 @@ public sealed interface TaskState {
 
         /** Who of this committee has opened no vote. */
         List<Identity> silent() {
-            return missing(seats.stream().map(Seat::coordinator).toList(), votes);
+            List<Identity> struck = seating.evidence().stampers();
+            return missing(
+                    seats.stream()
+                            .map(Seat::coordinator)
+                            .filter(seat -> !struck.contains(seat))
+                            .toList(),
+                    votes);
         }
 
         /** The same with those of the committee before it. */
@@ -430,6 +491,48 @@ public sealed interface TaskState {
         @Override
         public String name() {
             return "Opening";
+        }
+    }
+
+    /** The votes are open, and the awaited solvers open their witnesses (FORCE-03). */
+    record Witnessing(Opening votes, List<Identity> awaited, List<MissedError> missed, long deadlineMillis)
+            implements TaskState {
+        public Witnessing {
+            awaited = List.copyOf(awaited);
+            missed = List.copyOf(missed);
+        }
+
+        @Override
+        public OptionalLong deadline() {
+            return OptionalLong.of(deadlineMillis);
+        }
+
+        @Override
+        public TaskState extended(long byMillis) {
+            return new Witnessing(votes, awaited, missed, deadlineMillis + byMillis);
+        }
+
+        Witnessing with(Identity solver, List<Identity> caught) {
+            return new Witnessing(
+                    votes,
+                    awaited.stream().filter(other -> !other.equals(solver)).toList(),
+                    Stream.concat(missed.stream(), caught.stream().map(seat -> new MissedError(seat, solver)))
+                            .toList(),
+                    deadlineMillis);
+        }
+
+        /** FORCE-04: without the votes that copied a forced error. */
+        Opening remainingVotes() {
+            var left = new TreeMap<>(votes.votes());
+            missed.forEach(error -> left.remove(error.seat()));
+            Seating seating = votes.seating();
+            return new Opening(
+                    seating.with(seating.evidence().after(this)), votes.seats(), votes.seals(), left, deadlineMillis);
+        }
+
+        @Override
+        public String name() {
+            return "Witnessing";
         }
     }
 

@@ -6,6 +6,7 @@ import computer.autonet.base.Identity;
 import computer.autonet.base.ProcessId;
 import computer.autonet.base.Tables;
 import computer.autonet.protocol.law.Law;
+import computer.autonet.protocol.learning.AggregationRule;
 import computer.autonet.protocol.project.OwnerData;
 import computer.autonet.protocol.project.PhaseTimes;
 import computer.autonet.protocol.project.Recipe;
@@ -48,11 +49,52 @@ public record TaskTerms(
         int coordinators,
         PhaseTimes phases,
         Law law,
-        Optional<DataAssignment> assignment) {
+        Optional<DataAssignment> assignment,
+        Optional<Safeguards> safeguards) {
     public TaskTerms {
         solvers = List.copyOf(solvers);
         data = Tables.copyOf(data);
         truths = Tables.copyOf(truths);
+    }
+
+    /** A task without safeguards. */
+    public TaskTerms(
+            ProcessId project,
+            int round,
+            int attempt,
+            Hash reference,
+            SortedMap<Identity, TruthSeal> truths,
+            int leastTruths,
+            Recipe recipe,
+            BlobId base,
+            Optional<ProcessId> before,
+            List<Identity> solvers,
+            SortedMap<Identity, Hash> data,
+            int samples,
+            long weight,
+            int coordinators,
+            PhaseTimes phases,
+            Law law,
+            Optional<DataAssignment> assignment) {
+        this(
+                project,
+                round,
+                attempt,
+                reference,
+                truths,
+                leastTruths,
+                recipe,
+                base,
+                before,
+                solvers,
+                data,
+                samples,
+                weight,
+                coordinators,
+                phases,
+                law,
+                assignment,
+                Optional.empty());
     }
 
     /** A task on solver-supplied data. */
@@ -114,7 +156,7 @@ public record TaskTerms(
 
     /** OWNED-05: whether solvers have anything to send to a seated committee. */
     boolean hasSharingPhase() {
-        return hasOwnerData() ? isSampled() : isPublic();
+        return hasOwnerData() ? isSampled() || safeguardsOrNone().forcedErrors() : isPublic();
     }
 
     /** OWNED-09: whether this commitment says that the solver cannot read the owner's data. */
@@ -125,5 +167,13 @@ public record TaskTerms(
     /** OWNED-07: whether votes may report the round's metric. */
     public boolean takesReports() {
         return law.rulesVersion() >= OwnerData.RULES_VERSION;
+    }
+
+    public Safeguards safeguardsOrNone() {
+        return safeguards.orElse(Safeguards.NONE);
+    }
+
+    public AggregationRule aggregationRule() {
+        return safeguardsOrNone().aggregation().rule(weight());
     }
 }

@@ -9,7 +9,8 @@ public enum VoidReason {
     UNDECIDED("two committees in turn revealed too few votes, or did not agree"),
     NOT_CERTIFIED("no aggregator produced the average that the committee certifies"),
     LAPSED("a process that the attempt needed did not answer"),
-    NO_DATA("the owner's data or model is missing or malformed");
+    NO_DATA("the owner's data or model is missing or malformed"),
+    CHALLENGE_UPHELD("a challenge of an earlier round was upheld");
 
     private final String meaning;
 

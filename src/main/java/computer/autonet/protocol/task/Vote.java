@@ -6,6 +6,9 @@ import computer.autonet.base.Tables;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * What a coordinator measured. All lists are in order.
@@ -21,6 +24,7 @@ import java.util.SortedMap;
  * @param copied per solver with a score, the millionths of its images that count for others; left out where none do (TASK-21)
  * @param evidence digest of the predicted classes
  * @param report the measurement of the average (OWNED-07)
+ * @param witnesses with forced errors, this seat's proof of each replay, by solver (FORCE-02)
  */
 public record Vote(
         List<Identity> unreadableTruths,
@@ -32,7 +36,8 @@ public record Vote(
         List<Identity> forged,
         SortedMap<Identity, Long> copied,
         Hash evidence,
-        Optional<RoundReport> report) {
+        Optional<RoundReport> report,
+        SortedMap<Identity, Hash> witnesses) {
     public Vote {
         unreadableTruths = List.copyOf(unreadableTruths);
         oddTruths = List.copyOf(oddTruths);
@@ -42,6 +47,33 @@ public record Vote(
         unreadable = List.copyOf(unreadable);
         forged = List.copyOf(forged);
         copied = Tables.copyOf(copied);
+        witnesses = Tables.copyOf(witnesses);
+    }
+
+    /** A vote without witnesses. */
+    public Vote(
+            List<Identity> unreadableTruths,
+            List<Identity> oddTruths,
+            SortedMap<Identity, Long> scores,
+            List<Identity> unaveraged,
+            List<Identity> rejected,
+            List<Identity> unreadable,
+            List<Identity> forged,
+            SortedMap<Identity, Long> copied,
+            Hash evidence,
+            Optional<RoundReport> report) {
+        this(
+                unreadableTruths,
+                oddTruths,
+                scores,
+                unaveraged,
+                rejected,
+                unreadable,
+                forged,
+                copied,
+                evidence,
+                report,
+                Tables.empty());
     }
 
     /** A vote without a measurement. */
@@ -104,7 +136,8 @@ public record Vote(
                 forged,
                 copied,
                 evidence,
-                report);
+                report,
+                witnesses);
     }
 
     /** The same vote with a measurement. */
@@ -119,7 +152,8 @@ public record Vote(
                 forged,
                 copied,
                 evidence,
-                Optional.of(measured));
+                Optional.of(measured),
+                witnesses);
     }
 
     /** OWNED-09: the vote of a seat that cannot read the owner's data. */
@@ -130,5 +164,30 @@ public record Vote(
     /** A commitment to the other fields, extended by the report if there is one. */
     Hash extend(Hash commitment) {
         return report.map(measured -> measured.extend(commitment)).orElse(commitment);
+    }
+
+    /** The solvers whose training replays according to this vote, ascending. */
+    public List<Identity> replayed() {
+        return Stream.concat(scores.keySet().stream(), rejected.stream())
+                .sorted()
+                .toList();
+    }
+
+    /** The same vote with the witness, if there is one, of each solver in {@link #replayed}. */
+    public Vote withWitnesses(Function<Identity, Optional<Hash>> witness) {
+        var all = new TreeMap<Identity, Hash>();
+        replayed().forEach(solver -> witness.apply(solver).ifPresent(value -> all.put(solver, value)));
+        return new Vote(
+                unreadableTruths,
+                oddTruths,
+                scores,
+                unaveraged,
+                rejected,
+                unreadable,
+                forged,
+                copied,
+                evidence,
+                report,
+                all);
     }
 }

@@ -305,7 +305,12 @@ final class LoopSimulation {
                 bySolver.put(solver(j), updates.get(j));
             }
             UpdateEvaluator.Result found = new UpdateEvaluator(
-                            Law.FIRST, weight, trainer, recipe.model(), List.copyOf(run.truths(round)), Runnable::run)
+                            Law.FIRST,
+                            FedAvg.of(weight),
+                            trainer,
+                            recipe.model(),
+                            List.copyOf(run.truths(round)),
+                            Runnable::run)
                     .of(run.base, bySolver, run.known, (model, models) -> {})
                     .toCompletableFuture()
                     .join();

@@ -111,6 +111,7 @@ class BenchCommandTest {
             double check = replay.get(name + "CheckCpuMillis").doubleValue();
             assertThat(check).isPositive();
             assertThat(replay.get(name + "CheckPercent").doubleValue()).isCloseTo(100 * check / training, within(0.01));
+            assertThat(replay.get(name + "WitnessPercent").doubleValue()).isBetween(0.0, 2.0);
         }
     }
 

@@ -98,6 +98,7 @@ class DemoTest {
                 "solver:copycat solver:silent solver:forge",
                 "coordinator:lazy proposer:insider",
                 "coordinator:copy solver:idle",
+                "coordinator:stamp",
                 "proposer:withhold solver:signflip solver:lazy",
                 "solver:random coordinator:liar proposer:huge",
                 "solver:pair coordinator:cartel aggregator:copy",
@@ -125,6 +126,9 @@ class DemoTest {
         assertThat(result.rounds()).hasSize(options.rounds);
         assertThat(result.finalAccuracy()).isGreaterThan(0.93);
         assertThat(result.ledger().held()).isEqualByComparingTo(result.ledger().issued());
+        if (kinds.contains("coordinator:stamp")) {
+            assertThat(ran.screen()).contains("missed by coordinator-4: slashed 125 ATN");
+        }
         if (kinds.contains("solver:poison")) {
             assertThat(ran.screen()).as("without a terminal").contains("(rejected: solver-");
         }

@@ -10,6 +10,7 @@ import computer.autonet.cli.common.Session;
 import computer.autonet.client.NodeGateway;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import org.apache.pekko.stream.SystemMaterializer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -199,5 +200,32 @@ class ProjectCommandsTest extends AtAShell {
         ok("project", "close", "--as", "alice", project);
         long last = ok("project", "watch", project).out().lines().count();
         assertThat(ok("project", "watch", project, "--from", last + "").out()).isEmpty();
+    }
+
+    @Test
+    void createWarnsIfPrivateDataHasHeldOutSetsTooSmallToPay() {
+        assertThat(ok("project", "create", "--as", "alice", "--name", "small", "--private-data")
+                        .err())
+                .contains("warning: held-out sets of at most 20 examples");
+        assertThat(ok("project", "create", "--as", "alice", "--name", "large", "--private-data", "--dataset", "8x8x10")
+                        .err())
+                .doesNotContain("warning");
+    }
+
+    @Test
+    void safeguardsThatCannotApplyAreRefused() {
+        Map.of(
+                        "--aggregation=mode",
+                        "is not one of fedavg, median",
+                        "--aggregation=median",
+                        "rules-version=2",
+                        "--challenge-window=1h",
+                        "needs a court",
+                        "--court=" + "ab".repeat(32),
+                        "NO_SUCH_PROCESS")
+                .forEach((flag, reason) -> assertThat(
+                                shell.run("project", "create", "--as", "alice", "--name", "x", flag)
+                                        .err())
+                        .contains(reason));
     }
 }

@@ -53,7 +53,7 @@ public final class SoftmaxTrainer implements Trainer {
     /** Whether every training overflows. */
     public volatile boolean diverges;
 
-    /** Added to the losses that it reports, which are those of each segment's last step. */
+    /** Added to the losses that it reports. */
     public volatile float lossError;
 
     /** What it says that a step takes. */
@@ -106,7 +106,12 @@ public final class SoftmaxTrainer implements Trainer {
                     while (at.step() < recipe.steps()) {
                         TrainedSegment segment = next(recipe, at, examples, watcher);
                         at = segment.end();
-                        losses[at.step() - 1] = segment.losses()[0];
+                        System.arraycopy(
+                                segment.losses(),
+                                0,
+                                losses,
+                                at.step() - segment.losses().length,
+                                segment.losses().length);
                         roots.add(at.root());
                     }
                     return new Trained(at.parameters(), new Trace(roots), losses);
@@ -138,6 +143,7 @@ public final class SoftmaxTrainer implements Trainer {
         float[] image = new float[model.pixels()];
         int last = Math.min(recipe.steps(), from.step() + recipe.segmentSteps());
         double loss = 0;
+        float[] losses = new float[last - from.step()];
         for (int step = from.step() + 1; step <= last; step++) {
             steps.incrementAndGet();
             loss = 0;
@@ -156,6 +162,7 @@ public final class SoftmaxTrainer implements Trainer {
                     gradient[at + image.length] += error;
                 }
             }
+            losses[step - from.step() - 1] = (float) loss + lossError;
             for (int i = 0; i < parameters.length; i++) {
                 parameters[i] -= recipe.learningRateMicros() / 1e6f * gradient[i];
             }
@@ -166,7 +173,7 @@ public final class SoftmaxTrainer implements Trainer {
         if (!watcher.reached(point, recipe.steps(), loss)) {
             throw new TrainingException(TrainingException.Reason.CANCELLED, "stopped", "start again");
         }
-        return new TrainedSegment(point, new float[] {(float) loss + lossError});
+        return new TrainedSegment(point, losses);
     }
 
     @Override

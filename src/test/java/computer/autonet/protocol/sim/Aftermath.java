@@ -11,6 +11,8 @@ import computer.autonet.protocol.aggregator.AggregatorState;
 import computer.autonet.protocol.agreement.AgreementState;
 import computer.autonet.protocol.committee.CommitteeState;
 import computer.autonet.protocol.coordinator.CoordinatorState;
+import computer.autonet.protocol.court.CourtCommand;
+import computer.autonet.protocol.court.CourtState;
 import computer.autonet.protocol.project.Member;
 import computer.autonet.protocol.project.MemberKey;
 import computer.autonet.protocol.project.ProjectState;
@@ -93,7 +95,10 @@ record Aftermath(World world) {
     }
 
     private void assertBacked(ProcessId account, long number, Lock lock) {
-        boolean member = world.read(lock.holder(), ProjectState.Founded.class).stream()
+        boolean member = world.read(lock.holder(), CourtState.Founded.class).stream()
+                        .flatMap(court -> court.jurors().values().stream())
+                        .anyMatch(juror -> lock.purpose().equals(CourtCommand.Enlist.PURPOSE) && juror.lock() == number)
+                || world.read(lock.holder(), ProjectState.Founded.class).stream()
                         .flatMap(state -> state.roster().values().stream())
                         .anyMatch(m -> m.lock() == number && m.stake().equals(lock.amount()))
                 || world.read(lock.holder(), CommitteeState.class).stream()

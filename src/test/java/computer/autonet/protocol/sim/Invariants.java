@@ -186,6 +186,8 @@ final class Invariants {
         for (Event event : draft.events()) {
             if (event instanceof ProjectEvent.RoundOpened opened) {
                 onlyOnce("attempt", id, opened.round(), opened.attempt());
+            } else if (event instanceof ProjectEvent.RoundSettled settled) {
+                onlyOnce("settled", id, settled.round());
             } else if (event instanceof ProjectEvent.TruthSpent spent) {
                 onlyOnce("truth", id, spent.truth());
             } else if (event instanceof ProjectEvent.AttemptEnded ended) {

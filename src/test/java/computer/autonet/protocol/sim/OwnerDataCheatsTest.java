@@ -112,8 +112,9 @@ class OwnerDataCheatsTest {
                     }
 
                     @Override
-                    protected CompletionStage<Void> share(ProcessId task, TaskState.Evidence evidence) {
-                        return evidence.terms().round() == 1 || appealed ? super.share(task, evidence) : NOTHING;
+                    protected CompletionStage<Void> share(ProcessId task, TaskState.Sharing state) {
+                        TaskState.Evidence evidence = state.seating().evidence();
+                        return evidence.terms().round() == 1 || appealed ? super.share(task, state) : NOTHING;
                     }
                 };
             }

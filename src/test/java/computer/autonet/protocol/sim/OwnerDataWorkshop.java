@@ -35,6 +35,7 @@ import computer.autonet.protocol.project.ProjectState;
 import computer.autonet.protocol.project.ProjectTerms;
 import computer.autonet.protocol.project.RoundSummary;
 import computer.autonet.protocol.project.Stage;
+import computer.autonet.protocol.task.Safeguards;
 import computer.autonet.protocol.task.TaskState;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -83,10 +84,19 @@ final class OwnerDataWorkshop {
     Examples validation = VALIDATION;
     ModelDefinition model = Town.MODEL;
     Stake solverStake = Stake.USUAL;
+    Amount reward = REWARD;
     int rounds = 1;
     int samples;
     boolean reproducible;
     List<Integer> members = List.of();
+    Safeguards safeguards = Safeguards.NONE;
+    final List<ProcessId> acceptedCourts = new ArrayList<>();
+    Stake seatStake = Stake.USUAL;
+
+    /** If set, each solver brings its own data instead, and the owner proposes. */
+    boolean solverData;
+
+    boolean privateData;
 
     private final long seed;
     private final Machine ownersMachine;
@@ -97,12 +107,16 @@ final class OwnerDataWorkshop {
     }
 
     OwnerDataWorkshop(long seed, World.Faults faults, long trainingMillis) {
+        this(seed, faults, trainingMillis, 10);
+    }
+
+    OwnerDataWorkshop(long seed, World.Faults faults, long trainingMillis, int lastPerson) {
         this.seed = seed;
         // The seed changes the genesis, and with it every id, beacon and draw.
         Identity guardian = new Identity(Hash.digest("guardian " + seed));
         world = new World(
                 seed,
-                identities(IntStream.rangeClosed(0, 10).boxed().toList()),
+                identities(IntStream.rangeClosed(0, lastPerson).boxed().toList()),
                 Workshop.BEGINNING,
                 List.of(guardian),
                 faults,
@@ -154,7 +168,7 @@ final class OwnerDataWorkshop {
                 new TrainingPlan(model, 7, 2 * SEGMENTS, 16, 500_000, 2).toRecipe(),
                 initial,
                 rounds,
-                REWARD,
+                reward,
                 SOLVERS.size(),
                 COORDINATORS.size(),
                 ATTEMPTS,
@@ -162,24 +176,62 @@ final class OwnerDataWorkshop {
                 samples,
                 data.withSchedule(reproducible, false));
         var create = new AccountCommand.Create(
-                new ProjectCommand.Found(identity(OWNER), terms), Amount.ofTokens(5_000), Asset.ATN);
+                new ProjectCommand.Found(identity(OWNER), (solverData ? onSolverData(terms) : terms).with(safeguards)),
+                Amount.ofTokens(5_000),
+                Asset.ATN);
         project = await(client().submit(key(OWNER), world.account(identity(OWNER)), create))
                 .created()
                 .get(0);
         until(() -> world.read(project(), ProjectState.Founded.class).isPresent());
+        if (solverData) {
+            employ(OWNER);
+        }
         WORKERS.forEach(this::employ);
         return this;
+    }
+
+    private ProjectTerms onSolverData(ProjectTerms terms) {
+        return new ProjectTerms(
+                terms.name(),
+                terms.recipe(),
+                terms.initialModel(),
+                rounds,
+                reward,
+                terms.solvers(),
+                terms.coordinators(),
+                1,
+                List.of(),
+                ATTEMPTS,
+                phases,
+                privateData,
+                samples,
+                privateData ? 0 : ProjectTerms.USUAL_SHARE,
+                privateData ? ProjectTerms.USUAL_SHARE : 0);
+    }
+
+    /** The events of this type in a process's log. */
+    <E> List<E> logged(ProcessId process, Class<E> type) {
+        return world.host(process).journal.stream()
+                .flatMap(stored -> stored.draft().events().stream())
+                .filter(type::isInstance)
+                .map(type::cast)
+                .toList();
     }
 
     void employ(int person) {
         Duties own = duties.getOrDefault(person, Duties.OWED);
         machine(person).employ(engine -> {
-            if (SOLVERS.contains(person)) {
+            engine.acceptCourts(acceptedCourts);
+            if (person == OWNER) {
+                engine.proposer(key(person), project(), Stake.USUAL, Town::truth, own);
+            } else if (solverData && SOLVERS.contains(person)) {
+                engine.solver(key(person), project(), solverStake, shards.get(person - 1), own);
+            } else if (SOLVERS.contains(person)) {
                 engine.solver(key(person), project(), solverStake, own);
             } else if (person == AGGREGATOR) {
                 engine.aggregator(key(person), project(), Stake.USUAL, own);
             } else {
-                engine.coordinator(key(person), project(), Stake.USUAL, own);
+                engine.coordinator(key(person), project(), seatStake, own);
             }
         });
     }

@@ -45,13 +45,14 @@ enum ShardCheat implements Duties {
             case HIDDEN_SEGMENT ->
                 new SkipsASegment(context) {
                     @Override
-                    protected CompletionStage<Void> share(ProcessId task, TaskState.Evidence evidence) {
+                    protected CompletionStage<Void> share(ProcessId task, TaskState.Sharing state) {
+                        TaskState.Evidence evidence = state.seating().evidence();
                         return evidence.sample(context.me())
                                         .orElseThrow()
                                         .segments()
                                         .contains(1)
                                 ? NOTHING
-                                : super.share(task, evidence);
+                                : super.share(task, state);
                     }
                 };
             case WRONG_SHARD ->

@@ -63,6 +63,7 @@ class StateCommandTableTest {
             PLAYED.add(scenario.world());
             if (PLAYED.size() == SEEDS) {
                 PLAYED.addAll(debated());
+                PLAYED.add(ChallengeCourt.played());
             }
         }
         return PLAYED;

@@ -20,14 +20,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.junit.platform.commons.support.ReflectionSupport;
 
-/** A real text encoder with frozen weights, small enough for simulations. Its manifest declares texts of two tokens. */
+/** A real text encoder with frozen weights and LoRA adapters, small enough for simulations. Its manifest declares texts of two tokens. */
 final class TinyEncoder {
     static final int MAX_LENGTH = 32;
 
     private static final ExampleSchema SCHEMA =
             new ExampleSchema(new ExampleSchema.Tokens(4, MAX_LENGTH), new ExampleSchema.Classes(2));
     private static final ModelFamily.Design DESIGN =
-            new BertFamily().withRandomWeights(new EncoderShape(1, 4, 1, 4, 4, MAX_LENGTH, 1e-12f), texts(2), 0);
+            new BertFamily().withRandomWeights(new EncoderShape(1, 4, 1, 4, 4, MAX_LENGTH, 1e-12f), texts(2), 1);
     private static final Trainer TRAINER = new DispatchingTrainer(new SoftmaxTrainer(), 1)
             .withBlobs(BlobSource.of(DESIGN.frozen().values()));
 
@@ -58,7 +58,7 @@ final class TinyEncoder {
     }
 
     /** Needs the frozen weights for every call, computes while virtual time stands still, and reports one second per step. */
-    private static Trainer onVirtualTime(BlobSource source) {
+    static Trainer onVirtualTime(BlobSource source) {
         InvocationHandler handler = (proxy, method, arguments) -> switch (method.getName()) {
             case "withBlobs" -> onVirtualTime((BlobSource) arguments[0]);
             case "stepTime" -> CompletableFuture.completedFuture(Duration.ofSeconds(1));

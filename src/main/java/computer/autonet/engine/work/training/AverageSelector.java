@@ -3,7 +3,7 @@ package computer.autonet.engine.work.training;
 import computer.autonet.base.Identity;
 import computer.autonet.port.training.Trainer;
 import computer.autonet.protocol.law.Law;
-import computer.autonet.protocol.learning.FedAvg;
+import computer.autonet.protocol.learning.AggregationRule;
 import computer.autonet.protocol.learning.Parameters;
 import computer.autonet.protocol.scoring.Gains;
 import java.util.List;
@@ -19,6 +19,7 @@ import java.util.function.Function;
  */
 record AverageSelector(
         Law law,
+        AggregationRule rule,
         Parameters base,
         SortedMap<Identity, Parameters> updates,
         Function<Parameters, CompletionStage<Trainer.Measured>> validate) {
@@ -51,7 +52,7 @@ record AverageSelector(
     }
 
     private CompletionStage<Selection> average(List<Identity> solvers, Trainer.Measured before) {
-        return validate.apply(new FedAvg().aggregate(base, updates, solvers))
+        return validate.apply(rule.aggregate(base, updates, solvers))
                 .thenApply(after -> new Selection(solvers, before, after));
     }
 

@@ -9,7 +9,7 @@ import computer.autonet.port.training.ModelDefinition;
 import computer.autonet.protocol.aggregator.AggregationTerms;
 import computer.autonet.protocol.aggregator.AggregatorCommand;
 import computer.autonet.protocol.aggregator.AggregatorState;
-import computer.autonet.protocol.learning.FedAvg;
+import computer.autonet.protocol.learning.AggregationRule;
 import computer.autonet.protocol.learning.Parameters;
 import computer.autonet.protocol.process.Receipt;
 import computer.autonet.protocol.project.Stage;
@@ -109,7 +109,7 @@ class Averages {
         if (!(situation.project().stage() instanceof Stage.Averaging)) {
             throw new IllegalStateException("round " + terms.round() + " is not being averaged");
         }
-        FedAvg rule = FedAvg.of(situation.project().terms().weight());
+        AggregationRule rule = situation.project().terms().aggregationRule();
         ModelDefinition spec = Recipes.model(terms.recipe());
         int count = context.trainer().parameterCount(spec);
         List<Update> updates = terms.updates();

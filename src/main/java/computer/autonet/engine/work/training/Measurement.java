@@ -1,5 +1,6 @@
 package computer.autonet.engine.work.training;
 
+import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
 import computer.autonet.base.ProcessId;
 import computer.autonet.base.Tables;
@@ -89,14 +90,15 @@ final class Measurement {
     }
 
     /** An update and whether its training repeats. */
-    private record Checked(Optional<Parameters> parameters, TrainingReplay.Finding finding) {}
+    private record Checked(Optional<Parameters> parameters, TrainingReplay.Result replay) {}
 
     /** The revealed updates: those that stand, and whose do not. */
     private record Sorted(
             SortedMap<Identity, Parameters> standing,
             SortedSet<Identity> unreadable,
             SortedSet<Identity> forged,
-            SortedSet<Identity> worthless) {}
+            SortedSet<Identity> worthless,
+            SortedMap<Identity, Hash> losses) {}
 
     private CompletionStage<Checked> checked(
             ProcessId task,
@@ -107,24 +109,24 @@ final class Measurement {
             ExampleDeduplicator seen) {
         return context.update(update, count)
                 .thenCompose(read -> read.isEmpty()
-                        ? CompletableFuture.completedFuture(new Checked(read, TrainingReplay.Finding.UNREADABLE))
+                        ? CompletableFuture.completedFuture(
+                                new Checked(read, TrainingReplay.Result.of(TrainingReplay.Finding.UNREADABLE)))
                         : repetition
                                 .of(task, evidence, update, base, seen)
                                 .thenApply(finding -> new Checked(read, harmless(finding, read.get()))));
     }
 
     /** WORK-21: a huge weight of a pixel that is dark in all truths is not measured, and no other update may be there to clip it. */
-    private static TrainingReplay.Finding harmless(TrainingReplay.Finding finding, Parameters update) {
-        return finding == TrainingReplay.Finding.STANDS && !update.isTrainable()
-                ? TrainingReplay.Finding.WORTHLESS
-                : finding;
+    private static TrainingReplay.Result harmless(TrainingReplay.Result replay, Parameters update) {
+        return replay.worthlessIf(() -> !update.isTrainable());
     }
 
     private static Sorted sorted(List<Update> updates, List<Checked> checked) {
-        var sorted = new Sorted(new TreeMap<>(), new TreeSet<>(), new TreeSet<>(), new TreeSet<>());
+        var sorted = new Sorted(new TreeMap<>(), new TreeSet<>(), new TreeSet<>(), new TreeSet<>(), new TreeMap<>());
         for (int i = 0; i < updates.size(); i++) {
             Identity solver = updates.get(i).solver();
-            switch (checked.get(i).finding()) {
+            sorted.losses().put(solver, checked.get(i).replay().losses());
+            switch (checked.get(i).replay().finding()) {
                 case STANDS ->
                     sorted.standing().put(solver, checked.get(i).parameters().orElseThrow());
                 case UNREADABLE -> sorted.unreadable().add(solver);
@@ -154,7 +156,7 @@ final class Measurement {
                 known.stream().map(Parameters::id).toList());
         var appraisal = new UpdateEvaluator(
                 terms.law(),
-                terms.weight(),
+                terms.aggregationRule(),
                 context.trainer(),
                 model,
                 List.copyOf(truths.values()),
@@ -183,6 +185,7 @@ final class Measurement {
                             seen.copied(found.scores().keySet()),
                             found.evidence(),
                             terms.takesReports() ? Optional.of(found.report()) : Optional.empty());
-                });
+                })
+                .thenApply(vote -> LossDigest.witnessed(vote, evidence, context.me(), sorted.losses()));
     }
 }

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Computes a seat's vote on owner-supplied data: replays each update, then validates the average (OWNED-14, OWNED-15). */
@@ -42,8 +43,12 @@ final class OwnerDataVoter {
                                 new WorkEvent.Measuring(terms.round(), revealed.indexOf(solver) + 1, revealed.size()));
                         return replay.check(solver);
                     })
-                    .thenCompose(checked ->
-                            select(terms, base, checked).thenApply(selection -> assemble(terms, checked, selection)));
+                    .thenCompose(checked -> select(terms, base, checked)
+                            .thenApply(selection -> LossDigest.witnessed(
+                                    assemble(terms, checked, selection),
+                                    evidence,
+                                    context.me(),
+                                    checked.stream().collect(Collectors.toMap(Checked::solver, Checked::witness)))));
         });
         return dataset.orAbstain(vote, () -> CompletableFuture.completedFuture(Vote.noData()));
     }
@@ -53,7 +58,8 @@ final class OwnerDataVoter {
         // WORK-21: no published model may be too large to train from.
         checked.forEach(one ->
                 one.update().filter(Parameters::isTrainable).ifPresent(update -> updates.put(one.solver(), update)));
-        var selector = new AverageSelector(terms.law(), base, updates, model -> validate(terms, model));
+        var selector = new AverageSelector(
+                terms.law(), terms.aggregationRule(), base, updates, model -> validate(terms, model));
         List<Identity> slots =
                 terms.solvers().stream().filter(updates::containsKey).toList();
         return Recipes.model(terms.recipe()).schema().learnsEmbeddings()

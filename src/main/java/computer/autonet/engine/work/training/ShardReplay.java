@@ -6,12 +6,10 @@ import computer.autonet.base.Identity;
 import computer.autonet.base.ProcessId;
 import computer.autonet.base.Tables;
 import computer.autonet.port.training.Examples;
-import computer.autonet.port.training.TrainedSegment;
 import computer.autonet.port.training.TrainingPlan;
 import computer.autonet.protocol.learning.Parameters;
 import computer.autonet.protocol.task.Sample;
 import computer.autonet.protocol.task.TaskState;
-import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -39,16 +37,9 @@ record ShardReplay(
      */
     record Checked(Identity solver, Verdict verdict, Optional<Parameters> update, Hash witness) {}
 
-    private record Replayed(Verdict verdict, List<float[]> losses) {
-        static final Replayed FORGED = new Replayed(Verdict.FORGED, List.of());
-        static final Replayed UNREADABLE = new Replayed(Verdict.UNREADABLE, List.of());
-
-        Hash witness() {
-            ByteBuffer bits = ByteBuffer.allocate(
-                    Float.BYTES * losses.stream().mapToInt(part -> part.length).sum());
-            losses.forEach(bits.asFloatBuffer()::put);
-            return Hash.digest(bits.array());
-        }
+    private record Replayed(Verdict verdict, Hash witness) {
+        static final Replayed FORGED = new Replayed(Verdict.FORGED, LossDigest.of(List.of()));
+        static final Replayed UNREADABLE = new Replayed(Verdict.UNREADABLE, LossDigest.of(List.of()));
     }
 
     CompletionStage<Checked> check(Identity solver) {
@@ -58,6 +49,10 @@ record ShardReplay(
                 .thenCompose(update -> (update.isEmpty()
                                 ? CompletableFuture.completedFuture(Replayed.UNREADABLE)
                                 : replay(claim))
+                        .thenApply(found -> found.verdict() == Verdict.FORGED
+                                        || LossDigest.fitsChecks(evidence, solver, found.witness())
+                                ? found
+                                : Replayed.UNREADABLE)
                         .thenApply(found -> new Checked(
                                 solver,
                                 found.verdict(),
@@ -88,7 +83,7 @@ record ShardReplay(
                         outcome -> outcome.filter(trained -> claim.isOf(trained.parameters(), trained.trace()))
                                 .map(trained -> new Replayed(
                                         trained.trace().equals(Divergence.TRACE) ? Verdict.DIVERGES : Verdict.REPLAYS,
-                                        List.of(trained.losses())))
+                                        LossDigest.of(evidence, claim.update().solver(), trained.losses())))
                                 .orElse(Replayed.FORGED),
                         context.executor());
     }
@@ -121,22 +116,15 @@ record ShardReplay(
 
     private CompletionStage<Replayed> segments(
             TrainingPlan plan, OpenedTrace run, Examples shard, List<Integer> segments) {
-        return Sequentially.each(segments, index -> losses(plan, run, shard, index))
+        return Sequentially.each(
+                        segments,
+                        index -> TrainingReplay.losses(context.trainer(), plan, run, shard, index, context.executor()))
                 .thenApply(losses -> losses.stream().allMatch(Optional::isPresent)
                         ? new Replayed(
                                 Verdict.REPLAYS,
-                                losses.stream().map(Optional::orElseThrow).toList())
+                                LossDigest.of(losses.stream()
+                                        .map(Optional::orElseThrow)
+                                        .toList()))
                         : Replayed.FORGED);
-    }
-
-    /** The losses of one segment; empty if it does not end at the next point of the trace. */
-    private CompletionStage<Optional<float[]>> losses(TrainingPlan plan, OpenedTrace run, Examples shard, int index) {
-        Hash expected = run.trace().points().get(index + 1);
-        return TrainingReplay.outcome(context.trainer().segment(plan, Tables.at(run.shown(), index), shard))
-                .thenApplyAsync(
-                        outcome -> outcome.filter(
-                                        segment -> segment.end().root().equals(expected))
-                                .map(TrainedSegment::losses),
-                        context.executor());
     }
 }

@@ -70,6 +70,9 @@ public final class SharedData {
      */
     CompletionStage<DataShare> store(Examples data, TaskState.Evidence evidence, Optional<byte[]> run) {
         Salt salt = context.key().salt(context.project(), 0, "data/" + data.root());
+        Optional<Hash> published = evidence.terms().safeguardsOrNone().openData()
+                ? Optional.of(Hash.of(salt.toArray()))
+                : Optional.empty();
         // All at once: the time to share is short, and a node that does not answer costs each blob much of it.
         var shares = shares(salt, evidence).thenComposeAsync(bytes -> put(bytes.toArray()), context.executor());
         var sealed = sealed(() -> Sealing.seal(salt, data.toBytes()));
@@ -78,7 +81,10 @@ public final class SharedData {
                 : sealed(() -> Sealing.seal(ofRun(salt, evidence, context.me()), run.get()))
                         .thenApply(Optional::of);
         return sealed.thenCombine(shares, DataShare::new)
-                .thenCombine(shown, (share, id) -> new DataShare(share.ciphertext(), share.keys(), id));
+                .thenCombine(
+                        shown,
+                        (share, id) ->
+                                new DataShare(share.ciphertext(), share.keys(), id, Optional.empty(), published));
     }
 
     private CompletionStage<Bytes> shares(Salt salt, TaskState.Evidence evidence) {
@@ -97,7 +103,7 @@ public final class SharedData {
     }
 
     /** One salt seals one plaintext, and each committee sees other points. */
-    private static Salt ofRun(Salt salt, TaskState.Evidence evidence, Identity solver) {
+    static Salt ofRun(Salt salt, TaskState.Evidence evidence, Identity solver) {
         return salt.bound(evidence.sample(solver).orElseThrow().seed());
     }
 
@@ -137,6 +143,9 @@ public final class SharedData {
                         shares.id(),
                         SaltShares.size(shares.holders().size()),
                         bytes -> salts.computeIfAbsent(shares, first -> SaltShares.open(key, first.holders(), bytes))))
+                // CHAL-03: if the published key were false, nobody could challenge the update.
+                .thenApply(salt ->
+                        salt.filter(opened -> share.dataKey().stream().allMatch(Hash.of(opened.toArray())::equals)))
                 .thenCompose(salt -> salt.isEmpty()
                         ? CompletableFuture.completedFuture(Optional.empty())
                         : examples(new SealedSet(share.ciphertext(), salt.get()), form)

@@ -34,6 +34,7 @@ public class SolverDuty implements Duty {
 
     protected final ParticipantContext context;
     private final Optional<Examples> data;
+    private final SolverWitnesses witnesses;
     private final OwnerDataset dataset;
     private final SharedData shared;
     private final TraceStore traces;
@@ -48,6 +49,7 @@ public class SolverDuty implements Duty {
     public SolverDuty(ParticipantContext context, Optional<Examples> data) {
         this.context = context;
         this.data = data;
+        this.witnesses = new SolverWitnesses(context);
         this.dataset = new OwnerDataset(context);
         this.shared = new SharedData(context);
         this.traces = new TraceStore(context.store(), context.project(), context.me());
@@ -73,7 +75,11 @@ public class SolverDuty implements Duty {
             return reveal(task, s.evidence());
         }
         if (situation.task().get().state() instanceof TaskState.Sharing s && s.awaits(context.me())) {
-            return share(task, s.seating().evidence());
+            return share(task, s);
+        }
+        if (situation.task().get().state() instanceof TaskState.Witnessing s
+                && s.awaited().contains(context.me())) {
+            return openWitnesses(task, s.votes().seating().evidence());
         }
         if (situation.task().get().state() instanceof TaskState.Pleading s && s.awaits(context.me())) {
             return Duty.done(context.submit(task, new TaskCommand.Plead(appeals())));
@@ -180,15 +186,45 @@ public class SolverDuty implements Duty {
                         .thenAccept(id -> uploaded = update.task());
     }
 
-    protected CompletionStage<Void> share(ProcessId task, TaskState.Evidence evidence) {
+    protected CompletionStage<Void> share(ProcessId task, TaskState.Sharing state) {
+        TaskState.Evidence evidence = state.seating().evidence();
         CompletionStage<DataShare> stored = evidence.terms().hasOwnerData()
                 ? storeRun(task, evidence)
                 : run(task, evidence).thenCompose(run -> shared.store(ownData(), evidence, run));
+        if (evidence.terms().safeguardsOrNone().forcedErrors()) {
+            stored = stored.thenCombine(
+                    losses(task, evidence.terms()), (share, losses) -> share.with(witnesses.checks(state, losses)));
+        }
         return Duty.done(stored.thenCompose(share -> context.submit(task, new TaskCommand.ShareData(share))));
+    }
+
+    protected CompletionStage<Void> openWitnesses(ProcessId task, TaskState.Evidence evidence) {
+        return Duty.done(losses(task, evidence.terms())
+                .thenCompose(losses -> context.submit(task, witnesses.opening(evidence, losses))));
+    }
+
+    /** The loss of each step. It trains again if the work store no longer has them. */
+    private CompletionStage<float[]> losses(ProcessId task, TaskTerms terms) {
+        return witnesses
+                .losses(task)
+                .<CompletionStage<float[]>>map(CompletableFuture::completedFuture)
+                .orElseGet(() -> base(terms)
+                        .thenComposeAsync(base -> train(task, terms, base), context.executor())
+                        .thenApplyAsync(
+                                trained -> {
+                                    witnesses.save(task, terms, trained);
+                                    return trained.losses();
+                                },
+                                context.executor()));
     }
 
     /** OWNED-05, OWNED-10: a training that diverged has no points to show. */
     private CompletionStage<DataShare> storeRun(ProcessId task, TaskState.Evidence evidence) {
+        if (!evidence.terms().isSampled()) {
+            // Only the checks are new to the seats.
+            BlobId update = Tables.at(evidence.solutions(), context.me()).ciphertext();
+            return CompletableFuture.completedFuture(new DataShare(update, update));
+        }
         return sealed(task, evidence.terms())
                 .thenCompose(update -> update.trace().equals(Divergence.TRACE.root())
                         ? CompletableFuture.completedFuture(new byte[0])
@@ -282,6 +318,7 @@ public class SolverDuty implements Duty {
                                     BlobId.of(plaintext),
                                     trained.trace().root(),
                                     Sealing.seal(salt(terms), plaintext));
+                            witnesses.save(task, terms, trained);
                             context.store().save(key, update.encode());
                             prepared = update;
                             return update;

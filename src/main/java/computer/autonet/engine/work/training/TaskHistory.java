@@ -13,12 +13,16 @@ import computer.autonet.protocol.process.Payload;
 import computer.autonet.protocol.project.MemberKey;
 import computer.autonet.protocol.project.ProjectCommand;
 import computer.autonet.protocol.role.Role;
+import computer.autonet.protocol.task.DataShare;
+import computer.autonet.protocol.task.Seat;
 import computer.autonet.protocol.task.TaskEvent;
 import computer.autonet.protocol.task.TaskResult;
 import computer.autonet.protocol.task.TaskTerms;
 import computer.autonet.protocol.task.Vote;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Predicate;
@@ -54,6 +58,27 @@ public final class TaskHistory {
                     })
                     .thenApply(done -> new TaskHistory(task, log));
         });
+    }
+
+    public ProcessId project() {
+        return terms.project();
+    }
+
+    /** What solvers shared with this committee. After an appeal that came to nothing, the task's state has another one's shares. */
+    Map<Identity, DataShare> sharedWith(List<Seat> committee) {
+        Map<Identity, DataShare> shares = new HashMap<>();
+        boolean sitting = false;
+        for (TaskEvent event : events(TaskEvent.class).toList()) {
+            if (event instanceof TaskEvent.CommitteeSeated seated) {
+                sitting = seated.seats().equals(committee);
+                if (sitting) {
+                    shares.clear();
+                }
+            } else if (sitting && event instanceof TaskEvent.DataShared shared) {
+                shares.put(shared.solver(), shared.share());
+            }
+        }
+        return shares;
     }
 
     /** Those that were drawn. */

@@ -7,6 +7,7 @@ import computer.autonet.base.ProcessId;
 import computer.autonet.base.Tables;
 import computer.autonet.port.training.Examples;
 import computer.autonet.port.training.Trace;
+import computer.autonet.port.training.TrainedSegment;
 import computer.autonet.port.training.Trainer;
 import computer.autonet.port.training.TrainingException;
 import computer.autonet.port.training.TrainingPlan;
@@ -22,6 +23,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
+import java.util.function.BooleanSupplier;
 
 /** Replays a solver's claimed training bit for bit (WORK-18). */
 public final class TrainingReplay {
@@ -38,6 +40,17 @@ public final class TrainingReplay {
          * training needless (TRAIN-12), or too large to train from (WORK-21).
          */
         WORTHLESS
+    }
+
+    /** A finding, and the {@link LossDigest} of the steps that replayed. */
+    public record Result(Finding finding, Hash losses) {
+        static Result of(Finding finding) {
+            return new Result(finding, LossDigest.of(List.of()));
+        }
+
+        Result worthlessIf(BooleanSupplier worthless) {
+            return finding == Finding.STANDS && worthless.getAsBoolean() ? new Result(Finding.WORTHLESS, losses) : this;
+        }
     }
 
     /** What a solver has revealed in a task, and what it had committed to before. */
@@ -69,26 +82,26 @@ public final class TrainingReplay {
     }
 
     /** @param seen images of the solvers that joined before this one */
-    CompletionStage<Finding> of(
+    CompletionStage<Result> of(
             ProcessId task, TaskState.Evidence evidence, Update update, Parameters base, ExampleDeduplicator seen) {
         if (!evidence.terms().isPublic()) {
-            return CompletableFuture.completedFuture(Finding.STANDS);
+            return CompletableFuture.completedFuture(Result.of(Finding.STANDS));
         }
         return data.read(evidence, Tables.at(evidence.data(), update.solver()))
                 .thenCompose(read -> read.isEmpty()
-                        ? CompletableFuture.completedFuture(Finding.UNREADABLE)
+                        ? CompletableFuture.completedFuture(Result.of(Finding.UNREADABLE))
                         : repeated(task, evidence, update, base, read.get())
+                                .thenApply(result -> result.finding() == Finding.FORGED
+                                                || LossDigest.fitsChecks(evidence, update.solver(), result.losses())
+                                        ? result
+                                        : Result.of(Finding.UNREADABLE))
                                 .thenApplyAsync(
-                                        finding -> finding == Finding.STANDS
-                                                        && !seen.add(
-                                                                update.solver(),
-                                                                read.get().examples())
-                                                ? Finding.WORTHLESS
-                                                : finding,
+                                        result -> result.worthlessIf(() -> !seen.add(
+                                                update.solver(), read.get().examples())),
                                         context.executor()));
     }
 
-    private CompletionStage<Finding> repeated(
+    private CompletionStage<Result> repeated(
             ProcessId task, TaskState.Evidence evidence, Update update, Parameters base, SharedData.Read read) {
         TaskTerms terms = evidence.terms();
         Identity solver = update.solver();
@@ -96,7 +109,7 @@ public final class TrainingReplay {
         if (!examples.root().equals(Tables.at(terms.data(), solver))) {
             // What a solver shows can be as false as it likes: only work that does not repeat from what it committed to
             // convicts it.
-            return CompletableFuture.completedFuture(Finding.UNREADABLE);
+            return CompletableFuture.completedFuture(Result.of(Finding.UNREADABLE));
         }
         var claim = new Claim(task, update, Tables.at(evidence.commitments(), solver));
         Optional<Sample> sample = evidence.sample(solver);
@@ -107,7 +120,7 @@ public final class TrainingReplay {
             return data.run(evidence, solver, read.salt(), OpenedTrace.size(segments, places.size(), base.count()))
                     .thenCompose(bytes -> bytes.map(shown -> ofSample(
                                     claim, plan, base, examples, places, shown, context.trainer(), context.executor()))
-                            .orElseGet(() -> CompletableFuture.completedFuture(Finding.UNREADABLE)));
+                            .orElseGet(() -> CompletableFuture.completedFuture(Result.of(Finding.UNREADABLE))));
         }
         return whole(
                         context.trainer(),
@@ -116,7 +129,16 @@ public final class TrainingReplay {
                         base,
                         examples,
                         (point, steps, loss) -> context.working().getAsBoolean())
-                .thenApplyAsync(trained -> claim.isOf(trained) ? Finding.STANDS : Finding.FORGED, context.executor());
+                .thenApplyAsync(
+                        trained -> claim.isOf(trained)
+                                ? new Result(
+                                        Finding.STANDS,
+                                        LossDigest.of(
+                                                evidence,
+                                                solver,
+                                                trained.orElseThrow().losses()))
+                                : Result.of(Finding.FORGED),
+                        context.executor());
     }
 
     /** All steps of a solver's training; nothing if they give no update on any machine. */
@@ -137,7 +159,7 @@ public final class TrainingReplay {
      *
      * @param places of the segments that were drawn, ascending
      */
-    public static CompletionStage<Finding> ofSample(
+    public static CompletionStage<Result> ofSample(
             Claim claim,
             TrainingPlan plan,
             Parameters base,
@@ -148,7 +170,7 @@ public final class TrainingReplay {
             Executor executor) {
         return committedRun(claim, plan, base, places, shown)
                 .map(run -> sampled(plan, examples.canonical(), run, places, trainer, executor))
-                .orElseGet(() -> CompletableFuture.completedFuture(Finding.UNREADABLE));
+                .orElseGet(() -> CompletableFuture.completedFuture(Result.of(Finding.UNREADABLE)));
     }
 
     /** The run in these bytes, if it starts at the base and is the one that the solver committed to. */
@@ -160,28 +182,34 @@ public final class TrainingReplay {
     }
 
     /** Whether each of these segments leads to the point that follows it. */
-    private static CompletionStage<Finding> sampled(
+    private static CompletionStage<Result> sampled(
             TrainingPlan plan,
             Examples examples,
             OpenedTrace run,
             List<Integer> places,
             Trainer trainer,
             Executor executor) {
-        return finding(Sequentially.each(
-                                places,
-                                place -> trainer.advance(plan, Tables.at(run.shown(), place), examples)
-                                        .thenApplyAsync(
-                                                next -> next.root()
-                                                        .equals(run.trace()
-                                                                .points()
-                                                                .get(place + 1)),
-                                                executor))
-                        .thenApply(stand -> stand.stream().allMatch(Boolean::booleanValue)))
-                .thenApply(found -> found == Finding.STANDS && !run.hasOrdinaryMoments() ? Finding.WORTHLESS : found);
+        return Sequentially.each(places, place -> losses(trainer, plan, run, examples, place, executor))
+                .thenApply(losses -> losses.stream().allMatch(Optional::isPresent)
+                        ? new Result(
+                                Finding.STANDS,
+                                LossDigest.of(losses.stream()
+                                        .map(Optional::orElseThrow)
+                                        .toList()))
+                        : Result.of(Finding.FORGED))
+                .thenApply(result -> result.worthlessIf(() -> !run.hasOrdinaryMoments()));
     }
 
-    private static CompletionStage<Finding> finding(CompletionStage<Boolean> stands) {
-        return outcome(stands).thenApply(same -> same.orElse(false) ? Finding.STANDS : Finding.FORGED);
+    /** The losses of one segment; empty if it does not end at the next point of the trace. */
+    static CompletionStage<Optional<float[]>> losses(
+            Trainer trainer, TrainingPlan plan, OpenedTrace run, Examples examples, int index, Executor executor) {
+        Hash expected = run.trace().points().get(index + 1);
+        return outcome(trainer.segment(plan, Tables.at(run.shown(), index), examples))
+                .thenApplyAsync(
+                        outcome -> outcome.filter(
+                                        segment -> segment.end().root().equals(expected))
+                                .map(TrainedSegment::losses),
+                        executor);
     }
 
     /** Empty if the training fails in a way that it does on every machine. */

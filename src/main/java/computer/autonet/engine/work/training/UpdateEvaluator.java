@@ -11,7 +11,6 @@ import computer.autonet.port.training.Trainer;
 import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.learning.AggregationRule;
 import computer.autonet.protocol.learning.ClippedSteps;
-import computer.autonet.protocol.learning.FedAvg;
 import computer.autonet.protocol.learning.FreeDirections;
 import computer.autonet.protocol.learning.Parameters;
 import computer.autonet.protocol.scoring.EvidenceDigest;
@@ -75,10 +74,14 @@ public final class UpdateEvaluator {
     private final AggregationRule rule;
     private final List<int[]> predicted = new ArrayList<>();
 
-    /** @param weight millionths of its step that the average keeps (LEARN-07) */
     public UpdateEvaluator(
-            Law law, long weight, Trainer trainer, ModelDefinition model, List<Examples> truths, Executor executor) {
-        this.rule = FedAvg.of(weight);
+            Law law,
+            AggregationRule rule,
+            Trainer trainer,
+            ModelDefinition model,
+            List<Examples> truths,
+            Executor executor) {
+        this.rule = rule;
         this.law = law;
         this.trainer = trainer;
         this.model = model;

@@ -214,21 +214,33 @@ function attempts(entries) {
   let drawn = 0;
   let result;
   let charges = [];
+  const explained = [];
+  const explanation = member => {
+    const index = explained.findLastIndex(each => same(each, member));
+    return index < 0 ? undefined : explained.splice(index, 1)[0].why;
+  };
+  const penalties = wrong => charges.map(({ member, amount }) => [named(member), el('span', { class: 'bad' }, `−${atn(amount)}`),
+    explanation(member) ?? (wrong.some(each => same(each, member)) ? 'slashed for signing a false result' : 'it missed a deadline')]);
   for (const { name, body } of eventsOf(entries)) {
     if (name === 'TaskCreated') drawn = body.solvers.length;
     else if (name === 'TaskDecided') result = body.result;
     else if (name === 'Charged') charges.push(body);
-    else if (name === 'AttemptEnded') {
+    else if (name === 'StampSlashed') explained.push({ role: 'ROLE_COORDINATOR', identity: body.seat, why: 'slashed for copying a forced error' });
+    else if (name === 'ChallengeEnded') explained.push(...body.convicted.map(member => ({ ...member, why: 'convicted by a challenge' })));
+    else if (name === 'PayHeld') explained.push(...body.pending.liability.dissenters.map(member => ({ ...member, why: 'slashed for signing a false result' })));
+    else if (name === 'RoundSettled') {
+      found.find(({ summary }) => summary.model && summary.round === body.round)?.moved.push(
+        ...body.earnings.map(({ member, amount }) => [named(member), atn(amount), 'paid after the challenge window']));
+    } else if (name === 'AttemptEnded') {
       const { summary, earnings } = body;
       const paid = earnings.map(({ member, amount }) => [named(member), atn(amount),
         result ? reasons[member.role](result, member.identity, drawn) : '']);
-      const charged = charges.map(({ member, amount }) => [named(member), el('span', { class: 'bad' }, `−${atn(amount)}`),
-        summary.wrong.some(each => same(each, member)) ? 'slashed for signing a false result' : 'it missed a deadline']);
-      found.unshift({ summary, moved: [...paid, ...charged] });
+      found.unshift({ summary, moved: [...paid, ...penalties(summary.wrong)] });
       result = undefined;
       charges = [];
     }
   }
+  if (explained.length) found[0]?.moved.push(...penalties([]));
   return found;
 }
 
@@ -243,6 +255,15 @@ function pay([last, ...others]) {
   return [el('p', {}, `Newest: ${title(last)}`), told(last), others.map(each => part(title(each), () => told(each)))];
 }
 
+function published({ round, model }, finality) {
+  const name = `model ${hex(model).slice(0, 8)}`;
+  const withdrawn = finality?.withdrawn.find(each => each.round === round);
+  if (withdrawn) return el('span', { class: 'bad' }, `${name} withdrawn by `, link(processId(withdrawn.trial)));
+  const pending = finality?.pending.find(each => each.round === round);
+  if (!pending) return el('span', { class: 'good' }, name);
+  return `${name}, ${pending.openChallenges ? 'challenged' : `open to challenges until ${time(pending.closesMillis)}`}`;
+}
+
 function project(id, state, entries) {
   const rounds = state.summaries ?? [];
   return [
@@ -254,7 +275,7 @@ function project(id, state, entries) {
     section('Rounds', table('Attempts', ['#round', '#attempt', 'accepted', 'rejected', 'inactive', 'outcome', '#earned in ATN', 'task'],
       rounds.map(each => [String(each.round), String(each.attempt), each.accepted.flatMap(who => [person(who), each.unaveraged.includes(who) ? ' (not averaged) ' : ' ']),
         each.rejected.flatMap(who => [person(who), ' ']),
-        String(each.silent.length || ''), each.model ? el('span', { class: 'good' }, `model ${hex(each.model).slice(0, 8)}`) : el('span', { class: 'bad' }, words(each.voided)),
+        String(each.silent.length || ''), each.model ? published(each, state.finality) : el('span', { class: 'bad' }, words(each.voided)),
         atn(each.earned), link(processId(each.task))]))),
     section('Who earned what, and why', pay(attempts(entries).slice(0, 100))),
     section('Members', table('Members', ['member', 'role', '#stake in ATN', '#earned', '#penalties'], members(state))),

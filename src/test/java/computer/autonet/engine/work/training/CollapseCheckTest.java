@@ -16,6 +16,7 @@ import computer.autonet.port.training.ModelManifest;
 import computer.autonet.port.training.Trainer;
 import computer.autonet.port.training.TrainingPlan;
 import computer.autonet.protocol.law.Law;
+import computer.autonet.protocol.learning.FedAvg;
 import computer.autonet.protocol.learning.Parameters;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -50,7 +51,7 @@ class CollapseCheckTest {
         var updates = new TreeMap<>(Map.of(honest, Parameters.of(trained), collapsed, blinded(model, trained)));
 
         UpdateEvaluator.Result result =
-                Town.get(new UpdateEvaluator(Law.FIRST, Law.WHOLE, trainer, model, heldOut, Runnable::run)
+                Town.get(new UpdateEvaluator(Law.FIRST, new FedAvg(), trainer, model, heldOut, Runnable::run)
                         .of(Parameters.of(base), updates, List.of(), (number, models) -> {}));
 
         assertThat(Town.get(new CollapseCheck(trainer, model, heldOut, Runnable::run).withoutCollapsed(updates)))

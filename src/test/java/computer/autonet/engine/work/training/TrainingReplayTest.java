@@ -60,8 +60,8 @@ class TrainingReplayTest {
             List<Integer> places = Sample.of(seed, SEGMENTS, SAMPLES).segments();
             byte[] shown = run.only(places).toBytes(base.count());
 
-            Finding found =
-                    Town.get(TrainingReplay.ofSample(claim, PLAN, base, examples, places, shown, trainer, HERE));
+            Finding found = Town.get(TrainingReplay.ofSample(claim, PLAN, base, examples, places, shown, trainer, HERE))
+                    .finding();
 
             assertThat(found)
                     .as("beacon %s draws %s", beacon, places)

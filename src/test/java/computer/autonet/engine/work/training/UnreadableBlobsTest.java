@@ -202,7 +202,8 @@ class UnreadableBlobsTest {
             public Duty solver(ParticipantContext context, Examples data) {
                 return new SolverDuty(context, data) {
                     @Override
-                    protected CompletionStage<Void> share(ProcessId task, TaskState.Evidence evidence) {
+                    protected CompletionStage<Void> share(ProcessId task, TaskState.Sharing state) {
+                        TaskState.Evidence evidence = state.seating().evidence();
                         return Duty.done(new SharedData(context)
                                 .store(large, evidence, Optional.empty())
                                 .thenCompose(share -> context.submit(task, new TaskCommand.ShareData(share))));

@@ -13,6 +13,7 @@ import computer.autonet.port.training.Trainer;
 import computer.autonet.port.training.TrainingPlan;
 import computer.autonet.port.training.TrainingPoint;
 import computer.autonet.protocol.law.Law;
+import computer.autonet.protocol.learning.FedAvg;
 import computer.autonet.protocol.learning.Parameters;
 import java.time.Duration;
 import java.util.Arrays;
@@ -99,7 +100,7 @@ class UpdateEvaluatorTest {
             moved[j] = 1;
             updates.put(SOLVERS.get(j), Parameters.of(moved));
         }
-        return Town.get(new UpdateEvaluator(Law.FIRST, Law.WHOLE, landscape, Town.MODEL, truths, Runnable::run)
+        return Town.get(new UpdateEvaluator(Law.FIRST, new FedAvg(), landscape, Town.MODEL, truths, Runnable::run)
                 .of(Parameters.of(0, 0, 0, 1), updates, known, (model, models) -> {}));
     }
 

@@ -1,0 +1,49 @@
+package computer.autonet.cli.training;
+
+import computer.autonet.base.Amount;
+import computer.autonet.cli.common.Report;
+import computer.autonet.protocol.law.Unit;
+import computer.autonet.protocol.project.Earning;
+import computer.autonet.protocol.project.PendingRound;
+import computer.autonet.protocol.project.ProjectState;
+import java.time.Instant;
+
+/** Formats a project's safeguards and its rounds that are not final. */
+final class SafeguardReport {
+    private SafeguardReport() {}
+
+    /** Adds nothing for a project without safeguards. */
+    static Report add(Report report, ProjectState.Founded state) {
+        state.terms()
+                .safeguards()
+                .ifPresent(terms -> report.with("forced errors", terms.forcedErrors())
+                        .with("aggregation", terms.aggregation().label()));
+        state.terms()
+                .challenges()
+                .ifPresent(terms -> report.with("court", terms.court())
+                        .with("challenge window", Unit.TIME.write(terms.windowMillis()))
+                        .with("open data", terms.openData())
+                        .with(
+                                "pending",
+                                state.nonFinal().pending().stream()
+                                        .map(SafeguardReport::pending)
+                                        .toList())
+                        .with(
+                                "withdrawn",
+                                state.nonFinal().withdrawn().stream()
+                                        .map(model -> new Report()
+                                                .with("round", model.round())
+                                                .with("trial", model.trial()))
+                                        .toList()));
+        return report;
+    }
+
+    private static Report pending(PendingRound round) {
+        return new Report()
+                .with("round", round.round())
+                .with("task", round.task())
+                .with("held", round.earnings().stream().map(Earning::amount).reduce(Amount.ZERO, Amount::plus))
+                .with("closes", Instant.ofEpochMilli(round.closesMillis()))
+                .with("challenges", round.openChallenges());
+    }
+}

@@ -1,0 +1,12 @@
+package computer.autonet.engine.challenge;
+
+import computer.autonet.base.ProcessId;
+import computer.autonet.protocol.challenge.Challenge;
+import java.util.Optional;
+
+/** Decides one kind of challenge by recomputing the contested result. */
+@FunctionalInterface
+public interface ChallengeExaminer {
+    /** Blocks until it has a result; empty for another kind of challenge. After an exception it is asked again. */
+    Optional<Examination> examine(ProcessId subject, Challenge challenge);
+}

@@ -1,0 +1,160 @@
+package computer.autonet.engine.challenge;
+
+import computer.autonet.base.Causes;
+import computer.autonet.base.Hash;
+import computer.autonet.base.ProcessId;
+import computer.autonet.client.NetworkClient;
+import computer.autonet.engine.stake.JurorPosition;
+import computer.autonet.engine.stake.RenewalListener;
+import computer.autonet.engine.stake.StakeRenewal;
+import computer.autonet.protocol.challenge.Challenge;
+import computer.autonet.protocol.challenge.ChallengeOutcome;
+import computer.autonet.protocol.court.CourtState;
+import computer.autonet.protocol.court.Docket;
+import computer.autonet.protocol.crypto.SigningKey;
+import computer.autonet.protocol.trial.JurySeat;
+import computer.autonet.protocol.trial.Panel;
+import computer.autonet.protocol.trial.TrialCommand;
+import computer.autonet.protocol.trial.TrialState;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
+
+/** A juror that votes on challenges by computation, and abstains from all other trials (CHAL-04). It stores nothing. */
+public final class ComputingJuror {
+    private static final long MAX_RETRY_MILLIS = 60_000;
+
+    /** An examination, and when to repeat it if it is provisional. */
+    private record Examined(Examination result, long retryMillis) {}
+
+    private final NetworkClient client;
+    private final SigningKey key;
+    private final ProcessId court;
+    private final List<ChallengeExaminer> examiners;
+    private final Consumer<String> log;
+    private final StakeRenewal renewal;
+    private final Map<ProcessId, Examined> examined = new HashMap<>();
+
+    public ComputingJuror(
+            NetworkClient client,
+            SigningKey key,
+            ProcessId court,
+            List<ChallengeExaminer> examiners,
+            Consumer<String> log) {
+        this.client = client;
+        this.key = key;
+        this.court = court;
+        this.examiners = List.copyOf(examiners);
+        this.log = log;
+        this.renewal = new StakeRenewal(client, key, RenewalListener.printing(log), () -> {});
+    }
+
+    /** Does what is due now. It blocks while it computes. */
+    public void turn() {
+        CourtState.Founded state =
+                await(client.state(court, CourtState.Founded.class)).orElseThrow();
+        await(renewal.step(new JurorPosition(court, state, key.identity(), "")));
+        List<Docket> seated = state.trials().values().stream()
+                .filter(docket -> docket.seated().contains(key.identity()))
+                .toList();
+        examined.keySet().retainAll(seated.stream().map(Docket::trial).toList());
+        // One computation per turn, so that a queue of them cannot delay a reveal past its deadline.
+        boolean computed = false;
+        for (Docket docket : seated) {
+            try {
+                computed |= attend(docket, !computed);
+            } catch (CompletionException e) {
+                report(docket, String.valueOf(Causes.of(e).getMessage()));
+            }
+        }
+    }
+
+    /** Returns whether it computed. */
+    private boolean attend(Docket docket, boolean mayCompute) {
+        TrialState.Opened trial =
+                await(client.state(docket.trial(), TrialState.Opened.class)).orElseThrow();
+        Optional<JurySeat> seat =
+                trial.panels().isEmpty() ? Optional.empty() : trial.panel().seat(key.identity());
+        if (seat.isEmpty() || seat.get().choice() != JurySeat.SILENT) {
+            return false;
+        }
+        if (trial.stage() == TrialState.Stage.OPENING) {
+            seat.get().seal().ifPresent(seal -> reveal(docket, trial, seal));
+        }
+        return mayCompute
+                && trial.stage() == TrialState.Stage.SEALING
+                && seat.get().seal().isEmpty()
+                && vote(docket, trial);
+    }
+
+    private boolean vote(Docket docket, TrialState.Opened trial) {
+        Examined before = examined.get(docket.trial());
+        boolean repeats = before != null && before.result().provisional();
+        if (before != null && repeats && client.timer().millis() < before.retryMillis()) {
+            return false;
+        }
+        Examination result = before == null || repeats ? examine(docket) : before.result();
+        examined.put(
+                docket.trial(),
+                new Examined(
+                        result,
+                        client.timer().millis()
+                                + Math.min(
+                                        MAX_RETRY_MILLIS, trial.matter().terms().sealMillis() / 4)));
+        if (result.provisional() && !repeats) {
+            report(docket, result.reason() + "; will look once more");
+        } else {
+            await(client.submit(key, docket.trial(), new TrialCommand.Seal(seal(docket, trial, result.outcome()))));
+            report(docket, result.reason() + "; vote sealed");
+        }
+        return true;
+    }
+
+    private Examination examine(Docket docket) {
+        try {
+            return docket.challenge()
+                    .flatMap(referred -> examiners.stream()
+                            .flatMap(examiner ->
+                                    examiner.examine(referred.subject(), (Challenge) referred.challenge()).stream())
+                            .findFirst())
+                    .orElseGet(() -> Examination.of(ChallengeOutcome.UNDECIDED, "this question cannot be computed"));
+        } catch (RuntimeException e) {
+            // Anyone can bring a subject that makes an examiner fail, and silence would cost the bond.
+            return Examination.missing(
+                    ChallengeOutcome.UNDECIDED, String.valueOf(Causes.of(e).getMessage()));
+        }
+    }
+
+    /** The salt follows from the key, so the sealed vote can be found again after a restart. */
+    private void reveal(Docket docket, TrialState.Opened trial, Hash seal) {
+        for (ChallengeOutcome vote : ChallengeOutcome.values()) {
+            if (seal(docket, trial, vote).equals(seal)) {
+                await(client.submit(
+                        key,
+                        docket.trial(),
+                        new TrialCommand.Reveal(vote.ruling(), salt(docket, trial), Optional.empty())));
+                report(docket, "voted '" + vote.label() + "'");
+            }
+        }
+    }
+
+    private Hash seal(Docket docket, TrialState.Opened trial, ChallengeOutcome vote) {
+        return Panel.seal(docket.trial(), trial.round(), key.identity(), vote.ruling(), salt(docket, trial));
+    }
+
+    private Hash salt(Docket docket, TrialState.Opened trial) {
+        return Hash.of(key.salt(docket.trial(), trial.round(), "vote").toArray());
+    }
+
+    private void report(Docket docket, String text) {
+        log.accept("trial " + docket.trial().brief() + ": " + text);
+    }
+
+    private <T> T await(CompletionStage<T> answer) {
+        return client.timer().await(answer.toCompletableFuture());
+    }
+}

@@ -1,0 +1,18 @@
+package computer.autonet.engine.challenge;
+
+import computer.autonet.protocol.challenge.ChallengeOutcome;
+
+/**
+ * What a computation found about a challenge.
+ *
+ * @param provisional whether it rests on a missing blob, which may yet appear
+ */
+public record Examination(ChallengeOutcome outcome, String reason, boolean provisional) {
+    public static Examination of(ChallengeOutcome outcome, String reason) {
+        return new Examination(outcome, reason, false);
+    }
+
+    public static Examination missing(ChallengeOutcome outcome, String reason) {
+        return new Examination(outcome, reason, true);
+    }
+}

@@ -1,0 +1,112 @@
+package computer.autonet.engine.work.training;
+
+import computer.autonet.base.BlobId;
+import computer.autonet.base.Causes;
+import computer.autonet.base.Identity;
+import computer.autonet.base.ProcessId;
+import computer.autonet.client.NetworkClient;
+import computer.autonet.client.RefusedException;
+import computer.autonet.engine.challenge.Examination;
+import computer.autonet.port.training.ModelDefinition;
+import computer.autonet.port.training.Trainer;
+import computer.autonet.protocol.challenge.ChallengeOutcome;
+import computer.autonet.protocol.crypto.Salt;
+import computer.autonet.protocol.crypto.Sealing;
+import computer.autonet.protocol.crypto.SigningKey;
+import computer.autonet.protocol.learning.Parameters;
+import computer.autonet.protocol.process.Code;
+import computer.autonet.protocol.project.ProjectState;
+import computer.autonet.protocol.task.TaskState;
+import computer.autonet.protocol.task.TaskTerms;
+import computer.autonet.protocol.task.Update;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+
+/** A decided task and its blobs, as a challenger or juror reads them. Its methods block. */
+record PublishedRound(
+        NetworkClient client, Trainer trainer, SigningKey reader, ProcessId task, TaskState.Decided decided) {
+    TaskTerms terms() {
+        return decided.evidence().terms();
+    }
+
+    ModelDefinition model() {
+        return Recipes.model(terms().recipe());
+    }
+
+    int parameterCount() {
+        return trainer.parameterCount(model());
+    }
+
+    <T> T await(CompletionStage<T> answer) {
+        return client.timer().await(answer.toCompletableFuture());
+    }
+
+    /** Empty if the network lacks it. An oversized blob reads as no bytes, which nothing accepts. */
+    Optional<byte[]> blob(BlobId id, long maxBytes) {
+        try {
+            return Optional.of(await(client.getBlob(id, maxBytes + Sealing.OVERHEAD)));
+        } catch (CompletionException e) {
+            if (Causes.of(e) instanceof RefusedException refused && !refused.is(Code.FULL)) {
+                return refused.is(Code.TOO_LARGE) ? Optional.of(new byte[0]) : Optional.empty();
+            }
+            throw e;
+        }
+    }
+
+    Parameters base() {
+        return blob(terms().base(), Parameters.size(parameterCount()))
+                .flatMap(ParticipantContext::parameters)
+                .orElseThrow(() -> new RefusedException(
+                        "BASE_GONE",
+                        "the round's base model " + terms().base() + " is missing or malformed",
+                        "challenge the average of the round before"));
+    }
+
+    Optional<byte[]> ciphertext(Update update) {
+        return blob(update.ciphertext(), Parameters.size(parameterCount()));
+    }
+
+    /** Empty unless the ciphertext holds the model that the solver revealed. */
+    Optional<Parameters> open(Update update, byte[] ciphertext) {
+        return ShardCodec.decrypt(Salt.of(update.salt().toArray()), ciphertext)
+                .filter(bytes -> BlobId.of(bytes).equals(update.plaintext()))
+                .flatMap(ParticipantContext::parameters)
+                .filter(read -> read.count() == parameterCount());
+    }
+
+    /** The key in a blob of shares, if the reader holds one of them. */
+    Optional<ShardCodec> unlock(BlobId shares) {
+        return blob(shares, ShardCodec.MAX_KEYS_BYTES)
+                .flatMap(bytes -> await(ShardCodec.unlock(client, reader, bytes, Runnable::run)));
+    }
+
+    /** An unreadable update is its solver's fault, so it convicts none of the average's signers. */
+    Examination examineAverage() {
+        var updates = new TreeMap<Identity, Parameters>();
+        List<Update> averaged = decided.result().averaged();
+        for (Update update : averaged) {
+            Optional<Parameters> read = ciphertext(update).flatMap(bytes -> open(update, bytes));
+            if (read.isEmpty()) {
+                return Examination.missing(
+                        ChallengeOutcome.UNDECIDED,
+                        "the update of " + update.solver().brief() + " cannot be read");
+            }
+            updates.put(update.solver(), read.get());
+        }
+        BlobId computed = terms().aggregationRule()
+                .aggregate(
+                        base(), updates, averaged.stream().map(Update::solver).toList())
+                .id();
+        BlobId published = await(client.state(terms().project(), ProjectState.Founded.class))
+                .orElseThrow()
+                .models()
+                .get(terms().round() - 1);
+        return Examination.of(
+                computed.equals(published) ? ChallengeOutcome.STANDS : ChallengeOutcome.FALSE,
+                "the average is " + computed.hash().brief() + ", and "
+                        + published.hash().brief() + " was published");
+    }
+}

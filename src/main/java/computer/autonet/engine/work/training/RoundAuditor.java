@@ -1,0 +1,102 @@
+package computer.autonet.engine.work.training;
+
+import computer.autonet.client.NetworkClient;
+import computer.autonet.client.RefusedException;
+import computer.autonet.engine.challenge.ChallengeExaminer;
+import computer.autonet.engine.challenge.Examination;
+import computer.autonet.port.training.Trainer;
+import computer.autonet.port.training.TrainingPlan;
+import computer.autonet.protocol.challenge.ChallengeOutcome;
+import computer.autonet.protocol.crypto.SigningKey;
+import computer.autonet.protocol.project.ContestedWork;
+import computer.autonet.protocol.project.ProjectCommand;
+import computer.autonet.protocol.task.TaskState;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+
+/** Recomputes the updates and averages of published rounds, for challengers and jurors alike (CHAL-04). Its methods block. */
+public final class RoundAuditor {
+    private final NetworkClient client;
+    private final Trainer trainer;
+    private final SigningKey key;
+
+    /** Reads encrypted data, and stores evidence, with {@code key}. */
+    public RoundAuditor(NetworkClient client, Trainer trainer, SigningKey key) {
+        this.client = client;
+        this.trainer = trainer.withBlobs(blob -> client.getBlob(blob.id(), blob.size()));
+        this.key = key;
+    }
+
+    /** A juror's view. Anyone can name a court in a project, so it abstains from a replay that would take longer than the limit. */
+    public ChallengeExaminer examiner(Duration limit) {
+        return (subject, challenge) -> challenge instanceof ProjectCommand.ChallengeWork contested
+                ? Optional.of(examine(contested, limit))
+                : Optional.empty();
+    }
+
+    private Examination examine(ProjectCommand.ChallengeWork challenge, Duration limit) {
+        ContestedWork work = challenge.work();
+        PublishedRound round = round(work);
+        if (work.solver().isEmpty()) {
+            return round.examineAverage();
+        }
+        TrainingPlan plan = Recipes.toTrainer(round.terms().recipe());
+        Duration needed =
+                await(trainer.stepTime(plan)).multipliedBy(work.segment() == 0 ? plan.steps() : plan.segmentSteps());
+        return needed.compareTo(limit) > 0
+                ? Examination.of(
+                        ChallengeOutcome.UNDECIDED,
+                        "the replay would take " + needed.toSeconds() + " s, too long for this court")
+                : audit(round, work).examine(challenge);
+    }
+
+    /** The challenge that jurors would uphold; empty if the work is correct. It stores the evidence in the network. */
+    public Optional<ProjectCommand.ChallengeWork> findFault(ContestedWork work) {
+        PublishedRound round = round(work);
+        if (work.solver().isEmpty()) {
+            return ifUpheld(new ProjectCommand.ChallengeWork(work), round.examineAverage());
+        }
+        UpdateAudit audit = audit(round, work);
+        if (work.segment() == 0) {
+            return audit.findFault();
+        }
+        ProjectCommand.ChallengeWork challenge = audit.contest(work.segment());
+        return ifUpheld(challenge, audit.examine(challenge));
+    }
+
+    /** The challenge of this work with its evidence, whether or not the work is false. */
+    public ProjectCommand.ChallengeWork contest(ContestedWork work) {
+        return work.solver().isEmpty()
+                ? new ProjectCommand.ChallengeWork(work)
+                : audit(round(work), work).contest(work.segment());
+    }
+
+    private static Optional<ProjectCommand.ChallengeWork> ifUpheld(
+            ProjectCommand.ChallengeWork challenge, Examination found) {
+        if (found.provisional() && !found.outcome().upholds()) {
+            throw new RefusedException(
+                    "CHALLENGE_UNFOUNDED", found.reason(), "challenge the update with --solver alone");
+        }
+        return found.outcome().upholds() ? Optional.of(challenge) : Optional.empty();
+    }
+
+    /** The warm-up fails on a machine whose bits differ from everyone else's. */
+    private UpdateAudit audit(PublishedRound round, ContestedWork work) {
+        await(trainer.warmUp(round.model()));
+        return new UpdateAudit(round, work.solver().orElseThrow());
+    }
+
+    private PublishedRound round(ContestedWork work) {
+        return new PublishedRound(
+                client,
+                trainer,
+                key,
+                work.task(),
+                await(client.state(work.task(), TaskState.Decided.class)).orElseThrow());
+    }
+
+    private <T> T await(CompletionStage<T> answer) {
+        return client.timer().await(answer.toCompletableFuture());
+    }
+}

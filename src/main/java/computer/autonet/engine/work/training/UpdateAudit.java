@@ -1,0 +1,289 @@
+package computer.autonet.engine.work.training;
+
+import computer.autonet.base.BlobId;
+import computer.autonet.base.Hash;
+import computer.autonet.base.Identity;
+import computer.autonet.base.Tables;
+import computer.autonet.client.RefusedException;
+import computer.autonet.engine.challenge.Examination;
+import computer.autonet.port.training.Examples;
+import computer.autonet.port.training.Trainer;
+import computer.autonet.port.training.TrainingPlan;
+import computer.autonet.port.training.TrainingPoint;
+import computer.autonet.protocol.challenge.ChallengeOutcome;
+import computer.autonet.protocol.crypto.Salt;
+import computer.autonet.protocol.crypto.Sealing;
+import computer.autonet.protocol.learning.Parameters;
+import computer.autonet.protocol.project.ContestedWork;
+import computer.autonet.protocol.project.ProjectCommand;
+import computer.autonet.protocol.task.DataShare;
+import computer.autonet.protocol.task.Sample;
+import computer.autonet.protocol.task.TaskState;
+import computer.autonet.protocol.task.Update;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/** Replays one accepted update for a challenger or a juror (CHAL-04). Its methods block. */
+final class UpdateAudit {
+    /** The examples in training order, and the key of the shown run if there is one. */
+    private record Data(Examples examples, Supplier<Salt> runKey) {}
+
+    private final PublishedRound round;
+    private final TaskState.Evidence evidence;
+    private final Identity solver;
+    private final TrainingReplay.Claim claim;
+    private final TrainingPlan plan;
+    private final Parameters base;
+    private final Optional<DataShare> share;
+
+    UpdateAudit(PublishedRound round, Identity solver) {
+        this.round = round;
+        this.evidence = round.decided().evidence();
+        this.solver = solver;
+        Update update = round.decided().result().accepted().stream()
+                .filter(accepted -> accepted.solver().equals(solver))
+                .findFirst()
+                .orElseThrow();
+        this.claim = new TrainingReplay.Claim(round.task(), update, Tables.at(evidence.commitments(), solver));
+        this.plan = Recipes.toTrainer(round.terms(), solver);
+        this.base = round.base();
+        this.share = Optional.ofNullable(round.await(TaskHistory.read(round.client(), round.task()))
+                .sharedWith(round.decided().result().certifiers())
+                .get(solver));
+    }
+
+    Examination examine(ProjectCommand.ChallengeWork challenge) {
+        Examination replayed = withData(
+                challenge.dataKey(),
+                Function.identity(),
+                data -> challenge.work().segment() == 0 || claimsDivergence() ? whole(data) : segment(data, challenge));
+        return replayed.outcome() == ChallengeOutcome.STANDS
+                ? faultOfUpdateBlob().orElse(replayed)
+                : replayed;
+    }
+
+    /** A challenge that jurors would uphold, if there is one. It names a sampled segment if it can, which convicts the seats too. */
+    Optional<ProjectCommand.ChallengeWork> findFault() {
+        Optional<Hash> key = keyToDisclose();
+        // Seats had to read data, update and run, whichever segments were sampled.
+        var unreadable = challenge(sampled().isEmpty() ? 0 : sampled().get(0) + 1, Optional.empty(), key);
+        return withData(
+                        key,
+                        fault -> Optional.of(unreadable)
+                                .filter(any -> fault.outcome().upholds()),
+                        data -> findInTraining(data, key))
+                .or(() -> faultOfUpdateBlob().map(fault -> unreadable));
+    }
+
+    /** A challenge of this segment, or with 0 of the whole, with the evidence that jurors need. */
+    ProjectCommand.ChallengeWork contest(int segment) {
+        Optional<Hash> key = keyToDisclose();
+        if (segment <= 1 || sampled().contains(segment - 1)) {
+            return challenge(segment, Optional.empty(), key);
+        }
+        return challenge(
+                segment,
+                withData(key, fault -> Optional.empty(), data -> {
+                    Optional<TrainingPoint> point = Optional.of(start());
+                    for (int i = 1; i < segment; i++) {
+                        point = point.flatMap(from -> advance(data, from));
+                    }
+                    return point.map(first -> store(data, first));
+                }),
+                key);
+    }
+
+    private Optional<ProjectCommand.ChallengeWork> findInTraining(Data data, Optional<Hash> key) {
+        Optional<byte[]> shown = sampled().isEmpty() || claimsDivergence() ? Optional.empty() : shownRun();
+        if (shown.isEmpty()) {
+            int segment = !sampled().isEmpty() && claimsDivergence() ? sampled().get(0) + 1 : 0;
+            return whole(data).outcome().upholds()
+                    ? Optional.of(challenge(segment, Optional.empty(), key))
+                    : Optional.empty();
+        }
+        Optional<OpenedTrace> run = open(data, shown.get());
+        for (int index : sampled()) {
+            if (run.flatMap(opened -> next(data, opened, index, Tables.at(opened.shown(), index)))
+                    .isEmpty()) {
+                return Optional.of(challenge(index + 1, Optional.empty(), key));
+            }
+        }
+        TrainingPoint point = start();
+        for (int index = 0; index < round.terms().recipe().segments(); index++) {
+            Optional<TrainingPoint> next = next(data, run.orElseThrow(), index, point);
+            if (next.isEmpty()) {
+                return Optional.of(
+                        challenge(index + 1, index == 0 ? Optional.empty() : Optional.of(store(data, point)), key));
+            }
+            point = next.get();
+        }
+        return Optional.empty();
+    }
+
+    private Examination whole(Data data) {
+        return claim.isOf(round.await(TrainingReplay.whole(
+                        round.trainer(), round.terms(), solver, base, data.examples(), Trainer.Watcher.NONE)))
+                ? Examination.of(ChallengeOutcome.STANDS, "the training replays")
+                : Examination.of(ChallengeOutcome.FALSE, "the training does not replay");
+    }
+
+    private Examination segment(Data data, ProjectCommand.ChallengeWork challenge) {
+        Optional<byte[]> shown = shownRun();
+        if (shown.isEmpty()) {
+            // Not FALSE: without the run, nothing shows that this segment is the forged one, for which seats might be
+            // slashed.
+            return Examination.missing(
+                    whole(data).outcome().upholds() ? ChallengeOutcome.UNAVAILABLE : ChallengeOutcome.STANDS,
+                    "the solver's run is missing");
+        }
+        Optional<OpenedTrace> run = open(data, shown.get());
+        if (run.isEmpty()) {
+            return Examination.of(ChallengeOutcome.FALSE, "the solver showed another run than it committed to");
+        }
+        int index = challenge.work().segment() - 1;
+        Optional<TrainingPoint> first = index == 0
+                ? Optional.of(start())
+                : Optional.ofNullable(run.get().shown().get(index))
+                        .or(() -> challenge
+                                .point()
+                                .flatMap(id -> load(
+                                        data, id, run.get().trace().points().get(index))));
+        if (first.isEmpty()) {
+            return Examination.missing(
+                    ChallengeOutcome.STANDS, "the challenger's point is missing or not in the trace");
+        }
+        boolean replays = first.get().step() == index * plan.segmentSteps()
+                && next(data, run.get(), index, first.get()).isPresent();
+        return Examination.of(
+                replays ? ChallengeOutcome.STANDS : ChallengeOutcome.FALSE,
+                "segment " + (index + 1) + (replays ? " replays" : " does not replay"));
+    }
+
+    private Optional<Examination> faultOfUpdateBlob() {
+        Optional<byte[]> ciphertext = round.ciphertext(claim.update());
+        if (ciphertext.isEmpty()) {
+            return Optional.of(Examination.missing(ChallengeOutcome.UNAVAILABLE, "the solver's update is missing"));
+        }
+        return round.open(claim.update(), ciphertext.get()).isPresent()
+                ? Optional.empty()
+                : Optional.of(Examination.of(ChallengeOutcome.FALSE, "the stored update is not the revealed one"));
+    }
+
+    /** Applies {@code use} to the data, or {@code fault} to the finding that its absence leads to. */
+    private <T> T withData(Optional<Hash> disclosed, Function<Examination, T> fault, Function<Data, T> use) {
+        if (round.terms().hasOwnerData()) {
+            return use.apply(ownerData());
+        }
+        DataShare shared = share.orElseThrow();
+        Optional<Salt> key = shared.dataKey().or(() -> disclosed).map(hash -> Salt.of(hash.toArray()));
+        if (key.isEmpty()) {
+            return fault.apply(
+                    Examination.of(ChallengeOutcome.STANDS, "the challenge has no key to the solver's data"));
+        }
+        Optional<byte[]> stored = round.blob(shared.ciphertext(), round.model().maxBytes(Integer.MAX_VALUE));
+        if (stored.isEmpty()) {
+            return fault.apply(Examination.missing(ChallengeOutcome.UNAVAILABLE, "the solver's data is missing"));
+        }
+        Optional<Examples> pledged = ShardCodec.decrypt(key.get(), stored.get())
+                .flatMap(ParticipantContext::examples)
+                .filter(examples ->
+                        examples.root().equals(Tables.at(round.terms().data(), solver)));
+        return pledged.isPresent()
+                ? use.apply(new Data(pledged.get().canonical(), () -> SharedData.ofRun(key.get(), evidence, solver)))
+                : fault.apply(Examination.of(
+                        shared.dataKey().isPresent() ? ChallengeOutcome.FALSE : ChallengeOutcome.STANDS,
+                        "the key does not open the pledged data"));
+    }
+
+    /** What the owner withholds is nobody else's fault, so it is an exception and not a finding. */
+    private Data ownerData() {
+        ShardCodec codec = round.terms()
+                .assignment()
+                .orElseThrow()
+                .keys()
+                .map(keys -> round.unlock(keys).orElseThrow(() -> encrypted("the project's members")))
+                .orElse(ShardCodec.PUBLIC);
+        BlobId shard = round.terms().shardOf(solver);
+        byte[] stored =
+                round.blob(shard, ShardCodec.maxBytes(round.model())).orElseThrow(() -> OwnerDataset.missing(shard));
+        return new Data(
+                codec.decode(stored, round.model()).orElseThrow(() -> OwnerDataset.malformed(shard)),
+                () -> codec.runKey(claim.update(), evidence.sample(solver).orElseThrow()));
+    }
+
+    /** Without open data, a seat that challenges has to publish the key that the solver gave it. */
+    private Optional<Hash> keyToDisclose() {
+        return share.filter(shared ->
+                        !round.terms().hasOwnerData() && shared.dataKey().isEmpty())
+                .map(shared -> Hash.of(round.unlock(shared.keys())
+                        .flatMap(ShardCodec::key)
+                        .orElseThrow(() -> encrypted("the round's committee"))
+                        .toArray()));
+    }
+
+    private static RefusedException encrypted(String readers) {
+        return new RefusedException(
+                "DATA_ENCRYPTED", "the training data is encrypted to " + readers, "name one of them with --as");
+    }
+
+    /** A solver that named no run has shown an empty one. */
+    private Optional<byte[]> shownRun() {
+        Optional<BlobId> run = share.flatMap(DataShare::run);
+        return run.isEmpty()
+                ? Optional.of(new byte[0])
+                : round.blob(
+                        run.get(),
+                        OpenedTrace.size(
+                                round.terms().recipe().segments(), sampled().size(), base.count()));
+    }
+
+    private Optional<OpenedTrace> open(Data data, byte[] run) {
+        return ShardCodec.decrypt(data.runKey().get(), run)
+                .flatMap(bytes -> TrainingReplay.committedRun(claim, plan, base, sampled(), bytes));
+    }
+
+    /** Optimiser moments leak gradients, so a point is encrypted like the run. */
+    private BlobId store(Data data, TrainingPoint point) {
+        return round.await(round.client()
+                .putBlob(round.reader(), Sealing.seal(data.runKey().get().bound(point.root()), point.toBytes())));
+    }
+
+    private Optional<TrainingPoint> load(Data data, BlobId id, Hash root) {
+        int size = TrainingPoint.size(base.count());
+        return round.blob(id, size)
+                .flatMap(bytes -> ShardCodec.decrypt(data.runKey().get().bound(root), bytes))
+                .filter(bytes -> bytes.length == size)
+                .map(bytes -> TrainingPoint.read(ByteBuffer.wrap(bytes), base.count()))
+                .filter(point -> point.root().equals(root));
+    }
+
+    /** The end of a segment, if it is the point that the trace names. */
+    private Optional<TrainingPoint> next(Data data, OpenedTrace run, int index, TrainingPoint from) {
+        return advance(data, from)
+                .filter(end -> end.root().equals(run.trace().points().get(index + 1)));
+    }
+
+    private Optional<TrainingPoint> advance(Data data, TrainingPoint from) {
+        return round.await(TrainingReplay.outcome(round.trainer().advance(plan, from, data.examples())));
+    }
+
+    private TrainingPoint start() {
+        return TrainingPoint.start(base.toArray());
+    }
+
+    private List<Integer> sampled() {
+        return evidence.sample(solver).map(Sample::segments).orElse(List.of());
+    }
+
+    private boolean claimsDivergence() {
+        return round.terms().hasOwnerData() && claim.isOf(base.toArray(), Divergence.TRACE);
+    }
+
+    private ProjectCommand.ChallengeWork challenge(int segment, Optional<BlobId> point, Optional<Hash> key) {
+        return new ProjectCommand.ChallengeWork(
+                ContestedWork.update(round.task(), solver).atSegment(segment), point, key, Optional.empty());
+    }
+}

@@ -1,0 +1,156 @@
+package computer.autonet.engine.work.training;
+
+import computer.autonet.base.Causes;
+import computer.autonet.base.ProcessId;
+import computer.autonet.client.NetworkClient;
+import computer.autonet.client.RefusedException;
+import computer.autonet.engine.challenge.ChallengeFiler;
+import computer.autonet.port.training.Trainer;
+import computer.autonet.port.training.TrainingException;
+import computer.autonet.protocol.challenge.ChallengeOutcome;
+import computer.autonet.protocol.court.CourtState;
+import computer.autonet.protocol.court.Docket;
+import computer.autonet.protocol.crypto.Salt;
+import computer.autonet.protocol.crypto.SigningKey;
+import computer.autonet.protocol.law.Law;
+import computer.autonet.protocol.project.ContestedWork;
+import computer.autonet.protocol.project.PendingRound;
+import computer.autonet.protocol.project.ProjectCommand;
+import computer.autonet.protocol.project.ProjectState;
+import computer.autonet.protocol.project.RoundChallenges;
+import computer.autonet.protocol.project.Stage;
+import computer.autonet.protocol.trial.TrialState;
+import java.nio.ByteBuffer;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import java.util.stream.Stream;
+
+/** Recomputes every pending average and a secret share of the accepted updates, and challenges what fails (CHAL-08). */
+public final class Watchdog {
+    private static final long RETRY_MILLIS = 30_000;
+
+    /** Gets one word for what happened to a piece of work, and the details. */
+    @FunctionalInterface
+    public interface Listener {
+        void on(String event, ContestedWork work, String detail);
+    }
+
+    private final NetworkClient client;
+    private final SigningKey key;
+    private final ProcessId project;
+    private final long share;
+    private final RoundAuditor auditor;
+    private final Listener listener;
+    private final Map<ContestedWork, Long> nextCheckMillis = new HashMap<>();
+    private final Map<ContestedWork, ProcessId> trials = new LinkedHashMap<>();
+    private final Map<ContestedWork, String> lastReport = new HashMap<>();
+
+    /** Replays {@code share} millionths of the updates. */
+    public Watchdog(
+            NetworkClient client, Trainer trainer, SigningKey key, ProcessId project, long share, Listener listener) {
+        this.client = client;
+        this.key = key;
+        this.project = project;
+        this.share = share;
+        this.listener = listener;
+        this.auditor = new RoundAuditor(client, trainer, key);
+    }
+
+    /** Checks what is new, blocking while it computes. Returns false once the project is complete and all rounds are settled. */
+    public boolean turn() {
+        ProjectState.Founded state =
+                await(client.state(project, ProjectState.Founded.class)).orElseThrow();
+        new LinkedHashMap<>(trials).forEach(this::follow);
+        List<ContestedWork> chosen =
+                state.nonFinal().pending().stream().flatMap(this::choose).toList();
+        nextCheckMillis.keySet().retainAll(chosen);
+        lastReport.keySet().retainAll(chosen);
+        for (ContestedWork work : chosen) {
+            if (client.timer().millis() >= nextCheckMillis.getOrDefault(work, Long.MIN_VALUE)
+                    && RoundChallenges.unfit(
+                                    state, work, await(client.network()).nowMillis())
+                            .isEmpty()) {
+                try {
+                    check(state.terms().challenges().orElseThrow().court(), work);
+                    nextCheckMillis.put(work, Long.MAX_VALUE);
+                } catch (CompletionException | RefusedException | TrainingException e) {
+                    nextCheckMillis.put(work, client.timer().millis() + RETRY_MILLIS);
+                    report("unchecked", work, String.valueOf(Causes.of(e).getMessage()));
+                }
+            }
+        }
+        return !(state.stage() instanceof Stage.Complete) || !chosen.isEmpty();
+    }
+
+    /** The coins follow from the key, so a forger cannot predict them and a restart repeats them. */
+    private Stream<ContestedWork> choose(PendingRound round) {
+        Salt coins = key.salt(project, round.round(), "watchdog");
+        return Stream.concat(
+                Stream.of(ContestedWork.average(round.task())),
+                round.liability().solvers().stream()
+                        .filter(solver -> Math.floorMod(
+                                        ByteBuffer.wrap(coins.bound(solver.address())
+                                                        .toArray())
+                                                .getLong(),
+                                        (long) Law.WHOLE)
+                                < share)
+                        .map(solver -> ContestedWork.update(round.task(), solver)));
+    }
+
+    private void check(ProcessId court, ContestedWork work) {
+        Optional<ProcessId> trial = ownTrial(court, work)
+                .or(() -> auditor.findFault(work)
+                        .map(challenge -> new ChallengeFiler(client, key)
+                                .file(court, project, challenge)
+                                .trial()));
+        trial.ifPresent(id -> trials.put(work, id));
+        report(
+                trial.isPresent() ? "challenged" : "checked",
+                work,
+                trial.map(ProcessId::toString).orElse("correct"));
+    }
+
+    /** After a restart. Somebody else's challenge does not count: it may be meant to lose. */
+    private Optional<ProcessId> ownTrial(ProcessId court, ContestedWork work) {
+        return await(client.state(court, CourtState.Founded.class)).stream()
+                .flatMap(state -> state.trials().values().stream())
+                .filter(docket -> docket.challenge()
+                        .filter(referred -> referred.reply() instanceof ProjectCommand.Adjudge reply
+                                && reply.challenger().equals(key.identity())
+                                && reply.work().atSegment(0).equals(work))
+                        .isPresent())
+                .map(Docket::trial)
+                .findFirst();
+    }
+
+    private void follow(ContestedWork work, ProcessId id) {
+        await(client.state(id, TrialState.Opened.class)).ifPresent(trial -> {
+            ChallengeOutcome outcome = ChallengeOutcome.ofRuling(trial.ruling());
+            if (trial.stage() == TrialState.Stage.OVER) {
+                trials.remove(work);
+                report("verdict", work, outcome.label() + " in " + id.brief());
+                // Without a panel the bond was returned, so filing again costs nothing.
+                if (trial.panels().isEmpty()) {
+                    nextCheckMillis.put(work, client.timer().millis() + RETRY_MILLIS);
+                }
+            } else if (trial.stage() == TrialState.Stage.RULED && !outcome.upholds()) {
+                report("appealable", work, "the panel found '" + outcome.label() + "'; see jury appeal " + id.brief());
+            }
+        });
+    }
+
+    private void report(String event, ContestedWork work, String detail) {
+        if (!detail.equals(lastReport.put(work, detail))) {
+            listener.on(event, work, detail);
+        }
+    }
+
+    private <T> T await(CompletionStage<T> answer) {
+        return client.timer().await(answer.toCompletableFuture());
+    }
+}

@@ -1,0 +1,73 @@
+package computer.autonet.protocol.court;
+
+import computer.autonet.base.Amount;
+import computer.autonet.base.Hash;
+import computer.autonet.base.ProcessId;
+import computer.autonet.protocol.account.Backing;
+import computer.autonet.protocol.challenge.Challenge;
+import computer.autonet.protocol.challenge.ChallengeAdmitted;
+import computer.autonet.protocol.challenge.ChallengeOutcome;
+import computer.autonet.protocol.challenge.ChallengeRuling;
+import computer.autonet.protocol.challenge.ChallengeVerdict;
+import computer.autonet.protocol.process.Command;
+import computer.autonet.protocol.process.Context;
+import computer.autonet.protocol.trial.CourtTerms;
+import computer.autonet.protocol.trial.Matter;
+import computer.autonet.protocol.trial.Ruling;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * A challenge that its subject has admitted, and that the court is trying (COURT-09).
+ *
+ * @param challenge the {@link Challenge}, from which jurors learn what to compute
+ * @param reply the {@link ChallengeRuling} that returns to the subject
+ */
+public record ReferredChallenge(ProcessId subject, Command challenge, Command reply) {
+    private static final List<Ruling> RULINGS = Stream.of(
+                    ChallengeOutcome.STANDS, ChallengeOutcome.FALSE, ChallengeOutcome.UNAVAILABLE)
+            .map(outcome -> new Ruling(outcome.label(), Optional.empty()))
+            .toList();
+
+    static Filing filing(Challenge challenge, ChallengeAdmitted facts, CourtState.Founded court, Context context) {
+        Backing fees = challenge.fees().orElseThrow();
+        List<Hash> challenger = Stream.of(fees.owner(), fees.root()).distinct().toList();
+        return new Filing(
+                facts.question(),
+                new Matter(
+                        context.self(),
+                        court.nextTrial(),
+                        challenger,
+                        facts.question(),
+                        "A challenge in " + context.sender(),
+                        RULINGS,
+                        withoutHearing(court.terms())),
+                Stream.concat(challenger.stream(), facts.accused().stream())
+                        .distinct()
+                        .toList(),
+                Amount.ZERO,
+                Fund.of(fees),
+                facts.raisedMillis(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.of(new ReferredChallenge(context.sender(), challenge, facts.reply())));
+    }
+
+    /** All evidence is in the challenge itself. */
+    private static CourtTerms withoutHearing(CourtTerms terms) {
+        return new CourtTerms(
+                terms.seats(),
+                terms.fee(),
+                terms.bond(),
+                1,
+                terms.sealMillis(),
+                terms.openMillis(),
+                terms.appealMillis(),
+                terms.models());
+    }
+
+    Command verdict(ProcessId trial, int ruling) {
+        return ((ChallengeRuling) reply).with(new ChallengeVerdict(trial, ChallengeOutcome.ofRuling(ruling)));
+    }
+}

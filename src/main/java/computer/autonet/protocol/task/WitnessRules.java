@@ -1,0 +1,80 @@
+package computer.autonet.protocol.task;
+
+import computer.autonet.base.Hash;
+import computer.autonet.base.Identity;
+import computer.autonet.protocol.process.Code;
+import computer.autonet.protocol.process.Context;
+import computer.autonet.protocol.process.Decision;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+
+/** The rules of a task for checks and witnesses. */
+final class WitnessRules {
+    private WitnessRules() {}
+
+    /** FORCE-01, CHAL-03: whether a share has the checks and the key that the terms ask for, and no others. */
+    static boolean fits(TaskState.Sharing state, DataShare share) {
+        Safeguards terms = state.seating().evidence().terms().safeguardsOrNone();
+        List<Identity> seats =
+                state.seats().stream().map(Seat::coordinator).sorted().toList();
+        return share.dataKey().isPresent() == terms.openData()
+                && share.checks().isPresent() == terms.forcedErrors()
+                && share.checks().stream()
+                        .allMatch(
+                                checks -> List.copyOf(checks.bySeat().keySet()).equals(seats));
+    }
+
+    /** FORCE-02: whether a vote has a fitting witness for exactly the updates that it says replay. */
+    static boolean fits(TaskState.Evidence evidence, Identity seat, Vote vote) {
+        if (!evidence.terms().safeguardsOrNone().forcedErrors()) {
+            return vote.witnesses().isEmpty();
+        }
+        return List.copyOf(vote.witnesses().keySet()).equals(vote.replayed())
+                && vote.witnesses().entrySet().stream()
+                        .allMatch(witness -> evidence.checks(witness.getKey())
+                                .filter(checks -> checks.fits(seat, witness.getValue()))
+                                .isPresent());
+    }
+
+    /** FORCE-03: the solvers for which some vote has a witness. */
+    static List<Identity> witnessed(TaskState.Opening state) {
+        return state.votes().values().stream()
+                .flatMap(vote -> vote.witnesses().keySet().stream())
+                .distinct()
+                .sorted()
+                .toList();
+    }
+
+    /** FORCE-03, FORCE-04. */
+    static Decision<TaskEvent> open(TaskState.Witnessing state, List<Hash> witnesses, Context context) {
+        Identity solver = context.signer();
+        if (!state.awaited().contains(solver)) {
+            return Decision.refuse(
+                    witnessed(state.votes()).contains(solver) ? Code.ALREADY_DONE : Code.NOT_AUTHORISED,
+                    solver.brief() + " has no witnesses to open",
+                    "watch the task");
+        }
+        ReplayChecks checks = state.votes().seating().evidence().checks(solver).orElseThrow();
+        if (!checks.areOpenedBy(witnesses)) {
+            return Decision.refuse(
+                    Code.COMMITMENT_MISMATCH,
+                    "the witnesses do not fit the published checks",
+                    "send one for each seat, in the order of their addresses");
+        }
+        List<Identity> seats = List.copyOf(checks.bySeat().keySet());
+        List<Identity> caught = state.votes().votes().entrySet().stream()
+                .filter(vote -> Objects.equals(
+                        ReplayChecks.forcedError(witnesses.get(seats.indexOf(vote.getKey()))),
+                        vote.getValue().witnesses().get(solver)))
+                .map(Map.Entry::getKey)
+                .toList();
+        var closing = new Closing(context);
+        closing.event(new TaskEvent.WitnessesOpened(solver, caught));
+        TaskState.Witnessing next = state.with(solver, caught);
+        if (next.awaited().isEmpty()) {
+            closing.witnesses(next);
+        }
+        return closing.accepted();
+    }
+}
