@@ -11,8 +11,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.OptionalLong;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
-import java.util.function.LongFunction;
 import org.web3j.crypto.Credentials;
 
 /**
@@ -57,14 +57,17 @@ public final class RemoteDeployment {
      *     {@link Reason#FUNDS_TOO_LOW} before anything is sent
      */
     public static Done run(Settings settings, Credentials key, DeploymentTerms terms, Consumer<String> progress) {
-        return run(settings, key, chainId -> terms, progress);
+        return run(settings, key, (deployer, chainId) -> terms, progress);
     }
 
-    /** The same with terms that depend on the id of the chain that answers. */
+    /** The same with terms that depend on the key's address and the id of the chain that answers. */
     public static Done run(
-            Settings settings, Credentials key, LongFunction<DeploymentTerms> termsOn, Consumer<String> progress) {
+            Settings settings,
+            Credentials key,
+            BiFunction<String, Long, DeploymentTerms> termsOn,
+            Consumer<String> progress) {
         try (ChainConnection chain = ChainConnection.open(settings.rpc(), settings.chainId(), TIMEOUT)) {
-            DeploymentTerms terms = termsOn.apply(chain.chainId());
+            DeploymentTerms terms = termsOn.apply(key.getAddress(), chain.chainId());
             Path folder = settings.folder().resolve("chain-" + chain.chainId());
             Path file = folder.resolve("addresses.json");
             if (Files.exists(file)) {

@@ -152,7 +152,6 @@ public final class ChainDeployCommand implements Callable<Integer> {
         requireSense();
         URI url = rpcUrl();
         try {
-            var key = WalletFile.open(wallet, password());
             var done = RemoteDeployment.run(
                     new RemoteDeployment.Settings(
                             url,
@@ -160,12 +159,12 @@ public final class ChainDeployCommand implements Callable<Integer> {
                             dataDir.toAbsolutePath(),
                             timeScale,
                             transactions()),
-                    key,
-                    chain -> terms(key.getAddress(), chain),
+                    WalletFile.open(wallet, password()),
+                    this::terms,
                     System.err::println);
             System.err.println(done.fresh() ? "deployed" : "deployed by an earlier run");
             if (done.fresh()
-                    && !terms(key.getAddress(), done.addresses().chainId()).guarded()) {
+                    && !terms(done.deployer(), done.addresses().chainId()).guarded()) {
                 System.err.println("the bridge takes no deposits, because no --signer and --referee were given");
             } else if (!done.fresh() && !signers.isEmpty()) {
                 System.err.println("its signers and referees are unchanged; use another --data-dir to deploy again");

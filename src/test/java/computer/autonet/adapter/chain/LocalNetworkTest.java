@@ -53,6 +53,7 @@ class LocalNetworkTest {
                             .get("gasUsed")
                             .asText());
         }
+        System.out.println("deployment: " + sum + " gas");
         return sum;
     }
 
