@@ -1,5 +1,6 @@
 package computer.autonet.adapter.model;
 
+import computer.autonet.adapter.tensor.DecoderOps;
 import computer.autonet.adapter.tensor.FrozenMatrix;
 import computer.autonet.adapter.weights.StoredTensor;
 import computer.autonet.port.training.TrainingException;
@@ -42,9 +43,9 @@ public final class DecoderMemory {
                 + shape.queryWidth()
                 + 2L * shape.keyWidth()
                 + 2L * shape.intermediate()
-                + (long) shape.heads() * tokens;
+                + (long) shape.heads() * Math.min(tokens, DecoderOps.MAX_KEPT_ATTENTION);
         long activations = Math.max(LlamaModel.MICRO_BATCH_TOKENS, tokens)
-                * ((shape.layers() + 1) * perLayer + shape.vocabulary());
+                * ((shape.layers() + 1) * perLayer + shape.vocabulary() + 2L * tokens * shape.keyValueHeads());
         // Weights are packed for both directions, and a sixth of the heap stays free.
         long needed = (stored + 2 * packed + Float.BYTES * (activations + (long) ADAPTER_COPIES * parameters)) * 6 / 5;
         long heap = Runtime.getRuntime().maxMemory();

@@ -3,7 +3,9 @@ package computer.autonet.adapter.tensor;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.IntUnaryOperator;
 
 /** Causal grouped-query attention (Ainslie et al., 2023). The query heads of a group run in order on one thread. */
@@ -22,24 +24,24 @@ record CausalAttentionOp(Tape tape, int headSize) {
             row += length;
         }
         FloatMatrix y = FloatMatrix.zeros(queries.rows(), queries.columns());
-        var weights = new FloatMatrix[heads.size()];
-        forEach(
-                heads,
-                group,
-                head -> weights[head.index] = attend(
-                        own(queries.matrix(), head),
-                        shared(keys.matrix(), head),
-                        shared(values.matrix(), head),
-                        i -> i + 1,
-                        own(y, head)));
+        Function<Head, FloatMatrix> weightsOf =
+                head -> weights(own(queries.matrix(), head), shared(keys.matrix(), head), i -> i + 1);
+        var kept = new FloatMatrix[heads.size()];
+        forEach(heads, group, head -> {
+            FloatMatrix weights = weightsOf.apply(head);
+            multiplyAdd(weights.view(), shared(values.matrix(), head), own(y, head));
+            if (head.length <= DecoderOps.MAX_KEPT_ATTENTION) {
+                kept[head.index] = weights;
+            }
+        });
         return tape.record(y, List.of(queries, keys, values), dy -> {
             FloatMatrix dq = queries.gradient();
             FloatMatrix dk = keys.gradient();
             FloatMatrix dv = values.gradient();
             forEach(heads, group, head -> {
-                MatrixView scores =
-                        scoreGradient(weights[head.index].values(), own(dy, head), shared(values.matrix(), head));
-                multiplyAdd(weights[head.index].view().transpose(), own(dy, head), shared(dv, head));
+                FloatMatrix weights = Objects.requireNonNullElseGet(kept[head.index], () -> weightsOf.apply(head));
+                MatrixView scores = scoreGradient(weights.values(), own(dy, head), shared(values.matrix(), head));
+                multiplyAdd(weights.view().transpose(), own(dy, head), shared(dv, head));
                 multiplyAdd(scores, shared(keys.matrix(), head), own(dq, head));
                 multiplyAdd(scores.transpose(), own(queries.matrix(), head), shared(dk, head));
             });
@@ -57,20 +59,21 @@ record CausalAttentionOp(Tape tape, int headSize) {
         FloatMatrix y = FloatMatrix.zeros(count, queries.columns());
         tape.loop().run(queries.columns() / headSize / headsPerTask, (long) length * y.values().length, (from, to) -> {
             for (int head = from * headsPerTask; head < to * headsPerTask; head += headsPerTask) {
-                attend(
+                FloatMatrix weights = weights(
                         new MatrixView(queries.values(), head * headSize, count * headsPerTask, headSize, stride, 1),
                         cache.keys().block(0, head / group * headSize, length, headSize),
+                        i -> length - count + i / headsPerTask + 1);
+                multiplyAdd(
+                        weights.view(),
                         cache.values().block(0, head / group * headSize, length, headSize),
-                        i -> length - count + i / headsPerTask + 1,
                         new MatrixView(y.values(), head * headSize, count * headsPerTask, headSize, stride, 1));
             }
         });
         return y;
     }
 
-    /** Writes one head's output and returns its weights; {@code visible} gives the number of keys that a query sees. */
-    private FloatMatrix attend(
-            MatrixView queries, MatrixView keys, MatrixView values, IntUnaryOperator visible, MatrixView y) {
+    /** One head's attention weights; {@code visible} gives the number of keys that a query sees. */
+    private FloatMatrix weights(MatrixView queries, MatrixView keys, IntUnaryOperator visible) {
         FloatMatrix weights = FloatMatrix.zeros(queries.rows(), keys.rows());
         multiplyAdd(queries, keys.transpose(), weights.view());
         for (int i = 0; i < queries.rows(); i++) {
@@ -80,7 +83,7 @@ record CausalAttentionOp(Tape tape, int headSize) {
             RowSoftmax.normalize(tape.kernels(), weights.values(), start, end);
             Arrays.fill(weights.values(), end, start + keys.rows(), 0);
         }
-        multiplyAdd(weights.view(), values, y);
+
         return weights;
     }
 

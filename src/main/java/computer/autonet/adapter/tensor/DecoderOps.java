@@ -8,6 +8,8 @@ import org.jspecify.annotations.Nullable;
  * @param <T> the back end's tensor
  */
 public interface DecoderOps<T> {
+    /** The CPU recomputes the attention weights of longer sequences in the backward pass, because their memory is quadratic. */
+    int MAX_KEPT_ATTENTION = 128;
 
     /** {@code x weightᵀ + bias} for weight [out, in]. */
     T project(T x, FrozenMatrix weight, float @Nullable [] bias);

@@ -30,7 +30,8 @@ public final class ReadingFlags {
     @Option(
             names = "--task",
             paramLabel = "TASK",
-            description = "Either classification or regression. Default: inferred from the label's values.")
+            description =
+                    "classification, regression, or generation for a language model. Default: inferred from the label's values.")
     @Nullable
     LearningTask task;
 

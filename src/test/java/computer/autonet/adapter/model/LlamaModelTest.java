@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
 
+import computer.autonet.adapter.tensor.DecoderOps;
 import computer.autonet.adapter.tensor.RowSoftmax;
 import computer.autonet.adapter.training.ComputeEngine;
 import computer.autonet.adapter.training.DispatchingTrainer;
@@ -38,9 +39,15 @@ class LlamaModelTest {
         var djl = (LlamaModel) ComputeEngine.DJL.apply(model, 1);
         float[] actual = new float[parameters.length];
         float[] expected = new float[parameters.length];
-        int[] batch = {4, 0, 2};
-        assertThat(model.addGradient(parameters, examples, batch, actual))
-                .isCloseTo(djl.addGradient(parameters, examples, batch, expected), within(1e-4));
+        int[] batch = {0, 1, 2};
+        EncodedExamples mixed = EncodedExamples.builder(
+                        new ExampleSchema(new ExampleSchema.Tokens(601, 200), new ExampleSchema.NextToken()))
+                .addTokens(examples.tokens(0), 4)
+                .addTokens(IntStream.range(0, DecoderOps.MAX_KEPT_ATTENTION + 2).toArray(), 0)
+                .addTokens(examples.tokens(1), 2)
+                .build();
+        assertThat(model.addGradient(parameters, mixed, batch, actual))
+                .isCloseTo(djl.addGradient(parameters, mixed, batch, expected), within(1e-4));
         model.layout()
                 .slots()
                 .forEach(slot -> FloatAssertions.assertClose(

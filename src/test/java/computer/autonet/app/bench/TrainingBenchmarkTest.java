@@ -1,6 +1,7 @@
 package computer.autonet.app.bench;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import computer.autonet.adapter.training.Pins;
 import computer.autonet.testkit.PythonPeer;
@@ -40,6 +41,11 @@ class TrainingBenchmarkTest {
                     .doesNotContainAnyElementsOf(Pins.required().keySet());
             assertThat(peer.seconds("matmul")).isEqualTo(0.25);
         }
+    }
+
+    @Test
+    void anUnknownPartIsRefused() {
+        assertThatThrownBy(() -> new TrainingBenchmark(List.of("lm"))).hasMessageContainingAll("'lm'", "language");
     }
 
     @Test

@@ -36,6 +36,11 @@ record CorpusOpener(ReadOptions options, Consumer<String> progress) {
         return analysis(path, file, new CorpusProfile(file), files);
     }
 
+    DataSummary inspect(DataPath data) {
+        var profile = new CorpusProfile(file(data));
+        return profile.summary(options.maxTokens().orElse(profile.defaultMaxTokens()));
+    }
+
     private CorpusFile file(DataPath data) {
         if (data.hasImages()) {
             throw new DataException(

@@ -45,6 +45,9 @@ final class SourceOpener {
 
     DataSummary inspect(Path path) {
         DataPath data = DataPath.of(path, scratch);
+        if (options.task().equals(Optional.of(LearningTask.GENERATION))) {
+            return new CorpusOpener(options, progress).inspect(data);
+        }
         if (data.hasImages()) {
             DataAnalysis images = inferImages(data.file());
             var counter = new ProgressCounter("checking " + path, progress);

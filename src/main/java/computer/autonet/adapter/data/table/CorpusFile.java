@@ -6,10 +6,12 @@ import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import computer.autonet.adapter.data.DataException;
+import computer.autonet.adapter.data.DataLimits;
 import computer.autonet.port.language.ChatTurn;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -23,12 +25,19 @@ import java.util.stream.Collectors;
 public record CorpusFile(Path file, String name, Optional<String> column) {
     private static final ObjectMapper JSON = new ObjectMapper().enable(JsonParser.Feature.STRICT_DUPLICATE_DETECTION);
     private static final Pattern JSON_START = Pattern.compile("\\s*+(\\[\\s*+)?\\{\\s*+[\"'}]");
+
+    /** Records below a comment or a code fence must be refused as JSON, not learned as text. */
+    private static final Pattern JSON_BELOW_TITLE = Pattern.compile("(.*+\\n){1,3}\\s*+\\{\\s*+\"(messages|text)\"");
+
     private static final List<String> ROLES = List.of("system", "user", "assistant");
     private static final String REMEDY =
             "write one object per line, such as {\"messages\": [{\"role\": \"user\", \"content\": \"...\"}, {\"role\": \"assistant\", \"content\": \"...\"}]} or {\"text\": \"...\"}";
 
     /** Plain text is tokenized in pieces of about this many characters. */
     private static final int PIECE_CHARS = 1 << 16;
+
+    /** Each reply is tokenized with all that precedes it, so the work is quadratic. */
+    private static final int MAX_MESSAGES = 256;
 
     /** Receives the file's content in order. */
     public interface Visitor {
@@ -47,7 +56,9 @@ public record CorpusFile(Path file, String name, Optional<String> column) {
             return;
         }
         try (TableText text = TableText.open(file, name)) {
-            if (JSON_START.matcher(TableFile.sample(file, name)).lookingAt()) {
+            String sample = TableFile.sample(file, name);
+            if (JSON_START.matcher(sample).lookingAt()
+                    || JSON_BELOW_TITLE.matcher(sample).lookingAt()) {
                 readJson(text, visitor);
             } else {
                 readPlain(text, visitor);
@@ -96,6 +107,9 @@ public record CorpusFile(Path file, String name, Optional<String> column) {
 
     private static void readRow(JsonNode row, String place, Visitor visitor) {
         if (row.path("messages").isArray()) {
+            if (row.path("messages").size() > MAX_MESSAGES) {
+                throw DataLimits.exceeded(place + ": the chat", MAX_MESSAGES, "messages", "split it");
+            }
             List<ChatTurn> turns = row.path("messages")
                     .valueStream()
                     .map(message -> turn(message, place))
@@ -112,7 +126,7 @@ public record CorpusFile(Path file, String name, Optional<String> column) {
     }
 
     private static ChatTurn turn(JsonNode message, String place) {
-        String role = message.path("role").asText();
+        String role = message.path("role").asText().strip().toLowerCase(Locale.ROOT);
         require(ROLES.contains(role), place, "the role " + Cells.quote(role) + " is not one of " + Cells.list(ROLES));
         require(message.path("tool_calls").isEmpty(), place, "tool calls are not supported");
         require(message.path("weight").asDouble(1) == 1, place, "message weights are not supported");

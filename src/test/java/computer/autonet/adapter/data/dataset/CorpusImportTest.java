@@ -104,6 +104,35 @@ class CorpusImportTest {
     }
 
     @Test
+    void inspectionNeedsNoModel() throws IOException {
+        var options = new ReadOptions(
+                Optional.empty(),
+                Optional.empty(),
+                Optional.of(LearningTask.GENERATION),
+                List.of(),
+                List.of(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty());
+        try (var importer = new DataImporter(options, notes::add)) {
+            assertThat(importer.inspect(Files.writeString(folder.resolve("data"), CHAT + CHAT))
+                            .overview())
+                    .startsWith("2 chats");
+        }
+    }
+
+    @Test
+    void aChatWithTooManyMessagesIsRefused() {
+        assertThatThrownBy(() -> read("{\"messages\": [" + "{},".repeat(256) + "{}]}", 8))
+                .hasMessageContaining("more than 256 messages");
+    }
+
+    @Test
+    void chatsInACodeFenceAreNotTakenForPlainText() {
+        assertThatThrownBy(() -> read("```jsonl\n" + CHAT, 99)).hasMessageContainingAll("line 1", "invalid JSON");
+    }
+
+    @Test
     void anEmptyFileAndAWindowBeyondTheContextAreRefused() {
         assertThatThrownBy(() -> read(" \n", 8)).hasMessageContaining("has no text");
         assertThatThrownBy(() -> read("a", 257)).hasMessageContaining("at most 256 tokens");

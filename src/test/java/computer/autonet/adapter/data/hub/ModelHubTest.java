@@ -6,8 +6,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
 import com.sun.net.httpserver.HttpServer;
+import computer.autonet.adapter.data.text.ChatTokenizer;
+import computer.autonet.adapter.model.DecoderCheckpoint;
 import computer.autonet.adapter.weights.NamedTensor;
 import computer.autonet.adapter.weights.Safetensors;
+import computer.autonet.testkit.TinyLlama;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -116,6 +119,32 @@ class ModelHubTest {
         ModelHub hub = hub(serve(body(0, CONFIG)));
         assertThatThrownBy(() -> PretrainedModel.fetch("org/tiny", hub)).hasMessageContainingAll("gpt2", "distilbert");
         assertThat(requests).hasSize(1);
+    }
+
+    @Test
+    void aShardedLanguageModelIsDownloadedOnceAlthoughOptionalFilesAreMissing() throws IOException {
+        Path model = TinyLlama.write(temp.resolve("served"));
+        Files.move(model.resolve(ModelHub.WEIGHTS), model.resolve("part.safetensors"));
+        Files.writeString(model.resolve(DecoderCheckpoint.INDEX), "{\"weight_map\": {\"w\": \"part.safetensors\"}}");
+        Files.writeString(model.resolve("chat_template.jinja"), "separate template");
+        ModelHub hub = hub(serve(exchange -> {
+            Path file = model.resolve(exchange.getRequestURI().getPath().replaceFirst(".*/", ""));
+            if (Files.exists(file)) {
+                body(0, Files.readAllBytes(file)).handle(exchange);
+            } else {
+                exchange.sendResponseHeaders(404, -1);
+            }
+        }));
+
+        PretrainedDecoder fetched = PretrainedDecoder.fetch("org/tiny", hub);
+        requests.clear();
+
+        assertThat(fetched.folder().resolve("part.safetensors")).exists();
+        assertThat(fetched.tokenizerFiles().get(ChatTokenizer.CONFIG))
+                .asString()
+                .contains("separate template");
+        assertThat(PretrainedDecoder.fetch("org/tiny", hub)).isEqualTo(fetched);
+        assertThat(requests).isEmpty();
     }
 
     @Test
