@@ -30,6 +30,8 @@ contract ProjectToken is IProjectToken, ERC20, ERC20Permit, ReentrancyGuardTrans
     uint256 private _perToken;
     /// @dev Income that `_perToken` does not include yet.
     uint256 private _unassignedWei;
+    /// @dev Income that was counted and is not claimed yet.
+    uint256 private _heldWei;
     Vesting.Schedule private _stream;
     mapping(address holder => uint256) private _bookedAt;
     mapping(address holder => uint256) private _bookedWei;
@@ -60,10 +62,14 @@ contract ProjectToken is IProjectToken, ERC20, ERC20Permit, ReentrancyGuardTrans
     /// @inheritdoc IProjectToken
     function distribute(uint256 amountWei) external onlyProject {
         if (totalSupply() == 0) revert NoHolders();
-        _unassignedWei += amountWei;
-        _stream.add(amountWei, STREAM_SECONDS);
-        emit Distributed(amountWei);
+        _addIncome(amountWei);
         income.safeTransferFrom(msg.sender, address(this), amountWei);
+    }
+
+    /// @inheritdoc IProjectToken
+    function sync() external nonReentrant {
+        uint256 amountWei = unsyncedWei();
+        if (amountWei != 0) _addIncome(amountWei);
     }
 
     /// @inheritdoc IProjectToken
@@ -73,6 +79,7 @@ contract ProjectToken is IProjectToken, ERC20, ERC20Permit, ReentrancyGuardTrans
         amountWei = _bookedWei[msg.sender];
         if (amountWei == 0) revert NothingToClaim(msg.sender);
         _bookedWei[msg.sender] = 0;
+        _heldWei -= amountWei;
         emit Claimed(msg.sender, amountWei);
         income.safeTransfer(msg.sender, amountWei);
     }
@@ -82,11 +89,23 @@ contract ProjectToken is IProjectToken, ERC20, ERC20Permit, ReentrancyGuardTrans
         return _bookedWei[holder] + _earned(holder, _perToken + _releasedPerToken());
     }
 
+    /// @inheritdoc IProjectToken
+    function unsyncedWei() public view returns (uint256) {
+        return totalSupply() == 0 ? 0 : income.balanceOf(address(this)) - _heldWei;
+    }
+
     function _update(address from, address to, uint256 value) internal override {
         _assign();
         if (from != address(0)) _book(from);
         if (to != address(0)) _book(to);
         super._update(from, to, value);
+    }
+
+    function _addIncome(uint256 amountWei) private {
+        _heldWei += amountWei;
+        _unassignedWei += amountWei;
+        _stream.add(amountWei, STREAM_SECONDS);
+        emit Distributed(amountWei);
     }
 
     function _assign() private {

@@ -28,6 +28,13 @@ interface IProjectToken is IERC20 {
     /// @notice Takes income from the project and adds it to the stream. Only the project.
     function distribute(uint256 amountWei) external;
 
+    /// @notice Adds `unsyncedWei` to the stream. Anyone.
+    function sync() external;
+
+    /// @notice Income that came by a plain transfer, such as a withdrawal from the bridge, and is not counted yet. It is 0
+    /// while there are no holders.
+    function unsyncedWei() external view returns (uint256);
+
     /// @notice Pays the caller its part of all income so far.
     function claim() external returns (uint256 amountWei);
 

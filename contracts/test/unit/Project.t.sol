@@ -280,6 +280,20 @@ contract ProjectTest is World {
         vm.assertEq(_token.project(), address(project));
     }
 
+    function test_incomeSentByAPlainTransferIsStreamedOnce() public {
+        atn.transfer(address(_token), 8 * ATN);
+        vm.assertEq(_token.unsyncedWei(), 0); // no holders yet
+        vm.startPrank(_alice);
+        project.invest(ATN, 0);
+        vm.assertEq(_token.unsyncedWei(), 8 * ATN);
+        for (uint256 half = 0; half < 2; ++half) {
+            _token.sync();
+            vm.warp(block.timestamp + 3.5 days);
+            vm.assertApproxEqAbs(_token.claim(), 4 * ATN, 1);
+            vm.assertEq(_token.unsyncedWei(), 0);
+        }
+    }
+
     function testFuzz_incomeIsSharedProRataAndNeverOverpaid(
         uint256[4] memory invested,
         uint256[6] memory incomes,
