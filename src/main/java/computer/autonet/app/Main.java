@@ -29,6 +29,7 @@ import computer.autonet.app.data.DataCommand;
 import computer.autonet.app.data.PredictCommand;
 import computer.autonet.app.demo.DemoCommand;
 import computer.autonet.app.migrate.MigrateCommand;
+import computer.autonet.app.serve.ServeCommand;
 import computer.autonet.app.settings.UserError;
 import computer.autonet.app.train.InitialModel;
 import computer.autonet.app.train.TrainCommand;
@@ -127,6 +128,7 @@ public final class Main implements Runnable {
         Map<String, Supplier<Object>> commands = new LinkedHashMap<>();
         commands.put("train", TrainCommand::new);
         commands.put("predict", PredictCommand::new);
+        commands.put("serve", ServeCommand::new);
         commands.put("data", DataCommand::new);
         commands.put("demo", DemoCommand::new);
         commands.put("test", TestCommand::new);

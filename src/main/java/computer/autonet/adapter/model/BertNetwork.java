@@ -37,6 +37,10 @@ final class BertNetwork implements NeuralNetwork {
         layout.addLayer("head", 0, outputs, encoder.shape().width());
     }
 
+    BertEncoder encoder() {
+        return encoder;
+    }
+
     @Override
     public ParameterLayout layout() {
         return layout;

@@ -1,5 +1,6 @@
 package computer.autonet.cli.training;
 
+import computer.autonet.base.BlobId;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
 import computer.autonet.cli.common.CliException;
@@ -61,7 +62,7 @@ public final class RemoteModel {
         return session.await(session.gateway().getModel(request.build())).getModel();
     }
 
-    static ModelDefinition definition(Model model) {
+    public static ModelDefinition definition(Model model) {
         Recipe recipe = model.getRecipe();
         return recipe.hasManifest()
                 ? ModelManifest.parse(recipe.getManifest().getContent().toByteArray())
@@ -72,7 +73,7 @@ public final class RemoteModel {
                         recipe.getClasses());
     }
 
-    Model model() {
+    public Model model() {
         return model;
     }
 
@@ -126,7 +127,7 @@ public final class RemoteModel {
 
     /** The model's parameters, or those of one layer of a built-in network, as named tensors. */
     byte[] safetensors(Path canonical, Optional<String> layer) throws IOException {
-        Parameters parameters = decode(canonical);
+        Parameters parameters = decode(BoundedInput.read(canonical, Parameters.size(Parameters.MAX_COUNT), "a model"));
         ModelDefinition definition = definition(model);
         if (definition instanceof ModelSpec spec) {
             var layers = spec.layers().stream()
@@ -134,13 +135,7 @@ public final class RemoteModel {
                     .toList();
             return ModelFiles.installed().safetensors(spec, layers, parameters);
         }
-        var manifest = (ModelManifest) definition;
-        return ModelFiles.installed()
-                .safetensors(new SavedModel(
-                        manifest,
-                        fetch(manifest.frozen(), Runtime.getRuntime().maxMemory() / 4),
-                        fetch(manifest.preprocessing(), MAX_PREPROCESSING_BYTES),
-                        parameters));
+        return ModelFiles.installed().safetensors(download((ModelManifest) definition, parameters));
     }
 
     /** The trainable tensors of a manifest's model. */
@@ -151,9 +146,24 @@ public final class RemoteModel {
                 .tensors();
     }
 
-    private static Parameters decode(Path file) throws IOException {
+    /** Downloads the trained parameters, of which the model has {@code count}. */
+    public Parameters parameters(int count) {
+        return decode(
+                session.await(session.client().getBlob(new BlobId(Ids.hash(model.getId())), Parameters.size(count))));
+    }
+
+    /** Downloads the other files that the model needs to run on this machine. */
+    public SavedModel download(ModelManifest manifest, Parameters parameters) {
+        return new SavedModel(
+                manifest,
+                fetch(manifest.frozen(), Runtime.getRuntime().maxMemory() / 4),
+                fetch(manifest.preprocessing(), MAX_PREPROCESSING_BYTES),
+                parameters);
+    }
+
+    private static Parameters decode(byte[] encoded) {
         try {
-            return Parameters.decode(BoundedInput.read(file, Parameters.size(Parameters.MAX_COUNT), "a model"));
+            return Parameters.decode(encoded);
         } catch (MalformedParameters e) {
             throw CliException.users(
                     "MODEL_UNUSABLE", "the published blob is not a model: " + e.getMessage(), "ask for another round");

@@ -19,7 +19,7 @@ import org.apache.pekko.http.javadsl.model.ContentType;
  * Checks that a request body is exactly one JSON object in UTF-8, without repeated names (HTTP-11). Protobuf's parser alone accepts
  * comments and unquoted text, and ignores whatever follows the first value.
  */
-final class JsonBody {
+public final class JsonBody {
     private static final JsonFactory FACTORY = JsonFactory.builder()
             .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
             .disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES)
@@ -28,7 +28,7 @@ final class JsonBody {
     private JsonBody() {}
 
     /** The body's text, without a byte order mark. */
-    static String text(byte[] body, ContentType type) {
+    public static String text(byte[] body, ContentType type) {
         Encodings.checkCharset(body, type);
         String text;
         try {

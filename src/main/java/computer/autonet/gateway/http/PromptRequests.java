@@ -17,14 +17,14 @@ import org.apache.pekko.stream.stage.TimerGraphStageLogic;
  * idle timeout begins anew at every byte, so that whoever sends a header byte by byte would keep a connection for ever. An
  * answer that is still being sent goes on to its end.
  */
-final class PromptRequests extends GraphStage<FlowShape<HttpRequest, HttpRequest>> {
+public final class PromptRequests extends GraphStage<FlowShape<HttpRequest, HttpRequest>> {
     private static final String TIMER = "next";
 
     private final Inlet<HttpRequest> in = Inlet.create("PromptRequests.in");
     private final Outlet<HttpRequest> out = Outlet.create("PromptRequests.out");
     private final Duration patience;
 
-    PromptRequests(Duration patience) {
+    public PromptRequests(Duration patience) {
         this.patience = patience;
     }
 

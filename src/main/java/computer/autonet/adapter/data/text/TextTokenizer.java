@@ -1,6 +1,7 @@
 package computer.autonet.adapter.data.text;
 
 import ai.djl.engine.EngineException;
+import ai.djl.huggingface.tokenizers.Encoding;
 import ai.djl.huggingface.tokenizers.HuggingFaceTokenizer;
 import computer.autonet.adapter.data.DataException;
 import computer.autonet.adapter.data.DataException.Reason;
@@ -9,6 +10,7 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.Map;
+import java.util.Optional;
 
 /** Turns text into token ids, with special tokens and without padding. */
 public final class TextTokenizer implements AutoCloseable {
@@ -65,10 +67,23 @@ public final class TextTokenizer implements AutoCloseable {
     }
 
     public int[] encode(String text) {
+        return ids(encoding(text));
+    }
+
+    /** Empty if the text would be truncated. */
+    public Optional<int[]> encodeWhole(String text) {
+        return Optional.of(encoding(text))
+                .filter(encoding -> !encoding.exceedMaxLength())
+                .map(TextTokenizer::ids);
+    }
+
+    private static int[] ids(Encoding encoding) {
+        return Arrays.stream(encoding.getIds()).mapToInt(Math::toIntExact).toArray();
+    }
+
+    private Encoding encoding(String text) {
         try {
-            return Arrays.stream(tokenizer.encode(text).getIds())
-                    .mapToInt(Math::toIntExact)
-                    .toArray();
+            return tokenizer.encode(text);
         } catch (RuntimeException e) {
             throw unusable(e);
         }
