@@ -407,7 +407,7 @@ final class Enrolment {
         refuseUnless(
                 TraceStore.fits(context.store(), segments, parameters)
                         || terms.phases().revealMillis() >= terms.phases().commitMillis(),
-                "without disk space for its trace, a solver must replay its training to reveal samples, and has less time for that"
+                "since its whole trace cannot be kept, a solver must replay its training to reveal samples, and has less time for that"
                         + " than to commit");
     }
 

@@ -44,12 +44,12 @@ public final class TraceStore {
         this.prefix = WorkStore.TRACE_PREFIX + project.hash() + "-" + solver + "-";
     }
 
-    /** Whether there is room for such a trace now; otherwise a solver trains a second time. */
+    /** Whether every point of such a trace can be kept now; otherwise a solver must train again to show some. */
     public static boolean fits(WorkStore store, int segments, int parameters) {
         return isSmall(segments, parameters)
-                || store.freeBytes()
-                        >= LocalBlobs.RESERVE_BYTES
-                                + OpenedTrace.size(segments, Math.min(segments, MAX_STORED_POINTS), parameters);
+                || (segments <= MAX_STORED_POINTS
+                        && store.freeBytes()
+                                >= LocalBlobs.RESERVE_BYTES + OpenedTrace.size(segments, segments, parameters));
     }
 
     private static boolean isSmall(int segments, int parameters) {

@@ -95,10 +95,11 @@ class TraceStoreTest {
 
     @Test
     void aFullDiskOnlyCostsASecondTraining() {
+        assertThat(TraceStore.fits(folder, 24, 460_800)).isTrue();
         folder.freeBytes = 1 << 20;
         train(folder);
 
-        assertThat(TraceStore.fits(folder, SEGMENTS, BASE.count())).isFalse();
+        assertThat(TraceStore.fits(folder, 24, 460_800)).isFalse();
         assertThat(folder.files).isEmpty();
         assertThat(segmentsRecomputedToShow(TASK, 7)).isEqualTo(SEGMENTS);
     }
