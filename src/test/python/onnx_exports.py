@@ -48,11 +48,11 @@ class ResNet18(nn.Module):
             for n in (64, 128, 256, 512)
         )
         self.fc = nn.Linear(512, 10)
-        self.mean = torch.tensor([0.485, 0.456, 0.406]).view(3, 1, 1)
-        self.std = torch.tensor([0.229, 0.224, 0.225]).view(3, 1, 1)
+        self.pixel_mean = torch.tensor([0.485, 0.456, 0.406]).view(3, 1, 1)
+        self.pixel_std = torch.tensor([0.229, 0.224, 0.225]).view(3, 1, 1)
 
     def forward(self, x):
-        x = self.bn1(self.conv1((x - self.mean) / self.std)).relu()
+        x = self.bn1(self.conv1((x - self.pixel_mean) / self.pixel_std)).relu()
         x = functional.max_pool2d(x, 3, 2, 1)
         x = self.layer4(self.layer3(self.layer2(self.layer1(x))))
         return self.fc(functional.adaptive_avg_pool2d(x, 1).flatten(1))

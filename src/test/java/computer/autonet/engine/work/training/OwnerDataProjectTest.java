@@ -1,5 +1,6 @@
 package computer.autonet.engine.work.training;
 
+import computer.autonet.protocol.account.AccountState;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
@@ -238,10 +239,10 @@ class OwnerDataProjectTest {
                         : engine.coordinator(key, project, Stake.USUAL, Duties.OWED);
                 assertThat(reason.get(2, TimeUnit.MINUTES)).contains("MiB of memory", "AUTONET_HEAP");
             }
-            assertThat(Town.get(client.account(key.identity().address()))
-                            .state()
-                            .balance())
-                    .isEqualTo(Amount.ofTokens(10_000));
+            // A coordinator still locks its stake for the network's committee.
+AccountState account = Town.get(client.account(key.identity().address())).state();
+assertThat(account.locks().values()).noneMatch(lock -> lock.holder().equals(project));
+assertThat(account.locks().values().stream().map(lock -> lock.amount()).reduce(account.balance(), Amount::plus)).isEqualTo(Amount.ofTokens(10_000));
         }
         assertThat(((ProjectState.Founded) network.state(project)).roster()).isEmpty();
     }
