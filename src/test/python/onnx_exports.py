@@ -158,8 +158,10 @@ def gradients(model, file):
     for node in graph.node:
         if node.op_type == "Identity":
             stored[node.output[0]] = stored.get(node.input[0])
+    # The dynamo optimizer ties parameters that have equal values.
+    dropped = [p for name, p in model.named_parameters() if name not in stored]
     return {
-        name: p.grad.contiguous()
+        name: sum((q.grad for q in dropped if q.equal(p)), p.grad).contiguous()
         for name, p in model.named_parameters()
         if np.array_equal(stored.get(name), p.detach().numpy())
     }

@@ -51,6 +51,7 @@ final class TrainingBenchmark implements Benchmark {
     private static Map<String, Part> parts() {
         Map<String, Part> parts = new LinkedHashMap<>();
         parts.put("language", LanguageBenchmark::measure);
+        parts.put("onnx", ResNetBenchmark::measure);
         parts.put("encoder", (scratch, seconds) -> kernels(TrainingWorkloads.encoder(), scratch, seconds));
         parts.put(
                 "network",

@@ -1,5 +1,6 @@
 package computer.autonet.adapter.model.onnx;
 
+import computer.autonet.adapter.weights.OnnxTensor.ElementType;
 import computer.autonet.adapter.tensor.BinaryFunction;
 import computer.autonet.adapter.tensor.UnaryFunction;
 import computer.autonet.adapter.weights.OnnxTensor;
@@ -35,7 +36,8 @@ final class ArithmeticOperators {
         table.put("Reciprocal", (graph, node) -> graph.apply(BinaryFunction.DIVIDE, graph.scalar(1), node.input(0)));
         table.put("Div", ArithmeticOperators::divide);
         table.put("Mod", ArithmeticOperators::modulo);
-        table.put("Cast", ArithmeticOperators::cast);
+        table.put("Cast", (graph, node) -> cast(graph, node, ElementType.of(node.integer("to", 0), "a Cast")));
+table.put("CastLike", (graph, node) -> cast(graph, node, node.input(1).type()));
         table.put("Greater", (graph, node) -> less(graph, node.input(1), node.input(0)));
         table.put("GreaterOrEqual", (graph, node) -> not(graph, less(graph, node.input(0), node.input(1))));
         table.put("LessOrEqual", (graph, node) -> not(graph, less(graph, node.input(1), node.input(0))));
@@ -85,7 +87,7 @@ final class ArithmeticOperators {
 
     private static GraphValue divide(StepBuilder graph, NodeArguments node) {
         GraphValue quotient = graph.apply(BinaryFunction.DIVIDE, node.input(0), node.input(1));
-        return quotient.integral() ? graph.apply(UnaryFunction.TRUNCATE, quotient) : quotient;
+        return quotient.type().isIntegral() ? graph.apply(UnaryFunction.TRUNCATE, quotient) : quotient;
     }
 
     private static GraphValue modulo(StepBuilder graph, NodeArguments node) {
@@ -95,12 +97,12 @@ final class ArithmeticOperators {
         return graph.sum(node.input(0), graph.product(quotient, node.input(1)), -1);
     }
 
-    private static GraphValue cast(StepBuilder graph, NodeArguments node) {
+    private static GraphValue cast(StepBuilder graph, NodeArguments node, ElementType type) {
         GraphValue x = node.ignoring("saturate").input(0);
-        return switch (OnnxTensor.ElementType.of(node.integer("to", 0), "a Cast")) {
-            case FLOAT, DOUBLE -> x.asIntegral(false);
+        return switch (type) {
+            case FLOAT, DOUBLE -> x.as(ElementType.FLOAT);
             case INT32, INT64 ->
-                x.integral() ? x : graph.apply(UnaryFunction.TRUNCATE, x).asIntegral(true);
+                x.type().isIntegral() ? x.as(type) : graph.apply(UnaryFunction.TRUNCATE, x).as(ElementType.INT64);
             case BOOL -> not(graph, not(graph, x));
         };
     }

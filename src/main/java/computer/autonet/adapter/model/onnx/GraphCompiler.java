@@ -15,6 +15,7 @@ public final class GraphCompiler {
     private final OnnxFile file;
     private final StepBuilder graph = new StepBuilder();
     private final Map<String, GraphValue> values = new HashMap<>();
+private final Map<String, NodeArguments> sequences = new HashMap<>();
 
     private GraphCompiler(OnnxFile file) {
         this.file = file;
@@ -44,7 +45,7 @@ public final class GraphCompiler {
             define(
                     input.name(),
                     graph.input(ShapeOperators.join(new int[] {batch}, exampleShape))
-                            .asIntegral(input.type().isIntegral()));
+                            .as(input.type()));
             inputs.add(value(input.name()).step());
         }
         Set<String> trained = Set.copyOf(trainable);
@@ -53,8 +54,7 @@ public final class GraphCompiler {
                         name, trained.contains(name) ? graph.parameter(tensor.shape()) : graph.constant(tensor)));
         for (OnnxNode node : file.nodes()) {
             graph.enter(node.toString());
-            List<GraphValue> results = OnnxOperators.lower(
-                    node.operator(), graph, new NodeArguments(graph, node, file.opset(), this::value));
+            List<GraphValue> results = lower(node);
             for (int i = 0; i < Math.min(results.size(), node.outputs().size()); i++) {
                 define(node.outputs().get(i), results.get(i));
             }
@@ -75,6 +75,17 @@ public final class GraphCompiler {
         trainable.forEach(name -> parameters.put(value(name).step(), name));
         return new CompiledGraph(batch, inputs, parameters, result.step(), graph.packedValues());
     }
+
+private List<GraphValue> lower(OnnxNode node) {
+var arguments = new NodeArguments(graph, node, file.opset(), this::value);
+List<GraphValue> results = switch (node.operator()) {
+case OnnxOperators.SPLIT_TO_SEQUENCE -> { node.outputs().forEach(name -> sequences.put(name, arguments.ignoring("axis", "keepdims"))); yield List.of(); }
+case OnnxOperators.SEQUENCE_AT -> List.of(ShapeOperators.partOfSplit(graph, node.inputs().stream().findFirst().map(sequences::get).orElseThrow(() -> graph.refusal("its input does not come from SplitToSequence")), arguments.input(1)));
+default -> OnnxOperators.lower(node.operator(), graph, arguments);
+};
+arguments.requireAllRead();
+return results;
+}
 
     private void define(String name, GraphValue value) {
         if (values.put(name, value) != null) {

@@ -1,5 +1,6 @@
 package computer.autonet.adapter.model.onnx;
 
+import computer.autonet.adapter.weights.OnnxTensor.ElementType;
 import computer.autonet.adapter.tensor.StridedView;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -10,9 +11,9 @@ import java.util.stream.IntStream;
  * A tensor during compilation: a view of a step's array. Transposing, slicing and broadcasting copy nothing, so images
  * stay channels-last from one convolution to the next.
  *
- * @param integral whether it holds integers or booleans, which are stored as floats too
+ * @param type integers and booleans are stored as floats too
  */
-record GraphValue(GraphStep step, StridedView view, boolean integral) {
+record GraphValue(GraphStep step, StridedView view, ElementType type) {
     int[] shape() {
         return view.shape().clone();
     }
@@ -35,12 +36,12 @@ record GraphValue(GraphStep step, StridedView view, boolean integral) {
         return Arrays.stream(view.shape(), from, to).reduce(1, Math::multiplyExact);
     }
 
-    GraphValue asIntegral(boolean value) {
+    GraphValue as(ElementType value) {
         return new GraphValue(step, view, value);
     }
 
     GraphValue permute(int... axes) {
-        return new GraphValue(step, view.permute(axes), integral);
+        return new GraphValue(step, view.permute(axes), type);
     }
 
     GraphValue moveAxis(int from, int to) {
@@ -50,7 +51,7 @@ record GraphValue(GraphStep step, StridedView view, boolean integral) {
     }
 
     GraphValue slice(int axis, int start, int count, int stride) {
-        return new GraphValue(step, view.slice(axis, start, count, stride), integral);
+        return new GraphValue(step, view.slice(axis, start, count, stride), type);
     }
 
     @Override

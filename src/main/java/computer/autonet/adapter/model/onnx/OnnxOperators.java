@@ -17,6 +17,11 @@ public final class OnnxOperators {
     /** The only operator with several outputs. */
     private static final String SPLIT = "Split";
 
+/** Sequences exist only during compilation: each SequenceAt becomes a slice of the tensor that was split. */
+static final String SPLIT_TO_SEQUENCE = "SplitToSequence";
+
+static final String SEQUENCE_AT = "SequenceAt";
+
     private static final Map<String, Lowering> TABLE = new HashMap<>();
 
     static {
@@ -31,15 +36,13 @@ public final class OnnxOperators {
     /** In alphabetical order. */
     public static Set<String> names() {
         var names = new TreeSet<>(TABLE.keySet());
-        names.add(SPLIT);
+        names.addAll(List.of(SPLIT, SPLIT_TO_SEQUENCE, SEQUENCE_AT));
         return names;
     }
 
     static List<GraphValue> lower(String operator, StepBuilder graph, NodeArguments node) {
-        List<GraphValue> outputs = operator.equals(SPLIT)
+        return operator.equals(SPLIT)
                 ? ShapeOperators.split(graph, node)
                 : List.of(Objects.requireNonNull(TABLE.get(operator)).apply(graph, node));
-        node.requireAllRead();
-        return outputs;
     }
 }

@@ -1,5 +1,6 @@
 package computer.autonet.adapter.model.onnx;
 
+import computer.autonet.adapter.weights.OnnxTensor.ElementType;
 import computer.autonet.adapter.weights.OnnxTensor;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -70,14 +71,14 @@ final class ShapeOperators {
         double delta = number(graph, node.input(2));
         int count = graph.length(Math.max(0, (long) Math.ceil((number(graph, node.input(1)) - start) / delta)));
         return graph.constant(new int[] {count}, i -> start + i * delta)
-                .asIntegral(node.input(0).integral());
+                .as(node.input(0).type());
     }
 
     private static GraphValue shape(StepBuilder graph, NodeArguments node) {
         GraphValue x = node.input(0);
         int start = clamp(node.integer("start", 0), x.rank(), 0, x.rank());
         int end = clamp(node.integer("end", x.rank()), x.rank(), start, x.rank());
-        return graph.constant(new int[] {end - start}, i -> x.length(start + i)).asIntegral(true);
+        return graph.constant(new int[] {end - start}, i -> x.length(start + i)).as(ElementType.INT64);
     }
 
     private static GraphValue reshape(StepBuilder graph, NodeArguments node) {
@@ -192,6 +193,25 @@ final class ShapeOperators {
         return parts;
     }
 
+/** One element of the result of a SplitToSequence node, which has a list of sizes or one size for all parts. */
+static GraphValue partOfSplit(StepBuilder graph, NodeArguments split, GraphValue position) {
+GraphValue x = split.input(0);
+int axis = split.axis(0);
+int length = x.length(axis);
+boolean listed = split.optional(1).filter(given -> given.rank() > 0).isPresent();
+int[] sizes = split.list("split", 1).orElse(new int[] {1});
+long total = Arrays.stream(sizes).mapToLong(graph::length).sum();
+graph.require(listed ? total == length : total > 0, "the parts do not add up to " + length);
+int count = listed ? sizes.length : -Math.floorDiv(-length, sizes[0]);
+int index = (int) number(graph, position);
+graph.require(index >= -count && index < count, "the position is out of range");
+index = Math.floorMod(index, count);
+int start = listed ? Arrays.stream(sizes, 0, index).sum() : index * sizes[0];
+GraphValue part = x.slice(axis, start, listed ? sizes[index] : Math.min(sizes[0], length - start), 1);
+return split.optional(1).isPresent() || split.integer("keepdims", 1) != 0 ? part
+ : graph.reshape(part, IntStream.range(0, x.rank()).filter(other -> other != axis).map(x::length).toArray());
+}
+
     /** Indices that depend on the input are clamped, so that no example can make an accepted graph fail. */
     private static GraphValue gather(StepBuilder graph, NodeArguments node) {
         GraphValue x = node.input(0);
@@ -225,7 +245,7 @@ final class ShapeOperators {
         GraphValue x = node.input(0);
         int[] pads = node.integers(1);
         GraphValue fill =
-                graph.reshape(node.optional(2).orElseGet(() -> graph.scalar(0))).asIntegral(x.integral());
+                graph.reshape(node.optional(2).orElseGet(() -> graph.scalar(0))).as(x.type());
         int[] axes = node.axes(
                 x.rank(),
                 node.list("axes", 3).orElse(IntStream.range(0, x.rank()).toArray()));

@@ -1,5 +1,6 @@
 package computer.autonet.adapter.model.onnx;
 
+import computer.autonet.adapter.weights.OnnxTensor.ElementType;
 import computer.autonet.adapter.tensor.BinaryFunction;
 import computer.autonet.adapter.tensor.FloatMatrix;
 import computer.autonet.adapter.tensor.StridedView;
@@ -91,7 +92,7 @@ final class StepBuilder {
     }
 
     GraphValue constant(OnnxTensor tensor) {
-        return constant(tensor.shape(), tensor::get).asIntegral(tensor.type().isIntegral());
+        return constant(tensor.shape(), tensor::get).as(tensor.type());
     }
 
     GraphValue scalar(double value) {
@@ -112,7 +113,7 @@ final class StepBuilder {
                         steps.stream().anyMatch(step -> step.trained),
                         steps,
                         operation)
-                .asIntegral(!operands.isEmpty() && operands.get(0).integral());
+                .as(operands.isEmpty() ? ElementType.FLOAT : operands.get(0).type());
     }
 
     private GraphValue add(
@@ -128,7 +129,7 @@ final class StepBuilder {
         OnnxFile.requireAtMost(totalCost, MAX_COST, "multiply-adds per example up to " + location);
         OnnxFile.requireAtMost(++stepCount, MAX_STEPS, "operations");
         return new GraphValue(
-                new GraphStep(stepCount, view.size(), cost, batched, trained, operands, operation), view, false);
+                new GraphStep(stepCount, view.size(), cost, batched, trained, operands, operation), view, ElementType.FLOAT);
     }
 
     /** The same tensor as a whole row-major array. */
@@ -146,7 +147,7 @@ final class StepBuilder {
                         List.of(x.step()),
                         (ops, in, calls) ->
                                 ops.arrays().copy(in.get(0), x.view().repeat(calls, stride)))
-                .asIntegral(x.integral());
+                .as(x.type());
     }
 
     /** If any operand is batched, repeats the others for each call. */
@@ -178,7 +179,7 @@ final class StepBuilder {
     GraphValue reshape(GraphValue x, int... shape) {
         StridedView view = checked(shape);
         require(view.size() == x.size(), "the shapes differ in size", x, shape);
-        return Arrays.equals(shape, x.shape()) ? x : new GraphValue(dense(x).step(), view, x.integral());
+        return Arrays.equals(shape, x.shape()) ? x : new GraphValue(dense(x).step(), view, x.type());
     }
 
     int[] commonShape(int[] a, int[] b) {
@@ -194,7 +195,7 @@ final class StepBuilder {
 
     GraphValue broadcast(GraphValue x, int... shape) {
         require(Arrays.equals(commonShape(x.shape(), shape), shape), "the shapes do not broadcast", x, shape);
-        return new GraphValue(x.step(), x.view().broadcast(shape), x.integral());
+        return new GraphValue(x.step(), x.view().broadcast(shape), x.type());
     }
 
     /** Broadcasts the operands, and computes in the memory order of the first one that has the result's shape. */
@@ -228,7 +229,7 @@ final class StepBuilder {
 
     GraphValue apply(BinaryFunction function, GraphValue a, GraphValue b) {
         return elementwise((ops, in, calls) -> ops.arrays().apply(function, in.get(0), in.get(1)), a, b)
-                .asIntegral(a.integral() || function.isComparison());
+                .as(function.isComparison() ? ElementType.BOOL : a.type());
     }
 
     /** {@code a + factor b}. */
