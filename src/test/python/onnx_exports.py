@@ -152,7 +152,7 @@ def run(file, x):
 
 
 def gradients(model, file):
-    """Of the parameters that the exporter has neither renamed nor folded."""
+    """Of the parameters that the exporter has not renamed, folded or tied."""
     graph = onnx.load(file).graph
     stored = {t.name: onnx.numpy_helper.to_array(t) for t in graph.initializer}
     for node in graph.node:
@@ -161,9 +161,10 @@ def gradients(model, file):
     # The dynamo optimizer ties parameters that have equal values.
     dropped = [p for name, p in model.named_parameters() if name not in stored]
     return {
-        name: sum((q.grad for q in dropped if q.equal(p)), p.grad).contiguous()
+        name: p.grad.contiguous()
         for name, p in model.named_parameters()
         if np.array_equal(stored.get(name), p.detach().numpy())
+        and not any(p.equal(other) for other in dropped)
     }
 
 

@@ -103,7 +103,7 @@ public final class BenchCommand implements Callable<Integer> {
             names = "--part",
             paramLabel = "NAME",
             split = ",",
-            description = "For train: measure only these of language, encoder and network.")
+            description = "For train: measure only these of language, onnx, encoder and network.")
     private List<String> parts = new ArrayList<>();
 
     @Mixin

@@ -1,19 +1,19 @@
 package computer.autonet.app.bench;
 
-import java.util.concurrent.atomic.AtomicReference;
-import computer.autonet.port.training.EncodedExamples;
-import computer.autonet.port.training.ExampleSchema;
-import java.io.IOException;
-import computer.autonet.port.training.ModelFamily;
 import computer.autonet.adapter.model.OnnxFamily;
-import java.nio.file.Path;
 import computer.autonet.adapter.model.RandomExamples;
 import computer.autonet.adapter.model.onnx.SampleGraphs;
-import java.util.SortedMap;
+import computer.autonet.port.training.EncodedExamples;
+import computer.autonet.port.training.ExampleSchema;
+import computer.autonet.port.training.ModelFamily;
 import computer.autonet.port.training.TrainableModel;
 import computer.autonet.port.training.TrainingPlan;
 import computer.autonet.port.training.TrainingPoint;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicReference;
 
 /** A training step on all weights of ResNet-18 as an ONNX graph, beside the same step in resnet_peer.py. */
 final class ResNetBenchmark {
@@ -27,7 +27,10 @@ final class ResNetBenchmark {
     static SortedMap<String, Object> measure(Path scratch, int seconds) throws IOException {
         var figures = new TreeMap<String, Object>();
         try (PyTorchPeer peer = TrainingBenchmark.startPeer(scratch, "resnet_peer.py")) {
-            double[] steps = TrainingBenchmark.alternate(WARM_UP_RUNS, seconds, () -> peer == null ? 0 : peer.seconds("step"),
+            double[] steps = TrainingBenchmark.alternate(
+                    WARM_UP_RUNS,
+                    seconds,
+                    () -> peer == null ? 0 : peer.seconds("step"),
                     TrainingBenchmark.timed(TrainingBenchmark::processorNanos, step()));
             figures.put("resnetStepSeconds", steps[1]);
             if (peer != null) {
@@ -39,7 +42,10 @@ final class ResNetBenchmark {
     }
 
     private static Runnable step() {
-        EncodedExamples batch = RandomExamples.of(new ExampleSchema(new ExampleSchema.Pixels(3, SIDE, SIDE), new ExampleSchema.Classes(CLASSES)), BATCH, 1);
+        EncodedExamples batch = RandomExamples.of(
+                new ExampleSchema(new ExampleSchema.Pixels(3, SIDE, SIDE), new ExampleSchema.Classes(CLASSES)),
+                BATCH,
+                1);
         var family = new OnnxFamily();
         ModelFamily.Design design = family.design(batch, SampleGraphs.resNet18(SIDE, CLASSES));
         TrainableModel model = family.open(design.manifest(), design.frozen(), 1);

@@ -39,7 +39,7 @@ final class RecipeFlags {
             names = "--model",
             paramLabel = "NAME",
             description =
-                    "mlp, cnn, jepa (for unlabelled images), or a BERT-family encoder or Llama-family language model: its name on Hugging Face, or its folder. Default: mlp for a table, cnn for images, "
+                    "mlp, cnn, an .onnx file, jepa (for unlabelled images), or a BERT-family encoder or Llama-family language model: its name on Hugging Face, or its folder. Default: mlp for a table, cnn for images, "
                             + PretrainedModel.DEFAULT + " for text.")
     @Nullable
     String model;

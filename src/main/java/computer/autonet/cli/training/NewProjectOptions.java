@@ -52,7 +52,7 @@ final class NewProjectOptions {
             names = "--model",
             paramLabel = "NAME",
             description =
-                    "mlp or cnn; with --text, a BERT-family encoder by name or folder. Default: cnn for a folder of images, all-MiniLM-L6-v2 for text, else mlp.")
+                    "mlp, cnn or an .onnx file; with --text, a BERT-family encoder by name or folder. Default: cnn for a folder of images, all-MiniLM-L6-v2 for text, else mlp.")
     @Nullable
     String model;
 

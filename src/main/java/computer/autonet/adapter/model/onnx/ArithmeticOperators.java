@@ -1,9 +1,8 @@
 package computer.autonet.adapter.model.onnx;
 
-import computer.autonet.adapter.weights.OnnxTensor.ElementType;
 import computer.autonet.adapter.tensor.BinaryFunction;
 import computer.autonet.adapter.tensor.UnaryFunction;
-import computer.autonet.adapter.weights.OnnxTensor;
+import computer.autonet.adapter.weights.OnnxTensor.ElementType;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -37,7 +36,7 @@ final class ArithmeticOperators {
         table.put("Div", ArithmeticOperators::divide);
         table.put("Mod", ArithmeticOperators::modulo);
         table.put("Cast", (graph, node) -> cast(graph, node, ElementType.of(node.integer("to", 0), "a Cast")));
-table.put("CastLike", (graph, node) -> cast(graph, node, node.input(1).type()));
+        table.put("CastLike", (graph, node) -> cast(graph, node, node.input(1).type()));
         table.put("Greater", (graph, node) -> less(graph, node.input(1), node.input(0)));
         table.put("GreaterOrEqual", (graph, node) -> not(graph, less(graph, node.input(0), node.input(1))));
         table.put("LessOrEqual", (graph, node) -> not(graph, less(graph, node.input(1), node.input(0))));
@@ -102,7 +101,9 @@ table.put("CastLike", (graph, node) -> cast(graph, node, node.input(1).type()));
         return switch (type) {
             case FLOAT, DOUBLE -> x.as(ElementType.FLOAT);
             case INT32, INT64 ->
-                x.type().isIntegral() ? x.as(type) : graph.apply(UnaryFunction.TRUNCATE, x).as(ElementType.INT64);
+                x.type().isIntegral()
+                        ? x.as(type)
+                        : graph.apply(UnaryFunction.TRUNCATE, x).as(ElementType.INT64);
             case BOOL -> not(graph, not(graph, x));
         };
     }

@@ -15,7 +15,7 @@ public final class GraphCompiler {
     private final OnnxFile file;
     private final StepBuilder graph = new StepBuilder();
     private final Map<String, GraphValue> values = new HashMap<>();
-private final Map<String, NodeArguments> sequences = new HashMap<>();
+    private final Map<String, NodeArguments> sequences = new HashMap<>();
 
     private GraphCompiler(OnnxFile file) {
         this.file = file;
@@ -76,16 +76,26 @@ private final Map<String, NodeArguments> sequences = new HashMap<>();
         return new CompiledGraph(batch, inputs, parameters, result.step(), graph.packedValues());
     }
 
-private List<GraphValue> lower(OnnxNode node) {
-var arguments = new NodeArguments(graph, node, file.opset(), this::value);
-List<GraphValue> results = switch (node.operator()) {
-case OnnxOperators.SPLIT_TO_SEQUENCE -> { node.outputs().forEach(name -> sequences.put(name, arguments.ignoring("axis", "keepdims"))); yield List.of(); }
-case OnnxOperators.SEQUENCE_AT -> List.of(ShapeOperators.partOfSplit(graph, node.inputs().stream().findFirst().map(sequences::get).orElseThrow(() -> graph.refusal("its input does not come from SplitToSequence")), arguments.input(1)));
-default -> OnnxOperators.lower(node.operator(), graph, arguments);
-};
-arguments.requireAllRead();
-return results;
-}
+    private List<GraphValue> lower(OnnxNode node) {
+        var arguments = new NodeArguments(graph, node, file.opset(), this::value);
+        List<GraphValue> results = switch (node.operator()) {
+            case OnnxOperators.SPLIT_TO_SEQUENCE -> {
+                node.outputs().forEach(name -> sequences.put(name, arguments.ignoring("axis", "keepdims")));
+                yield List.of();
+            }
+            case OnnxOperators.SEQUENCE_AT ->
+                List.of(ShapeOperators.partOfSplit(
+                        graph,
+                        node.inputs().stream()
+                                .findFirst()
+                                .map(sequences::get)
+                                .orElseThrow(() -> graph.refusal("its input does not come from SplitToSequence")),
+                        arguments.input(1)));
+            default -> OnnxOperators.lower(node.operator(), graph, arguments);
+        };
+        arguments.requireAllRead();
+        return results;
+    }
 
     private void define(String name, GraphValue value) {
         if (values.put(name, value) != null) {

@@ -1,7 +1,7 @@
 package computer.autonet.adapter.model.onnx;
 
-import computer.autonet.adapter.weights.OnnxTensor.ElementType;
 import computer.autonet.adapter.tensor.StridedView;
+import computer.autonet.adapter.weights.OnnxTensor.ElementType;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

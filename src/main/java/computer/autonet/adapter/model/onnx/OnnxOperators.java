@@ -17,10 +17,10 @@ public final class OnnxOperators {
     /** The only operator with several outputs. */
     private static final String SPLIT = "Split";
 
-/** Sequences exist only during compilation: each SequenceAt becomes a slice of the tensor that was split. */
-static final String SPLIT_TO_SEQUENCE = "SplitToSequence";
+    /** Sequences exist only during compilation: each SequenceAt becomes a slice of the tensor that was split. */
+    static final String SPLIT_TO_SEQUENCE = "SplitToSequence";
 
-static final String SEQUENCE_AT = "SequenceAt";
+    static final String SEQUENCE_AT = "SequenceAt";
 
     private static final Map<String, Lowering> TABLE = new HashMap<>();
 

@@ -1,7 +1,7 @@
 package computer.autonet.adapter.model.onnx;
 
-import computer.autonet.adapter.weights.OnnxTensor.ElementType;
 import computer.autonet.adapter.weights.OnnxTensor;
+import computer.autonet.adapter.weights.OnnxTensor.ElementType;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -193,24 +193,30 @@ final class ShapeOperators {
         return parts;
     }
 
-/** One element of the result of a SplitToSequence node, which has a list of sizes or one size for all parts. */
-static GraphValue partOfSplit(StepBuilder graph, NodeArguments split, GraphValue position) {
-GraphValue x = split.input(0);
-int axis = split.axis(0);
-int length = x.length(axis);
-boolean listed = split.optional(1).filter(given -> given.rank() > 0).isPresent();
-int[] sizes = split.list("split", 1).orElse(new int[] {1});
-long total = Arrays.stream(sizes).mapToLong(graph::length).sum();
-graph.require(listed ? total == length : total > 0, "the parts do not add up to " + length);
-int count = listed ? sizes.length : -Math.floorDiv(-length, sizes[0]);
-int index = (int) number(graph, position);
-graph.require(index >= -count && index < count, "the position is out of range");
-index = Math.floorMod(index, count);
-int start = listed ? Arrays.stream(sizes, 0, index).sum() : index * sizes[0];
-GraphValue part = x.slice(axis, start, listed ? sizes[index] : Math.min(sizes[0], length - start), 1);
-return split.optional(1).isPresent() || split.integer("keepdims", 1) != 0 ? part
- : graph.reshape(part, IntStream.range(0, x.rank()).filter(other -> other != axis).map(x::length).toArray());
-}
+    /** One element of the result of a SplitToSequence node, which has a list of sizes or one size for all parts. */
+    static GraphValue partOfSplit(StepBuilder graph, NodeArguments split, GraphValue position) {
+        GraphValue x = split.input(0);
+        int axis = split.axis(0);
+        int length = x.length(axis);
+        boolean listed = split.optional(1).filter(given -> given.rank() > 0).isPresent();
+        int[] sizes = split.list("split", 1).orElse(new int[] {1});
+        long total = Arrays.stream(sizes).mapToLong(graph::length).sum();
+        graph.require(listed ? total == length : total > 0, "the parts do not add up to " + length);
+        int count = listed ? sizes.length : -Math.floorDiv(-length, sizes[0]);
+        int index = (int) number(graph, position);
+        graph.require(index >= -count && index < count, "the position is out of range");
+        index = Math.floorMod(index, count);
+        int start = listed ? Arrays.stream(sizes, 0, index).sum() : index * sizes[0];
+        GraphValue part = x.slice(axis, start, listed ? sizes[index] : Math.min(sizes[0], length - start), 1);
+        return split.optional(1).isPresent() || split.integer("keepdims", 1) != 0
+                ? part
+                : graph.reshape(
+                        part,
+                        IntStream.range(0, x.rank())
+                                .filter(other -> other != axis)
+                                .map(x::length)
+                                .toArray());
+    }
 
     /** Indices that depend on the input are clamped, so that no example can make an accepted graph fail. */
     private static GraphValue gather(StepBuilder graph, NodeArguments node) {

@@ -1,12 +1,12 @@
 package computer.autonet.adapter.model.onnx;
 
-import computer.autonet.adapter.weights.OnnxTensor.ElementType;
 import computer.autonet.adapter.tensor.BinaryFunction;
 import computer.autonet.adapter.tensor.FloatMatrix;
 import computer.autonet.adapter.tensor.StridedView;
 import computer.autonet.adapter.tensor.UnaryFunction;
 import computer.autonet.adapter.weights.OnnxFile;
 import computer.autonet.adapter.weights.OnnxTensor;
+import computer.autonet.adapter.weights.OnnxTensor.ElementType;
 import computer.autonet.port.training.TrainingException;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -129,7 +129,9 @@ final class StepBuilder {
         OnnxFile.requireAtMost(totalCost, MAX_COST, "multiply-adds per example up to " + location);
         OnnxFile.requireAtMost(++stepCount, MAX_STEPS, "operations");
         return new GraphValue(
-                new GraphStep(stepCount, view.size(), cost, batched, trained, operands, operation), view, ElementType.FLOAT);
+                new GraphStep(stepCount, view.size(), cost, batched, trained, operands, operation),
+                view,
+                ElementType.FLOAT);
     }
 
     /** The same tensor as a whole row-major array. */

@@ -1,6 +1,5 @@
 package computer.autonet.engine.work.training;
 
-import computer.autonet.protocol.account.AccountState;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
@@ -36,6 +35,7 @@ import computer.autonet.port.training.ModelManifest;
 import computer.autonet.port.training.Trainer;
 import computer.autonet.port.training.TrainingPlan;
 import computer.autonet.protocol.account.AccountCommand;
+import computer.autonet.protocol.account.AccountState;
 import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.genesis.Genesis;
 import computer.autonet.protocol.learning.Parameters;
@@ -240,9 +240,13 @@ class OwnerDataProjectTest {
                 assertThat(reason.get(2, TimeUnit.MINUTES)).contains("MiB of memory", "AUTONET_HEAP");
             }
             // A coordinator still locks its stake for the network's committee.
-AccountState account = Town.get(client.account(key.identity().address())).state();
-assertThat(account.locks().values()).noneMatch(lock -> lock.holder().equals(project));
-assertThat(account.locks().values().stream().map(lock -> lock.amount()).reduce(account.balance(), Amount::plus)).isEqualTo(Amount.ofTokens(10_000));
+            AccountState account =
+                    Town.get(client.account(key.identity().address())).state();
+            assertThat(account.locks().values()).noneMatch(lock -> lock.holder().equals(project));
+            assertThat(account.locks().values().stream()
+                            .map(lock -> lock.amount())
+                            .reduce(account.balance(), Amount::plus))
+                    .isEqualTo(Amount.ofTokens(10_000));
         }
         assertThat(((ProjectState.Founded) network.state(project)).roster()).isEmpty();
     }
