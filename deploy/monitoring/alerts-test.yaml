@@ -131,3 +131,35 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, instance: a}
             exp_annotations: {summary: "the database of a acknowledges writes before they are on disk"}
+  - name: a bridge that gets into trouble
+    interval: 1m
+    input_series:
+      - {series: 'autonet_bridge_lag_seconds{instance="a"}', values: "900 7200x15"}
+      - {series: 'autonet_bridge_open_challenges{instance="a"}', values: "0 1x15"}
+      - {series: 'autonet_bridge_wallet_ether{instance="a"}', values: "2 0.05x15"}
+      - {series: 'autonet_bridge_healthy{instance="a"}', values: "0x16"}
+    alert_rule_test:
+      - {eval_time: 0m, alertname: AutonetBridgeLags}
+      - eval_time: 15m
+        alertname: AutonetBridgeLags
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: a}
+            exp_annotations: {summary: "the bridge of a has owed the chain a checkpoint for 2h 0m 0s"}
+      - {eval_time: 0m, alertname: AutonetBridgeChallenged}
+      - eval_time: 15m
+        alertname: AutonetBridgeChallenged
+        exp_alerts:
+          - exp_labels: {severity: critical, instance: a}
+            exp_annotations: {summary: "a checkpoint of the bridge of a is challenged"}
+      - {eval_time: 0m, alertname: AutonetBridgeGasLow}
+      - eval_time: 15m
+        alertname: AutonetBridgeGasLow
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: a}
+            exp_annotations: {summary: "the wallet of a has 0.05 ether left"}
+      - {eval_time: 0m, alertname: AutonetBridgeFails}
+      - eval_time: 15m
+        alertname: AutonetBridgeFails
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: a}
+            exp_annotations: {summary: "a cannot sign or relay for its bridge"}

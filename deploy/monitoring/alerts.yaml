@@ -71,3 +71,24 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "the database of {{ $labels.instance }} acknowledges writes before they are on disk"
+      - alert: AutonetBridgeLags
+        expr: autonet_bridge_lag_seconds > 3600
+        labels: {severity: warning}
+        annotations:
+          summary: "the bridge of {{ $labels.instance }} has owed the chain a checkpoint for {{ $value | humanizeDuration }}"
+      - alert: AutonetBridgeChallenged
+        expr: autonet_bridge_open_challenges > 0
+        labels: {severity: critical}
+        annotations:
+          summary: "a checkpoint of the bridge of {{ $labels.instance }} is challenged"
+      - alert: AutonetBridgeGasLow
+        expr: autonet_bridge_wallet_ether < 0.1
+        labels: {severity: warning}
+        annotations:
+          summary: "the wallet of {{ $labels.instance }} has {{ $value }} ether left"
+      - alert: AutonetBridgeFails
+        expr: autonet_bridge_healthy == 0
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} cannot sign or relay for its bridge"

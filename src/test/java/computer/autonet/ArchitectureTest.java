@@ -433,6 +433,8 @@ class ArchitectureTest {
     static final ArchRule chain = only(
             "adapter.chain",
             "port",
+            ROOT + "protocol.bridge",
+            ROOT + "protocol.crypto",
             ROOT + "protocol.law",
             ROOT + "protocol.role",
             "base",

@@ -8,6 +8,7 @@ import computer.autonet.adapter.llm.ChatEndpoint;
 import computer.autonet.adapter.llm.ChatWriter;
 import computer.autonet.adapter.training.DispatchingTrainer;
 import computer.autonet.app.bench.BenchCommand;
+import computer.autonet.app.bridge.BridgeCommands;
 import computer.autonet.app.command.CassandraCommand;
 import computer.autonet.app.command.ChainCommand;
 import computer.autonet.app.command.ChallengeCommand;
@@ -35,6 +36,7 @@ import computer.autonet.app.train.InitialModel;
 import computer.autonet.app.train.TrainCommand;
 import computer.autonet.base.TerminalText;
 import computer.autonet.cli.ClientCommands;
+import computer.autonet.cli.audit.VerifyCommand;
 import computer.autonet.cli.common.CliContext;
 import computer.autonet.codec.UnfitKindException;
 import java.util.LinkedHashMap;
@@ -145,13 +147,16 @@ public final class Main implements Runnable {
         commands.put("restore", RestoreCommand::new);
         commands.put("migrate", MigrateCommand::new);
         commands.put("completion", CompletionCommand::new);
-        commands.putAll(ClientCommands.commands(CliContext.of(
+        CliContext context = CliContext.of(
                 new Pkcs12KeyFiles(),
                 () -> DispatchingTrainer.withThreads(1),
                 new NamedImages(),
                 InitialModel::design,
                 (endpoint, model, key, patience) -> new ChatWriter(new ChatEndpoint(endpoint, model, key, patience)),
-                new Zstandard())));
+                new Zstandard());
+        commands.put("bridge", () -> new BridgeCommands(context));
+        commands.putAll(ClientCommands.commands(context));
+        commands.put("verify", () -> new VerifyCommand(BridgeCommands::readChain));
         return commands;
     }
 
@@ -159,6 +164,7 @@ public final class Main implements Runnable {
     private static CommandLine line(String name, String next) {
         Map<String, Supplier<Object>> commands = commands();
         commands.put("node", NodeCommand::line);
+        commands.computeIfPresent("bridge", (group, topic) -> () -> ((BridgeCommands) topic.get()).line(next));
         commands.computeIfPresent(
                 "judge",
                 (group, client) -> () -> ClientCommands.line(client.get(), next).addSubcommand(new JudgeCommand()));

@@ -2,6 +2,8 @@ package computer.autonet.base;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
 
 /**
  * A Merkle tree of RFC 6962, section 2.1: SHA-256, leaves prefixed with 0x00 and inner nodes with 0x01, so that no inner
@@ -82,6 +84,25 @@ public final class MerkleTree {
             last >>= 1;
         }
         return last == 0 && hash.equals(root);
+    }
+
+    /** The tree over the first leaves that has this root, if there is one. Takes O(n log n) hashes. */
+    public Optional<MerkleTree> prefixWithRoot(Hash root) {
+        for (int size = size(); size >= 0; size--) {
+            if (rootOfFirst(size).equals(root)) {
+                return Optional.of(of(leaves().subList(0, size)));
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Each set bit of the size stands for one complete subtree. */
+    private Hash rootOfFirst(int size) {
+        return IntStream.range(0, levels.size())
+                .filter(level -> (size >> level & 1) == 1)
+                .mapToObj(level -> levels.get(level).get((size >> level) - 1))
+                .reduce((right, left) -> Hash.digest(NODE, left.toArray(), right.toArray()))
+                .orElse(EMPTY);
     }
 
     /** How many leaves it has. */

@@ -186,6 +186,8 @@ class MembersTest {
         for (String file : List.of("alerts.yaml", "dashboard.json")) {
             String asked = Files.readString(Path.of("deploy", "monitoring", file));
             assertThat(SERIES.matcher(asked).results().map(MatchResult::group))
+                    // Only a node with a bridge has these: see BridgeNodeTest.
+                    .filteredOn(series -> !series.startsWith("autonet_bridge_"))
                     .as("series in %s", file)
                     .isNotEmpty()
                     .allSatisfy(series -> assertThat(offered).contains("\n" + series));

@@ -72,11 +72,15 @@ public final class WalletFile {
      * @throws KeysException with {@link Reason#FILE_EXISTS} or {@link Reason#FILE_INACCESSIBLE}
      */
     public static Credentials create(Path file, String password, SecureRandom random) {
+        byte[] secret = new byte[SECRET_BYTES];
+        random.nextBytes(secret);
+        return create(file, password, secret);
+    }
+
+    static Credentials create(Path file, String password, byte[] secret) {
         if (Files.exists(file)) {
             throw new KeysException(Reason.FILE_EXISTS, file + " exists", "open it, or name another file", null);
         }
-        byte[] secret = new byte[SECRET_BYTES];
-        random.nextBytes(secret);
         ECKeyPair pair = ECKeyPair.create(secret);
         try {
             byte[] wallet =

@@ -48,6 +48,7 @@ import picocli.CommandLine.Parameters;
             "votes        100,000 members vote on one proposal",
             "proposals    1,000 members propose a payment each, at once",
             "rounds       rounds per minute with training removed, and in a JVM that has just started",
+            "settle       gas per round and rounds per minute with a bridge; needs npm, so only if named",
             "overhead     round overhead as a percentage of training time, and a breakdown of the demo's time;",
             "             docs/flower.py measures the same for Flower"
         })
@@ -68,6 +69,7 @@ public final class BenchCommand implements Callable<Integer> {
                 new Votes(),
                 new Proposals(),
                 new Rounds(),
+                new SettlementBenchmark(),
                 new Overhead(phase()),
                 new TrainingBenchmark(parts));
     }
@@ -161,7 +163,9 @@ public final class BenchCommand implements Callable<Integer> {
     private List<Benchmark> chosen() {
         List<Benchmark> all = all();
         if (names.isEmpty()) {
-            return all;
+            return all.stream()
+                    .filter(benchmark -> !(benchmark instanceof SettlementBenchmark))
+                    .toList();
         }
         return names.stream()
                 .map(name -> all.stream()

@@ -3,6 +3,7 @@ package computer.autonet.app.command;
 import com.typesafe.config.Config;
 import computer.autonet.adapter.work.SnapshotFile;
 import computer.autonet.adapter.work.WorkFolder;
+import computer.autonet.app.bridge.BridgeService;
 import computer.autonet.app.log.TerminalLog;
 import computer.autonet.app.node.CutOffException;
 import computer.autonet.app.node.JoinNotice;
@@ -84,6 +85,7 @@ final class RunningNode {
     End run(Trainer trainer, boolean again) {
         Optional<JoinPolicy> policy = JoinPolicy.of(config);
         List<ProcessId> courts = JoinPolicy.courts(config.getStringList("autonet.accepted-courts"));
+        var bridgeSettings = BridgeService.BridgeSettings.of(config);
         Node node = start(trainer);
         ExecutorService threads = Executors.newFixedThreadPool(2, work -> {
             var thread = new Thread(work, "autonet-work");
@@ -110,6 +112,8 @@ final class RunningNode {
         var work = new ProjectWork(
                 node.client(), engine, node.keys(), jobs, threads, new CountingListener(node.metrics(), console));
         Optional<ChainHead> chain = WatchedChain.start(config, node.metrics(), console);
+        Optional<BridgeService> bridge = bridgeSettings.map(settings -> new BridgeService(
+                settings, node, (word, text) -> console.say(word, text, event -> event.with("what", text))));
         var stopping = new CompletableFuture<Void>();
         var hook = new Thread(() -> stop(node, work, stopping), "autonet-stop");
         Runtime.getRuntime().addShutdownHook(hook);
@@ -144,6 +148,7 @@ final class RunningNode {
             // What failed here ends the program with its own status: the hook has nothing left to say.
             boolean unasked = stopping.complete(null);
             chain.ifPresent(ChainHead::close);
+            bridge.ifPresent(BridgeService::close);
             joiner.ifPresent(AutoJoiner::close);
             certifier.close();
             work.close();

@@ -2,6 +2,7 @@ package computer.autonet.app.demo;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigValueFactory;
+import computer.autonet.adapter.chain.AnvilInstaller;
 import computer.autonet.adapter.work.SnapshotFile;
 import computer.autonet.adapter.work.WorkFolder;
 import computer.autonet.app.node.Node;
@@ -48,15 +49,18 @@ import java.time.LocalDateTime;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /** Runs one node with every role on an embedded journal and trains a model on it, from genesis to the published model. */
 final class Demo {
@@ -71,6 +75,7 @@ final class Demo {
     private final Screen screen;
     private final Trainer trainer;
     private final Path dataDir;
+    private Optional<ChainDemo.Settled> settled = Optional.empty();
     private final long startedNanos = System.nanoTime();
     private final Map<DemoRun.Part, Long> begunMillis = new EnumMap<>(DemoRun.Part.class);
 
@@ -102,6 +107,11 @@ final class Demo {
         begunMillis.put(part, System.currentTimeMillis());
     }
 
+    /** The result of {@code --chain}, once the demo is over. */
+    Optional<ChainDemo.Settled> settled() {
+        return settled;
+    }
+
     /** Where this demo's journal is. */
     Path dataDir() {
         return dataDir;
@@ -121,6 +131,9 @@ final class Demo {
                 new DemoParticipants(options.seed, options.solvers, options.coordinators, options.parsedAdversaries());
         Config config = config();
         Node.check(config);
+        if (options.chain) {
+            AnvilInstaller.ensure(screen::note);
+        }
         claimDataDir(options.fingerprint(lesson));
         screen.line(
                 "Autonet demo: %s on %s, %s, %d participants, journal in %s",
@@ -222,8 +235,11 @@ final class Demo {
             thread.setDaemon(true);
             return thread;
         });
-        try {
+        try (ChainDemo chain = options.chain ? new ChainDemo(node, dataDir, screen) : null) {
             begin(DemoRun.Part.FOUNDING);
+            if (chain != null) {
+                chain.start(cast.owner());
+            }
             ProcessId project = project(node, lesson, cast);
             screen.line("project %s", project);
             screen.status("loading the training library");
@@ -251,7 +267,17 @@ final class Demo {
                             .start();
                     var watch = node.client().watch(project, 0, attempts::follow)) {
                 lesson.start(engine, project, cast);
-                return finish(node, lesson, cast, project, attempts, table.show(attempts, options.rounds));
+                List<DemoResult.Round> rounds = table.show(attempts, options.rounds);
+                if (chain != null) {
+                    Function<DemoParticipants.Player, Amount> earned =
+                            player -> attempts.balance(new MemberKey(player.role(), player.identity()))
+                                    .earned();
+                    DemoParticipants.Player best = cast.players().stream()
+                            .max(Comparator.comparing(earned))
+                            .orElseThrow();
+                    settled = Optional.of(chain.settle(project, options.rounds, best, earned.apply(best)));
+                }
+                return finish(node, lesson, cast, project, attempts, rounds);
             }
         } finally {
             threads.shutdownNow();

@@ -1,5 +1,6 @@
 package computer.autonet.app.demo;
 
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
@@ -160,18 +161,24 @@ public final class DemoCommand implements Callable<Integer> {
         System.setProperty("autonet.terminal.level", "ERROR");
     }
 
+    /** The JSON of {@code --chain}: the usual keys and one more. */
+    record WithChain(@JsonUnwrapped DemoResult result, ChainDemo.Settled chain) {}
+
     private void report(PrintStream out, Screen screen, Demo demo, DemoResult result) {
         screen.endStatus();
         if (output.json()) {
             try {
                 System.out.println(new ObjectMapper()
                         .enable(SerializationFeature.INDENT_OUTPUT)
-                        .writeValueAsString(result));
+                        .writeValueAsString(demo.settled()
+                                .<Object>map(chain -> new WithChain(result, chain))
+                                .orElse(result)));
             } catch (JsonProcessingException e) {
                 throw new IllegalStateException("a result has no JSON", e);
             }
         } else {
             new Summary(out).print(result, options.command(demo.dataDir()), options.dataset, options.privateData);
+            demo.settled().ifPresent(chain -> out.println("\n" + chain.summary()));
         }
     }
 }

@@ -71,6 +71,12 @@ final class DemoOptions {
     boolean privateData;
 
     @Option(
+            names = "--chain",
+            description =
+                    "Also run a local EVM chain and a bridge: anchor the logs, withdraw a reward by proof, and publish the model. Needs npm.")
+    boolean chain;
+
+    @Option(
             names = "--adversary",
             paramLabel = "ROLE:KIND",
             description = "Adds a participant that cheats; repeatable. " + KINDS)
@@ -191,6 +197,10 @@ final class DemoOptions {
                 !(programs || governance) || (adversaries.isEmpty() && !serve && !adversaryMatrix),
                 (programs ? "--programs" : "--governance") + " with --adversary, --adversary-matrix or --serve",
                 "omit them: this demo has its own participants and exits when done");
+        require(
+                !chain || !(programs || governance || adversaryMatrix),
+                "--chain with another demo",
+                "run one after the other");
         require(governance || judges.isEmpty(), "--judge without --governance", "add it");
         require(!(programs && governance), "--programs with --governance", "run one after the other");
         require(gatewayPort >= 0, "--gateway-port " + gatewayPort, "give a port, or 0 for any free one");
@@ -213,6 +223,9 @@ final class DemoOptions {
         word(words, "--dataset", dataset, standard.dataset);
         word(words, "--model", model, standard.model);
         word(words, "--split", split, standard.split);
+        if (chain) {
+            words.add("--chain");
+        }
         if (privateData) {
             words.add("--private-data");
         }

@@ -51,6 +51,19 @@ public record DemoRun(List<DemoResult.Round> rounds, Map<Part, Long> millis, lon
         options.rounds = rounds;
         options.stretch = stretch;
         options.dataDir = dataDir;
+        return run(options, trainer);
+    }
+
+    /** Runs the demo with a local chain and a bridge. */
+    public static DemoRun bridged(Path dataDir, int rounds, Trainer trainer) throws IOException, InterruptedException {
+        var options = new DemoOptions();
+        options.rounds = rounds;
+        options.dataDir = dataDir;
+        options.chain = true;
+        return run(options, trainer);
+    }
+
+    private static DemoRun run(DemoOptions options, Trainer trainer) throws IOException, InterruptedException {
         var screen = new Screen(
                 new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8), false, () -> {});
         List<DemoResult.Round> published = new ArrayList<>();

@@ -31,7 +31,7 @@ public final class SettingsCheck {
 
     /** Those of the client commands, and those that Kubernetes sets for each Service. */
     private static final Pattern OTHER_VARIABLES =
-            Pattern.compile("AUTONET_(KEYSTORE_PASSWORD|CHAIN_WALLET|.*_SERVICE_.*|.*_PORT(_\\d+_.*)?)");
+            Pattern.compile("AUTONET_(KEYSTORE_PASSWORD|WALLET_PASSWORD|.*_SERVICE_.*|.*_PORT(_\\d+_.*)?)");
 
     private SettingsCheck() {}
 
@@ -125,6 +125,8 @@ public final class SettingsCheck {
             case "http.host", "http.origins", "metrics.host" ->
                 Optional.of("autonet." + setting.topic() + ".port")
                         .filter(port -> config.getInt(port) < 0 && isDefault(config.getValue(port)));
+            case "chain.wallet", "chain.password-file" ->
+                Optional.of("autonet.bridge").filter(empty);
             case "chain.id" -> Optional.of("autonet.chain.rpc").filter(empty);
             case "cassandra.password-file" ->
                 Optional.of("autonet.cassandra.username").filter(empty);

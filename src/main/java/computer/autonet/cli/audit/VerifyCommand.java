@@ -2,18 +2,27 @@ package computer.autonet.cli.audit;
 
 import computer.autonet.audit.AuditReport;
 import computer.autonet.audit.ExportFolder;
+import computer.autonet.audit.ExportSource;
 import computer.autonet.audit.Finding;
 import computer.autonet.audit.Verifier;
+import computer.autonet.audit.bridge.BridgeLog;
 import computer.autonet.base.Asset;
 import computer.autonet.base.Hash;
+import computer.autonet.cli.common.BridgeOption;
 import computer.autonet.cli.common.CliException;
+import computer.autonet.cli.common.GivenFlags;
 import computer.autonet.cli.common.OutputOptions;
+import computer.autonet.cli.common.Parse;
 import computer.autonet.cli.common.Report;
+import computer.autonet.port.BridgeChain;
+import computer.autonet.protocol.bridge.BridgeContracts;
+import java.net.URI;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -59,18 +68,49 @@ public final class VerifyCommand implements Callable<Integer> {
                     + "time if there are many.")
     boolean skipsPrograms;
 
+    @Option(
+            names = "--rpc",
+            paramLabel = "URL",
+            description = "Also compare the export with its bridge's last final checkpoint on this chain. "
+                    + "That always recomputes programs.")
+    @Nullable
+    String rpc;
+
+    @Mixin
+    BridgeOption bridge = new BridgeOption();
+
+    private final BiFunction<URI, BridgeContracts, BridgeChain> chains;
+
+    /** For a program without a chain adapter. */
+    public VerifyCommand() {
+        this((url, contracts) -> {
+            throw CliException.users("RPC_INVALID", "this program has no chain client", "use the autonet launcher");
+        });
+    }
+
+    /** @param chains opens a read-only connection */
+    public VerifyCommand(BiFunction<URI, BridgeContracts, BridgeChain> chains) {
+        this.chains = chains;
+    }
+
     @Override
     public Integer call() {
         if (!network.isEmpty() && !network.matches("[0-9a-f]{8,64}")) {
             throw CliException.users(
                     "NETWORK_INVALID", "'" + network + "' is not a network id", "give 8 to 64 hex digits");
         }
+        new GivenFlags(output.command).onlyWith("--rpc", "--bridge");
+        Optional<URI> url = Optional.ofNullable(rpc).map(Parse::rpc);
         output.progress("replaying " + folder);
         long start = System.nanoTime();
         AuditReport verdict = new Verifier(new ExportFolder(folder), known(), skipsPrograms).verify();
         double seconds = (System.nanoTime() - start) / NANOS;
         output.progress(String.format("checked %d entries in %.1f s", verdict.entries(), seconds));
-        Optional<String> problem = verdict.problem().map(Finding::toString).or(() -> otherNetwork(verdict.networkId()));
+        Optional<AnchorCheck> anchor = url.filter(any -> verdict.holds()).map(this::compareWithChain);
+        Optional<String> problem = verdict.problem()
+                .map(Finding::toString)
+                .or(() -> otherNetwork(verdict.networkId()))
+                .or(() -> anchor.flatMap(AnchorCheck::problem));
         Report report = new Report()
                 .with("holds", problem.isEmpty())
                 .with("network", verdict.networkId())
@@ -97,6 +137,7 @@ public final class VerifyCommand implements Callable<Integer> {
                                     .with("trial", each.trial()))
                             .toList());
         }
+        anchor.ifPresent(check -> check.addTo(report));
         List<Report> assets = assets(verdict);
         output.print(assets.isEmpty() ? report : report.with("assets", assets));
         if (problem.isPresent()) {
@@ -106,6 +147,13 @@ public final class VerifyCommand implements Callable<Integer> {
             return CliException.OURS;
         }
         return 0;
+    }
+
+    private AnchorCheck compareWithChain(URI url) {
+        BridgeLog log = bridge.find(new ExportSource(new ExportFolder(folder)));
+        try (BridgeChain chain = chains.apply(url, log.last().contracts())) {
+            return AnchorCheck.of(log, chain);
+        }
     }
 
     private Optional<Hash> known() {

@@ -8,6 +8,7 @@ import computer.autonet.client.RefusedException;
 import computer.autonet.client.UnreachableException;
 import computer.autonet.codec.EarlierReleaseException;
 import computer.autonet.codec.UnknownVersionException;
+import computer.autonet.port.ChainException;
 import computer.autonet.port.file.FileTooLargeException;
 import computer.autonet.port.file.IoFailure;
 import computer.autonet.port.file.UnusableFileException;
@@ -64,6 +65,14 @@ public final class Errors implements IExecutionExceptionHandler, IParameterExcep
         }
         if (cause instanceof RefusedException || cause instanceof KeysException || cause instanceof TrainingException) {
             return Optional.of(CliException.worded(CliException.USERS, message));
+        }
+        if (cause instanceof ChainException chain) {
+            return Optional.of(
+                    switch (chain.reason()) {
+                        case UNREACHABLE, NOT_CONFIRMED, REQUEST_REFUSED, REVERTED ->
+                            CliException.worded(CliException.OURS, message);
+                        default -> CliException.worded(CliException.USERS, message);
+                    });
         }
         if (cause instanceof JudgeException) {
             return Optional.of(CliException.worded(CliException.OURS, message));

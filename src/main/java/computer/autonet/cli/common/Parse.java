@@ -14,6 +14,7 @@ import computer.autonet.protocol.program.ProgramState;
 import computer.autonet.protocol.storage.Policy;
 import java.io.IOException;
 import java.math.BigInteger;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
@@ -30,6 +31,20 @@ public final class Parse {
             Map.of("s", "seconds", "m", "minutes", "h", "hours", "d", "days", "w", "weeks");
 
     private Parse() {}
+
+    /** A chain's RPC URL. The error does not repeat it, because it may contain an API key. */
+    public static URI rpc(String text) {
+        try {
+            URI url = URI.create(text);
+            if (url.getHost() != null && String.valueOf(url.getScheme()).matches("https?")) {
+                return url;
+            }
+        } catch (IllegalArgumentException e) {
+            // Refused below.
+        }
+        throw CliException.users(
+                "RPC_INVALID", "the RPC URL is not an HTTP address", "give http://HOST:PORT or https://…");
+    }
 
     public static ProcessId process(String text) {
         try {

@@ -25,7 +25,7 @@ public final class Password {
     }
 
     /** The same where another flag names the file. */
-    static char[] find(@Nullable Path file, String flag, String variable, String whose, String prompt) {
+    public static char[] find(@Nullable Path file, String flag, String variable, String whose, String prompt) {
         if (file != null) {
             try {
                 return notEmpty(firstLine(file), file.toString());

@@ -8,6 +8,9 @@ import computer.autonet.cli.common.CliException;
 import computer.autonet.cli.common.Program;
 import computer.autonet.cli.common.Report;
 import computer.autonet.cli.program.ProgramReport;
+import computer.autonet.protocol.bridge.BridgeCommand;
+import computer.autonet.protocol.bridge.BridgeMembers;
+import computer.autonet.protocol.bridge.EvmWords;
 import computer.autonet.protocol.charter.Alternative;
 import computer.autonet.protocol.charter.Count;
 import computer.autonet.protocol.charter.Measure;
@@ -176,6 +179,17 @@ final class ProposalReport {
         }
         if (measure instanceof Measure.Instruct instruct) {
             return "tell " + ProgramState.text(instruct.program().hash()) + " " + ProgramReport.tags(instruct.tags());
+        }
+        if (measure instanceof Measure.Entrust sent
+                && sent.lock().act().orElse(null) instanceof BridgeCommand.Reseat reseat) {
+            BridgeMembers members = reseat.members();
+            return "reseat " + sent.lock().holder().brief() + ": signers "
+                    + members.signers().seats().stream()
+                            .map(seat -> EvmWords.hex(seat.address()) + "=" + seat.weight())
+                            .toList()
+                    + ", candidates "
+                    + members.candidates().stream().map(EvmWords::hex).toList() + ", referees "
+                    + members.referees().stream().map(EvmWords::hex).toList();
         }
         return measure instanceof Measure.Entrust entrust
                 ? "lock " + entrust.lock().asset().describe(entrust.lock().amount()) + " as "

@@ -22,7 +22,7 @@ public record Certificate(
     /** Stands for the certificate before the first. */
     public static final Hash NO_PARENT = Hash.of(new byte[Hash.SIZE]);
 
-    /** Of an RFC 6962 tree without leaves: nothing leaves the network for a chain yet. */
+    /** Of an RFC 6962 tree without leaves: a bridge keeps a tree of its own. */
     public static final Hash NO_WITHDRAWALS = Hash.digest(new byte[0]);
 
     /** Logs that no bridge anchors are certified for chain 0 and contract 0. */

@@ -64,7 +64,7 @@ import picocli.CommandLine;
 
 /** What people see of a network in their browser. */
 @Tag("integration")
-class ConsoleTest {
+public class ConsoleTest {
     private static final Path LIBRARIES = Path.of("contracts");
     private static final Path SCREENSHOTS = Path.of("target", "console").toAbsolutePath();
 
@@ -78,11 +78,13 @@ class ConsoleTest {
                 .findFirst();
     }
 
+    public static boolean hasBrowser() {
+        return browser().isPresent() && Files.isDirectory(LIBRARIES.resolve("node_modules/playwright-core"));
+    }
+
     @BeforeAll
     static void requireBrowser() {
-        assumeTrue(
-                browser().isPresent() && Files.isDirectory(LIBRARIES.resolve("node_modules/playwright-core")),
-                "left out: there is no Chromium on the PATH, or npm ci was not run in contracts/");
+        assumeTrue(hasBrowser(), "left out: there is no Chromium on the PATH, or npm ci was not run in contracts/");
     }
 
     @Test
@@ -282,7 +284,7 @@ class ConsoleTest {
      * @param name of the folder for the screenshots
      * @param pages each with the texts that must stand on it, between them |
      */
-    private static String views(String name, String address, String... pages) throws Exception {
+    public static String views(String name, String address, String... pages) throws Exception {
         var arguments =
                 new ArrayList<>(List.of(address, SCREENSHOTS.resolve(name).toString()));
         arguments.addAll(List.of(pages));

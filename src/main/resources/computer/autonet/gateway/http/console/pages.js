@@ -1,6 +1,7 @@
 // One function for each page: it reads the API and gives a title and what stands below it.
 
 import { KEPT, atn, brief, get, hex, kindNames, log, process, processes, processId, size, time, words } from './api.js';
+import { bridge } from './bridge.js';
 import { measured } from './measure.js';
 import { el, facts, link, part, person, section, table, tree } from './view.js';
 
@@ -345,6 +346,7 @@ async function one(id) {
   const { state, entries, phase } = await process(id);
   const { entries: read, since } = await log(id, entries, kind === 'project' || kind === 'task' ? KEPT : SHOWN);
   const special = kind === 'project' && state.terms ? project(id, state, read)
+    : kind === 'bridge' && state.terms ? await bridge(id)
     : kind === 'task' ? task(read)
       : kind === 'dao' && state.charter ? await organisation(id, state)
         : kind === 'proposal' && state.motion ? proposal(state, phase) : [];

@@ -1,0 +1,232 @@
+package computer.autonet.adapter.chain;
+
+import computer.autonet.adapter.chain.contract.AnchorBridge;
+import computer.autonet.adapter.chain.contract.DisputeManager;
+import computer.autonet.base.Amount;
+import computer.autonet.base.Bytes;
+import computer.autonet.base.Hash;
+import computer.autonet.port.BridgeChain;
+import computer.autonet.port.ChainException;
+import computer.autonet.protocol.bridge.AnchorRoots;
+import computer.autonet.protocol.bridge.AnchorStatus;
+import computer.autonet.protocol.bridge.ChainEvent;
+import computer.autonet.protocol.bridge.EvmWords;
+import computer.autonet.protocol.bridge.RefereeVerdict;
+import computer.autonet.protocol.bridge.SignerSet;
+import java.math.BigInteger;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Checkpoints, seats and disputes on an EVM chain. Closing it closes its connection. */
+public final class AnchorClient implements BridgeChain {
+    private final BridgeConnection link;
+    private final AnchorBridge anchor;
+    private final AnchorEvents events;
+
+    public AnchorClient(BridgeConnection link, int confirmations) {
+        this.link = link;
+        this.anchor = link.anchor;
+        this.events = new AnchorEvents(link.chain, link.contracts, confirmations);
+    }
+
+    @Override
+    public List<ChainEvent> events() {
+        return events.read();
+    }
+
+    @Override
+    public Optional<AnchorRoots> roots(Hash checkpoint) {
+        return events.roots(checkpoint);
+    }
+
+    @Override
+    public long nowSeconds() {
+        return link.chain.timestampSeconds();
+    }
+
+    @Override
+    public long challengeSeconds() {
+        return link.number(anchor.challengeSeconds());
+    }
+
+    @Override
+    public long lastEpoch() {
+        return link.number(anchor.lastEpoch());
+    }
+
+    @Override
+    public long lastFinalEpoch() {
+        return link.number(anchor.lastFinalEpoch());
+    }
+
+    @Override
+    public Hash checkpointAt(long epoch) {
+        return Hash.of(link.call(anchor.checkpointAt(BigInteger.valueOf(epoch))));
+    }
+
+    public Hash withdrawalRootAt(long epoch) {
+        return Hash.of(link.call(anchor.recordOf(checkpointAt(epoch).toArray())).withdrawalRoot);
+    }
+
+    public long openChallenges() {
+        return link.number(anchor.openChallenges());
+    }
+
+    @Override
+    public Optional<AnchorStatus> status(Hash checkpoint) {
+        return switch (link.call(anchor.statusOf(checkpoint.toArray())).intValue()) {
+            case 1 -> Optional.of(AnchorStatus.PENDING);
+            case 2 -> Optional.of(AnchorStatus.CHALLENGED);
+            case 3 -> Optional.of(AnchorStatus.FINAL);
+            case 4 -> Optional.of(AnchorStatus.REJECTED);
+            default -> Optional.empty();
+        };
+    }
+
+    @Override
+    public long signerSetNumber() {
+        return link.number(anchor.committeeNumber());
+    }
+
+    public SignerSet signers() {
+        List<?> seats = link.call(anchor.committeeSeats());
+        return new SignerSet(
+                signerSetNumber(),
+                seats.stream()
+                        .map(AnchorBridge.Seat.class::cast)
+                        .map(seat -> BridgeAbi.signer(seat.signer, seat.stakeWei))
+                        .toList());
+    }
+
+    @Override
+    public boolean isBonded(Bytes signer, Amount stake) {
+        return link.call(anchor.isBonded(EvmWords.hex(signer), stake.units()));
+    }
+
+    /** Looked up each time, because the DAO can replace it. */
+    private DisputeManager disputes() {
+        return link.load(DisputeManager::load, link.call(anchor.disputes()));
+    }
+
+    @Override
+    public boolean wasDisputed(Hash checkpoint) {
+        return link.call(disputes().disputeAbout(anchor.getContractAddress(), checkpoint.toArray()))
+                .component1();
+    }
+
+    @Override
+    public OpenDispute dispute(Hash checkpoint) {
+        DisputeManager disputes = disputes();
+        BigInteger number = link.call(disputes.disputeAbout(anchor.getContractAddress(), checkpoint.toArray()))
+                .component2();
+        var dispute = link.call(disputes.disputeOf(number));
+        return new OpenDispute(
+                number.longValueExact(),
+                dispute.openedAt.longValueExact() + dispute.terms.refereeSeconds.longValueExact() / 2);
+    }
+
+    @Override
+    public SignerSet referees() {
+        List<?> seats = link.call(disputes().refereeSeats());
+        return new SignerSet(
+                0,
+                seats.stream()
+                        .map(DisputeManager.Seat.class::cast)
+                        .map(seat -> BridgeAbi.signer(seat.signer, seat.stakeWei))
+                        .toList());
+    }
+
+    /** The contract's verdicts are about the challenge: undecided, upheld, dismissed. */
+    private static BigInteger code(RefereeVerdict verdict) {
+        return switch (verdict) {
+            case UNAVAILABLE -> BigInteger.ZERO;
+            case FALSE -> BigInteger.ONE;
+            case TRUE -> BigInteger.TWO;
+        };
+    }
+
+    @Override
+    public Hash rulingDigest(long dispute, RefereeVerdict verdict) {
+        return Hash.of(link.call(disputes().rulingDigest(BigInteger.valueOf(dispute), code(verdict))));
+    }
+
+    @Override
+    public void submit(AnchorRoots roots, SignerSet signers, Map<Bytes, Bytes> signatures) {
+        link.call(anchor.submit(
+                new AnchorBridge.Checkpoint(
+                        BigInteger.valueOf(roots.epoch()),
+                        roots.parent().toArray(),
+                        roots.logRoot().toArray(),
+                        roots.stateRoot().toArray(),
+                        roots.withdrawalRoot().toArray(),
+                        roots.batchHash().toArray()),
+                BridgeAbi.committee(signers).anchorCertificate(BridgeAbi.raw(signatures))));
+    }
+
+    @Override
+    public void finalizeEpoch(long epoch) {
+        link.call(anchor.finalize(BigInteger.valueOf(epoch)));
+    }
+
+    /** Finalizes every checkpoint whose window is over, so that users need no relayer. */
+    public void finalizeDue() {
+        for (long epoch = lastFinalEpoch() + 1; epoch <= lastEpoch() && !link.call(anchor.closed()); epoch++) {
+            var record = link.call(anchor.recordOf(checkpointAt(epoch).toArray()));
+            if (record.openChallenges.signum() > 0
+                    || nowSeconds() <= record.acceptedAt.longValueExact() + challengeSeconds()) {
+                return;
+            }
+            try {
+                finalizeEpoch(epoch);
+            } catch (ChainException e) {
+                // A relayer may have been faster.
+                if (lastFinalEpoch() < epoch) {
+                    throw e;
+                }
+            }
+        }
+    }
+
+    @Override
+    public void rotate(SignerSet next, SignerSet signers, Map<Bytes, Bytes> signatures) {
+        link.call(anchor.rotate(
+                BridgeAbi.committee(next).anchorSeats(),
+                BridgeAbi.committee(signers).anchorCertificate(BridgeAbi.raw(signatures))));
+    }
+
+    public Amount challengeBond() {
+        return new Amount(link.call(disputes().termsOf(anchor.getContractAddress())).bondWei);
+    }
+
+    @Override
+    public void challenge(Hash checkpoint) {
+        DisputeManager disputes = disputes();
+        link.approve(disputes.getContractAddress(), challengeBond().units());
+        link.call(disputes.challenge(anchor.getContractAddress(), checkpoint.toArray()));
+    }
+
+    @Override
+    public void rule(long dispute, RefereeVerdict verdict, Map<Bytes, Bytes> signatures) {
+        link.call(disputes()
+                .rule(
+                        BigInteger.valueOf(dispute),
+                        code(verdict),
+                        BridgeAbi.committee(referees()).ruling(BridgeAbi.raw(signatures))));
+    }
+
+    @Override
+    public Amount collectBonds() {
+        DisputeManager disputes = disputes();
+        var owed = new Amount(link.call(disputes.owed(EvmWords.hex(link.address()))));
+        if (!owed.isZero()) {
+            link.call(disputes.claim());
+        }
+        return owed;
+    }
+
+    @Override
+    public void close() {
+        link.close();
+    }
+}

@@ -1,0 +1,109 @@
+package computer.autonet.app.bench;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import computer.autonet.adapter.chain.AnchorClient;
+import computer.autonet.adapter.chain.AnvilInstaller;
+import computer.autonet.adapter.chain.BridgeConnection;
+import computer.autonet.adapter.chain.ProjectContracts;
+import computer.autonet.app.bridge.LocalBridge;
+import computer.autonet.app.demo.DemoRun;
+import computer.autonet.base.Amount;
+import computer.autonet.base.BlobId;
+import computer.autonet.base.Hash;
+import computer.autonet.base.MerkleTree;
+import computer.autonet.protocol.bridge.AnchorRoots;
+import computer.autonet.protocol.bridge.BridgeContracts;
+import computer.autonet.protocol.bridge.FinalRound;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+
+/** Measures a bridge's gas per round on a local chain, and the rate of rounds with and without a bridge. */
+final class SettlementBenchmark implements Benchmark {
+    /** The gas of a round that the contracts play by themselves, as their test suite measures it. */
+    private static final String STANDALONE = "contracts/snapshots/StandaloneRound.json";
+
+    private static final int MAX_ROUNDS = 60;
+
+    @Override
+    public String name() {
+        return "settle";
+    }
+
+    @Override
+    public SortedMap<String, Object> measure(Path scratch, int seconds) throws IOException, InterruptedException {
+        SortedMap<String, Object> figures = gas(scratch.resolve("gas"));
+        int rounds = Math.min(MAX_ROUNDS, Rounds.WARM_UP + 6 * seconds);
+        var unused = DemoRun.bridged(scratch.resolve("warm-up"), rounds, new NoTraining());
+        // One plain run on each side cancels a drift of the JVM or the machine.
+        double before = Rounds.Measured.of(DemoRun.of(scratch.resolve("before"), rounds, 1, new NoTraining()))
+                .perMinute();
+        double bridged = Rounds.Measured.of(DemoRun.bridged(scratch.resolve("bridged"), rounds, new NoTraining()))
+                .perMinute();
+        double after = Rounds.Measured.of(DemoRun.of(scratch.resolve("after"), rounds, 1, new NoTraining()))
+                .perMinute();
+        figures.put("roundsPerMinute", (before + after) / 2);
+        figures.put("roundsPerMinuteWithBridge", bridged);
+        figures.put("roundsRatio", 2 * bridged / (before + after));
+        return figures;
+    }
+
+    static SortedMap<String, Object> gas(Path folder) throws IOException {
+        var figures = new TreeMap<String, Object>();
+        Path anvil = AnvilInstaller.ensure(System.err::println);
+        try (var local = new LocalBridge(folder, anvil)) {
+            long standalone = Long.parseLong(new ObjectMapper()
+                    .readTree(Path.of(System.getProperty("autonet.home", ""), STANDALONE)
+                            .toFile())
+                    .required("whole round")
+                    .asText());
+            figures.put("standaloneRoundGas", standalone);
+            BridgeContracts contracts = local.deployment()
+                    .run(
+                            local.wallet(LocalBridge.FOUNDER),
+                            Hash.digest("bench"),
+                            Amount.ofTokens(1_000_000),
+                            step -> {});
+            local.bond(contracts, LocalBridge.SIGNERS);
+            try (BridgeConnection link = local.connect(contracts, LocalBridge.FOUNDER)) {
+                var chain = new AnchorClient(link, 1);
+                int total = 0;
+                for (int rounds : List.of(1, 100, 1_000)) {
+                    total += rounds;
+                    var tree = MerkleTree.of(IntStream.range(0, total)
+                            .mapToObj(index -> round(index).leaf(index))
+                            .toList());
+                    long epoch = chain.lastEpoch() + 1;
+                    var roots = new AnchorRoots(
+                            epoch, chain.checkpointAt(epoch - 1), tree.root(), tree.root(), tree.root(), tree.root());
+                    long start = link.gasUsed();
+                    chain.submit(roots, chain.signers(), LocalBridge.quorum(roots.id(contracts)));
+                    local.anvil().passTime(chain.challengeSeconds() + 1);
+                    chain.finalizeEpoch(epoch);
+                    // As bridge record does, this proves the newest round of the checkpoint.
+                    long anchored = link.gasUsed();
+                    new ProjectContracts(link).recordRound(epoch, total - 1L, round(total - 1), tree);
+                    figures.put("checkpointGas", anchored - start);
+                    figures.put("recordRoundGas", link.gasUsed() - anchored);
+                    double perRound = (double) (anchored - start) / rounds;
+                    figures.put("gasPerRoundAt" + rounds, perRound);
+                    figures.put("timesLessGasAt" + rounds, standalone / perRound);
+                }
+            }
+        }
+        return figures;
+    }
+
+    private static FinalRound round(int index) {
+        return new FinalRound(
+                Hash.digest("project"),
+                index + 1,
+                new BlobId(Hash.digest("model " + index)),
+                new BlobId(Hash.digest("model " + (index + 1))),
+                Amount.ofTokens(100),
+                Amount.ZERO);
+    }
+}

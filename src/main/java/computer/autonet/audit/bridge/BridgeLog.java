@@ -1,0 +1,78 @@
+package computer.autonet.audit.bridge;
+
+import computer.autonet.audit.LogCursor;
+import computer.autonet.audit.LogSource;
+import computer.autonet.base.Hash;
+import computer.autonet.base.MerkleTree;
+import computer.autonet.base.ProcessId;
+import computer.autonet.codec.GenesisCodec;
+import computer.autonet.protocol.bridge.BridgeRules;
+import computer.autonet.protocol.bridge.BridgeState;
+import computer.autonet.protocol.genesis.Genesis;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+
+/** The complete state of one bridge, read from its log on a node or in an export. For one thread. */
+public final class BridgeLog {
+    private final LogSource source;
+    private final Genesis genesis;
+    private final LogCursor cursor;
+
+    public BridgeLog(LogSource source, ProcessId id) {
+        this.source = source;
+        this.genesis = GenesisCodec.fromJson(source.genesisJson());
+        this.cursor = new LogCursor(source, genesis, id);
+    }
+
+    /** All bridges of a network. */
+    public static List<BridgeLog> all(LogSource source) {
+        return source.processes().stream()
+                .filter(id -> id.kind() == BridgeRules.KIND)
+                .map(id -> new BridgeLog(source, id))
+                .filter(log -> log.read().terms().isPresent())
+                .toList();
+    }
+
+    /**
+     * The bridges that a user may mean. Anybody can create a bridge to a worthless token, so only a guardian's is taken by default.
+     *
+     * @param id an id or its first eight or more digits; empty for the default
+     */
+    public static List<BridgeLog> matching(LogSource source, String id) {
+        String digits = id.toLowerCase(Locale.ROOT).replaceFirst("^bridge:", "");
+        return all(source).stream()
+                .filter(log -> id.isEmpty()
+                        ? log.genesis.guardians().contains(log.last().owner().orElseThrow())
+                        : digits.length() >= 8 && log.id().hash().toHex().startsWith(digits))
+                .toList();
+    }
+
+    public ProcessId id() {
+        return cursor.state().id();
+    }
+
+    public LogSource source() {
+        return source;
+    }
+
+    public Genesis genesis() {
+        return genesis;
+    }
+
+    /** Reads new entries and returns the state after them. */
+    public BridgeState read() {
+        return (BridgeState)
+                cursor.advance(Long.MAX_VALUE, (before, entry) -> {}).domain();
+    }
+
+    /** The state at the last {@link #read}. */
+    public BridgeState last() {
+        return (BridgeState) cursor.state().domain();
+    }
+
+    /** The withdrawal tree at the size at which it had this root, if it ever had. */
+    public Optional<MerkleTree> treeWithRoot(Hash root) {
+        return MerkleTree.of(read().leaves()).prefixWithRoot(root);
+    }
+}

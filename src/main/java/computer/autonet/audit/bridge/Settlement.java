@@ -1,0 +1,52 @@
+package computer.autonet.audit.bridge;
+
+import computer.autonet.base.Commitment;
+import computer.autonet.base.Hash;
+import computer.autonet.base.MerkleTree;
+import computer.autonet.protocol.bridge.AnchorRoots;
+import computer.autonet.protocol.bridge.BridgeContracts;
+import computer.autonet.protocol.bridge.BridgeState;
+import computer.autonet.protocol.bridge.ExitBalance;
+import computer.autonet.protocol.bridge.FinalRound;
+import computer.autonet.protocol.committee.Certificate;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/**
+ * Everything that a checkpoint says about the network at one certificate.
+ *
+ * @param bridge the bridge's state at the certificate
+ * @param finalRounds of all projects, in the order of project and round
+ */
+public record Settlement(
+        BridgeContracts contracts,
+        Certificate certificate,
+        BridgeState bridge,
+        List<ExitBalance> exits,
+        List<FinalRound> finalRounds) {
+    public Settlement {
+        exits = List.copyOf(exits);
+        finalRounds = List.copyOf(finalRounds);
+    }
+
+    public MerkleTree exitTree() {
+        return MerkleTree.of(IntStream.range(0, exits.size())
+                .mapToObj(index -> exits.get(index).leaf(index, contracts))
+                .toList());
+    }
+
+    public AnchorRoots roots(long epoch, Hash parent) {
+        Hash batch = Commitment.tagged("autonet/batch/1")
+                .with(certificate.id())
+                .with(exitTree().root())
+                .with(bridge.deposits().size())
+                .hash();
+        return new AnchorRoots(
+                epoch,
+                parent,
+                certificate.logRoot(),
+                certificate.stateRoot(),
+                MerkleTree.of(bridge.leaves()).root(),
+                batch);
+    }
+}
