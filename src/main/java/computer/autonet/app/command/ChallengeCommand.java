@@ -37,7 +37,8 @@ import picocli.CommandLine.Parameters;
         mixinStandardHelpOptions = true,
         description = {
             "Challenge an accepted update or a published average during the project's challenge window.",
-            "The work is recomputed here first. The bond pays the jurors; if you win, you get half of the slashed stakes."
+            "The work is recomputed here first.",
+            "The bond pays the jurors; if you win, you get half of the slashed stakes."
         },
         footer = {
             "Example: autonet task challenge HEX --solver 34fec43c --as carol",

@@ -42,7 +42,7 @@ final class NewProjectOptions {
     private static final Pattern SHAPE = Pattern.compile("(\\d{1,4})x(\\d{1,4})x(\\d{1,4})");
     private static final long MILLIS = 1_000;
 
-    /** The law's default limit. Every smaller size that was measured pays honest solvers less (docs/challenges.md). */
+    /** The law's default limit. Only this size paid anything after round 1 when it was measured (docs/challenges.md). */
     private static final long ADVISED_HELD_OUT = Parameter.TRUTH_EXAMPLES.byDefault();
 
     @Option(names = "--name", paramLabel = "TEXT", required = true, description = "For people.")
@@ -303,9 +303,9 @@ final class NewProjectOptions {
         return size >= ADVISED_HELD_OUT
                 ? Optional.empty()
                 : Optional.of("held-out sets of at most " + size
-                        + " examples are too small to tell a gain from noise, so honest solvers may earn nothing after the first rounds; "
-                        + (size == limit ? "raise --phase-seconds" : "give proposers more data") + " for sets of "
-                        + ADVISED_HELD_OUT + ", or list a consortium with --member");
+                        + " examples are too small to tell a gain from noise, so honest solvers may earn nothing after the first round; sets of "
+                        + ADVISED_HELD_OUT
+                        + " help a little, and a consortium (--member) pays for every accepted update");
     }
 
     ProjectTerms terms(StartingPoint start, List<Identity> named) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.typesafe.config.ConfigValueFactory;
 import computer.autonet.adapter.keystore.Pkcs12KeyFiles;
 import computer.autonet.adapter.training.DispatchingTrainer;
 import computer.autonet.adapter.work.WorkFolder;
@@ -24,6 +25,7 @@ import computer.autonet.engine.work.Town;
 import computer.autonet.engine.work.WorkEngine;
 import computer.autonet.engine.work.training.Duties;
 import computer.autonet.engine.work.training.WorkListener;
+import computer.autonet.gateway.http.ConsoleTest;
 import computer.autonet.port.keys.KeyFiles;
 import computer.autonet.port.training.Trainer;
 import computer.autonet.protocol.court.CourtEvent;
@@ -119,7 +121,11 @@ class ChallengeCommandsTest {
 
     @Test
     void aForgedRoundIsChallengedWithdrawnAndShownAsSuch() throws Exception {
-        try (Node node = Node.start(NodeConfig.embedded(folder.resolve("node"), 0), genesis(), trainer);
+        try (Node node = Node.start(
+                        NodeConfig.embedded(folder.resolve("node"), 0)
+                                .withValue("autonet.http.port", ConfigValueFactory.fromAnyRef(0)),
+                        genesis(),
+                        trainer);
                 var engine = new WorkEngine(
                         node.client(),
                         trainer,
@@ -170,6 +176,14 @@ class ChallengeCommandsTest {
             engine.aggregator(Town.key(7), project, Stake.USUAL, Duties.OWED);
             await(node, project, ProjectEvent.Completed.class, 1);
             assertWithdrawn(project, challenge(project));
+            if (ConsoleTest.hasBrowser()) {
+                assertThat(ConsoleTest.views(
+                                "withdrawn",
+                                "http://127.0.0.1:" + node.http().orElseThrow().getPort(),
+                                "#/process/" + project,
+                                "withdrawn by|convicted by a challenge|paid after the challenge window"))
+                        .isEqualTo("passed: 3\n");
+            }
         } finally {
             threads.shutdownNow();
         }

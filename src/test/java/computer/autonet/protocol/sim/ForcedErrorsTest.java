@@ -57,6 +57,14 @@ class ForcedErrorsTest {
         return workshop;
     }
 
+    /** Its tasks are void after their witnesses were opened. */
+    static OwnerDataWorkshop allStamping(boolean solverData, int samples) {
+        OwnerDataWorkshop workshop = workshop(solverData, samples);
+        workshop.rounds = 10;
+        COORDINATORS.forEach(seat -> workshop.duties.put(seat, Behaviour.STAMP));
+        return workshop.start().finish();
+    }
+
     /** One round number for each committee in which some solver's check for this seat was not the witness that it opened. */
     private static List<Integer> roundsWithAForcedError(OwnerDataWorkshop workshop, Identity seat) {
         List<Integer> rounds = new ArrayList<>();
@@ -105,10 +113,8 @@ class ForcedErrorsTest {
     @ParameterizedTest
     @CsvSource({"false, 2", "true, 0"})
     void force04AllSeatsLoseIfAllStamp(boolean solverData, int samples) {
-        OwnerDataWorkshop workshop = workshop(solverData, samples);
-        workshop.rounds = 10;
-        COORDINATORS.forEach(seat -> workshop.duties.put(seat, Behaviour.STAMP));
-        workshop.start().finish().assertChargedOnly(4, 5, 6);
+        OwnerDataWorkshop workshop = allStamping(solverData, samples);
+        workshop.assertChargedOnly(4, 5, 6);
         COORDINATORS.forEach(seat -> assertSlashedExactlyAtForcedErrors(workshop, seat));
     }
 

@@ -42,7 +42,7 @@ class SafeguardsSoak {
         workshop.solverData = seed % 2 == 0;
         workshop.samples = seed % 4 < 2 ? 0 : 2;
         workshop.rounds = 10;
-        court.windowMillis = 900_000;
+
         court.start();
         // OWNED-20 takes the bond of a solver that misses the deadline for its samples, so outages are shorter than a
         // phase there.
@@ -89,9 +89,9 @@ class SafeguardsSoak {
 
     private static void crashSometimes(OwnerDataWorkshop workshop, long longestMillis) {
         World world = workshop.world;
-        world.after(60_000 + world.random.nextLong(600_000), () -> {
+        world.after(20_000 + world.random.nextLong(200_000), () -> {
             if (!(workshop.state().stage() instanceof Stage.Complete)) {
-                long away = world.random.nextLong(longestMillis);
+                long away = world.random.nextLong(world.chance(30) ? longestMillis : 20_000);
                 workshop.machine(world.random.nextInt(3)).crash(away);
                 world.after(away, () -> crashSometimes(workshop, longestMillis));
             }

@@ -64,6 +64,7 @@ class StateCommandTableTest {
             if (PLAYED.size() == SEEDS) {
                 PLAYED.addAll(debated());
                 PLAYED.add(ChallengeCourt.played());
+                PLAYED.add(ForcedErrorsTest.allStamping(false, 2).world);
             }
         }
         return PLAYED;
