@@ -124,7 +124,12 @@ class CommittedLogsTest {
                         "ProjectCommand.EndKeeping",
                         "ProjectCommand.Keep",
                         "ProjectCommand.Unpublished",
-                        "TaskCommand.Plead"));
+                        "TaskCommand.Plead",
+                        // These need terms of version 2.
+                        "TaskCommand.OpenWitnesses",
+                        "ProjectCommand.ErrorsMissed",
+                        "ProjectCommand.ChallengeWork",
+                        "ProjectCommand.Adjudge"));
     }
 
     private static @Nullable Command command(Input input) {

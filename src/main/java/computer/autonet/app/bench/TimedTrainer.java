@@ -3,6 +3,7 @@ package computer.autonet.app.bench;
 import computer.autonet.port.training.Examples;
 import computer.autonet.port.training.ModelDefinition;
 import computer.autonet.port.training.ModelSpec;
+import computer.autonet.port.training.TrainedSegment;
 import computer.autonet.port.training.Trainer;
 import computer.autonet.port.training.TrainingPlan;
 import computer.autonet.port.training.TrainingPoint;
@@ -98,6 +99,12 @@ final class TimedTrainer implements Trainer {
     public CompletionStage<TrainingPoint> advance(TrainingPlan recipe, TrainingPoint from, Examples examples) {
         change(Work.REPEATING, 1);
         return timed(Work.REPEATING, trainer.advance(recipe, from, examples));
+    }
+
+    @Override
+    public CompletionStage<TrainedSegment> segment(TrainingPlan recipe, TrainingPoint from, Examples examples) {
+        change(Work.REPEATING, 1);
+        return timed(Work.REPEATING, trainer.segment(recipe, from, examples));
     }
 
     @Override
