@@ -417,6 +417,17 @@ class ArchitectureTest {
             ROOT + "adapter.training");
 
     @ArchTest
+    static final ArchRule market = only(
+            "adapter.market",
+            "port",
+            "base",
+            ROOT + "protocol.learning",
+            ROOT + "adapter.data",
+            ROOT + "adapter.language",
+            ROOT + "adapter.model",
+            "com.fasterxml.jackson");
+
+    @ArchTest
     static final ArchRule llm = only("adapter.llm", "port", "base", "com.fasterxml.jackson");
 
     @ArchTest
@@ -492,6 +503,7 @@ class ArchitectureTest {
                             "model",
                             "wasm",
                             "language",
+                            "market",
                             "llm",
                             "kubernetes",
                             "metrics",
@@ -614,6 +626,12 @@ class ArchitectureTest {
                     "DaoRules.MAX_OPEN",
                     "DaoRules.MAX_TEXT",
                     "Goal.MAX_LIMITS",
+                    "MarketRules.MAX_CAPACITY",
+                    "MarketRules.MAX_OPEN",
+                    "MarketRules.MAX_PAYLOAD_BYTES",
+                    "MarketRules.MAX_PROVIDERS",
+                    "MarketRules.MAX_REASON_BYTES",
+                    "MarketRules.MAX_TABS",
                     "Measures.MAX_MEASURES",
                     "Measures.MAX_PAYMENTS",
                     "Plan.MAX_PIECES",
@@ -661,6 +679,9 @@ class ArchitectureTest {
                     "Fixed.U16_MAX",
                     "Gains.NATS_PER_MICRO_NAT",
                     "Letter.FRAME",
+                    "MarketTerms.MAX_MILLIS",
+                    "MarketTerms.MIN_MILLIS",
+                    "RequestSecret.ENVELOPE_BYTES",
                     "Numbers.MOST",
                     "ProgramRules$Turn.ATN",
                     "ProgramRules$Turn.MOST_GAS",
@@ -689,6 +710,7 @@ class ArchitectureTest {
                     "CourtTerms.MOST_MILLIS",
                     "DaoRules.ASK_AGAIN_MILLIS",
                     "DaoRules.ASSEMBLED_MILLIS",
+                    "MarketTerms.MARGIN_MILLIS",
                     "Plan.MOST_MILLIS",
                     "ProblemRules.AGAIN_MILLIS",
                     "ProjectRules.ASK_AGAIN_MILLIS",

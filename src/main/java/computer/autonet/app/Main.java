@@ -29,6 +29,8 @@ import computer.autonet.app.command.WorkerCommand;
 import computer.autonet.app.data.DataCommand;
 import computer.autonet.app.data.PredictCommand;
 import computer.autonet.app.demo.DemoCommand;
+import computer.autonet.app.market.MarketCommands;
+import computer.autonet.app.market.MarketInferOptions;
 import computer.autonet.app.migrate.MigrateCommand;
 import computer.autonet.app.serve.ServeCommand;
 import computer.autonet.app.settings.UserError;
@@ -38,6 +40,7 @@ import computer.autonet.base.TerminalText;
 import computer.autonet.cli.ClientCommands;
 import computer.autonet.cli.audit.VerifyCommand;
 import computer.autonet.cli.common.CliContext;
+import computer.autonet.cli.training.InferCommand;
 import computer.autonet.codec.UnfitKindException;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -155,7 +158,9 @@ public final class Main implements Runnable {
                 (endpoint, model, key, patience) -> new ChatWriter(new ChatEndpoint(endpoint, model, key, patience)),
                 new Zstandard());
         commands.put("bridge", () -> new BridgeCommands(context));
+        commands.put("market", () -> new MarketCommands(context));
         commands.putAll(ClientCommands.commands(context));
+        commands.put("infer", () -> new InferCommand(context, new MarketInferOptions(context)));
         commands.put("verify", () -> new VerifyCommand(BridgeCommands::readChain));
         return commands;
     }
@@ -164,6 +169,7 @@ public final class Main implements Runnable {
     private static CommandLine line(String name, String next) {
         Map<String, Supplier<Object>> commands = commands();
         commands.put("node", NodeCommand::line);
+        commands.computeIfPresent("market", (group, topic) -> () -> ((MarketCommands) topic.get()).line(next));
         commands.computeIfPresent("bridge", (group, topic) -> () -> ((BridgeCommands) topic.get()).line(next));
         commands.computeIfPresent(
                 "judge",

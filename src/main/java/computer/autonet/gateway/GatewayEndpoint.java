@@ -131,6 +131,7 @@ public final class GatewayEndpoint implements GatewayService {
     private final NodeLocator whereabouts;
     private final Models models;
     private final Inference inference;
+    private volatile boolean freeInference = true;
     private final BlobTransfer blobs;
     private final BlobIntake intake;
     private final SpreadBlobs spread;
@@ -603,6 +604,17 @@ public final class GatewayEndpoint implements GatewayService {
 
     @Override
     public CompletionStage<InferResponse> infer(InferRequest request) {
+        if (!freeInference) {
+            throw Problem.of(
+                    Code.NOT_AUTHORISED,
+                    "this node does not run models for free",
+                    "use infer --market, or ask another node");
+        }
         return inference.infer(request);
+    }
+
+    /** Whether {@link #infer} answers. */
+    public void allowFreeInference(boolean allowed) {
+        freeInference = allowed;
     }
 }

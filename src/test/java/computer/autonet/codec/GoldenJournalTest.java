@@ -14,6 +14,7 @@ import computer.autonet.base.Tables;
 import computer.autonet.protocol.account.AccountCommand;
 import computer.autonet.protocol.account.AccountEvent;
 import computer.autonet.protocol.account.AccountState;
+import computer.autonet.protocol.charter.Charter;
 import computer.autonet.protocol.crypto.Ed25519Key;
 import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.law.Parameter;
@@ -35,6 +36,7 @@ import computer.autonet.protocol.process.Refusal;
 import computer.autonet.protocol.process.TimeMark;
 import computer.autonet.protocol.project.DeclaredModel;
 import computer.autonet.protocol.project.OwnerData;
+import computer.autonet.protocol.proposal.ProposalReview;
 import computer.autonet.protocol.task.DataAssignment;
 import computer.autonet.protocol.task.RoundReport;
 import computer.autonet.protocol.task.Safeguards;
@@ -64,8 +66,13 @@ class GoldenJournalTest {
     private static final String GOLDEN = "/golden/journal-v1.txt";
 
     /** Optional records that were added after version 1. The samples of version 1 leave them out. */
-    private static final List<Type> EXTENSIONS =
-            List.of(OwnerData.class, DataAssignment.class, RoundReport.class, DeclaredModel.class, Safeguards.class);
+    private static final List<Type> EXTENSIONS = List.of(
+            OwnerData.class,
+            ProposalReview.class,
+            DataAssignment.class,
+            RoundReport.class,
+            DeclaredModel.class,
+            Safeguards.class);
 
     /** The other components that came with {@link Safeguards}, and their values in version 1. */
     private static final Map<String, Object> WITH_SAFEGUARDS = Map.of(
@@ -341,6 +348,12 @@ class GoldenJournalTest {
         List<Class<?>> types = new ArrayList<>();
         for (RecordComponent component : c.getRecordComponents()) {
             types.add(component.getType());
+            if (c == Charter.class
+                    && component.getName().equals("judges")
+                    && !extension.equals(Optional.of(ProposalReview.class))) {
+                values.add(Optional.empty());
+                continue;
+            }
             Object absent = WITH_SAFEGUARDS.get(name(c) + "." + component.getName());
             values.add(
                     absent != null && !extension.equals(Optional.of(Safeguards.class))

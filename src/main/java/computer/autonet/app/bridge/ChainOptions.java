@@ -22,7 +22,7 @@ import picocli.CommandLine.Option;
 
 /** Flags that name the chain's endpoint and the wallet. */
 @Topic("Chain")
-final class ChainOptions {
+public final class ChainOptions {
     static final String PASSWORD = "AUTONET_WALLET_PASSWORD";
 
     @Option(
@@ -65,7 +65,7 @@ final class ChainOptions {
         return Parse.rpc(rpc);
     }
 
-    ChainWallet wallet() {
+    public ChainWallet wallet() {
         if (wallet == null) {
             throw CliException.users(
                     "WALLET_MISSING",
@@ -89,7 +89,7 @@ final class ChainOptions {
         return BridgeConnection.open(url(), log.last().contracts(), Optional.empty());
     }
 
-    BridgeConnection connect(BridgeLog log) {
+    public BridgeConnection connect(BridgeLog log) {
         return BridgeConnection.open(url(), log.last().contracts(), Optional.of(wallet()));
     }
 
@@ -106,7 +106,7 @@ final class ChainOptions {
         }
     }
 
-    static Bytes address(String text) {
+    public static Bytes address(String text) {
         return ChainWallet.parseAddress(text.strip())
                 .orElseThrow(() -> CliException.users(
                         "ADDRESS_INVALID",

@@ -3,6 +3,7 @@ package computer.autonet.app.command;
 import computer.autonet.adapter.keystore.Pkcs12KeyFiles;
 import computer.autonet.adapter.llm.ChatEndpoint;
 import computer.autonet.adapter.llm.ChatJudge;
+import computer.autonet.adapter.market.MarketModelLoader;
 import computer.autonet.adapter.training.DispatchingTrainer;
 import computer.autonet.adapter.work.WorkFolder;
 import computer.autonet.app.settings.UserError;
@@ -22,6 +23,8 @@ import computer.autonet.client.Witness;
 import computer.autonet.engine.challenge.ChallengeExaminer;
 import computer.autonet.engine.challenge.ComputingJuror;
 import computer.autonet.engine.governance.jury.MachineJudge;
+import computer.autonet.engine.market.AnswerExaminer;
+import computer.autonet.engine.market.PublishedModels;
 import computer.autonet.engine.work.training.RoundAuditor;
 import computer.autonet.port.llm.JudgeException;
 import computer.autonet.protocol.court.CourtCommand;
@@ -174,8 +177,12 @@ public final class JudgeCommand implements Callable<Integer> {
                 lockStake(client, key, id, founded);
             }
             Duration limit = Duration.ofMillis(Math.min(terms.sealMillis(), terms.openMillis()) / 2);
-            List<ChallengeExaminer> examiners =
-                    List.of(new RoundAuditor(client, DispatchingTrainer.withThreads(1), key).examiner(limit));
+            List<ChallengeExaminer> examiners = List.of(
+                    new RoundAuditor(client, DispatchingTrainer.withThreads(1), key).examiner(limit),
+                    new AnswerExaminer(
+                            client,
+                            new PublishedModels(new MarketModelLoader(DispatchingTrainer.withThreads(1), 1)),
+                            limit));
             return serve(id, "by computation", new ComputingJuror(client, key, id, examiners, this::print)::turn);
         }
     }

@@ -104,6 +104,13 @@ public final class WorkerCommand implements Callable<Integer> {
     String minPay = "0";
 
     @Option(
+            names = "--approved-by",
+            paramLabel = "COURT",
+            description =
+                    "With --auto: join only projects whose description this court has approved (see judge review).")
+    String approvedBy = "";
+
+    @Option(
             names = "--max-stake",
             paramLabel = "ATN",
             description = "With --auto: the most to have staked in all. Default: the whole balance.")
@@ -153,7 +160,11 @@ public final class WorkerCommand implements Callable<Integer> {
     public Integer call() {
         ParticipantConfig job = job();
         job.requireReadable();
-        JoinPolicy policy = JoinPolicy.parse(minPay, maxStake);
+        JoinPolicy policy = JoinPolicy.parse(minPay, maxStake)
+                .withApproval(
+                        approvedBy.isEmpty()
+                                ? ""
+                                : gateway.process(Kind.COURT, approvedBy).toString());
         List<ProcessId> courts = JoinPolicy.courts(acceptedCourts);
         Optional<ProcessId> target = auto ? Optional.empty() : Optional.of(gateway.process(Kind.PROJECT, project));
         KeyFiles.Store keys = signer.open(new Pkcs12KeyFiles());
@@ -354,6 +365,9 @@ public final class WorkerCommand implements Callable<Integer> {
                     "FLAG_INVALID",
                     "--auto joins only projects that supply their own data",
                     "leave out --data and --role proposer, or name a --project");
+        }
+        if (!auto && !approvedBy.isEmpty()) {
+            throw new UserError("FLAG_INVALID", "--approved-by applies only to --auto", "leave it out");
         }
         if (!auto && !(minPay.equals("0") && maxStake.isEmpty())) {
             throw new UserError("FLAG_INVALID", "--min-pay and --max-stake apply only to --auto", "leave them out");

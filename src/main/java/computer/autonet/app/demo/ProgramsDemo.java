@@ -2,6 +2,8 @@ package computer.autonet.app.demo;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import computer.autonet.adapter.market.MarketModelLoader;
+import computer.autonet.app.market.LocalMarket;
 import computer.autonet.app.node.Node;
 import computer.autonet.app.node.NodeConfig;
 import computer.autonet.app.progress.Screen;
@@ -9,21 +11,32 @@ import computer.autonet.audit.AuditReport;
 import computer.autonet.audit.ExportFolder;
 import computer.autonet.audit.Exporter;
 import computer.autonet.audit.Verifier;
+import computer.autonet.base.Amount;
+import computer.autonet.base.Asset;
 import computer.autonet.base.Bytes;
 import computer.autonet.base.Hash;
+import computer.autonet.base.Identity;
+import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
 import computer.autonet.base.Tables;
 import computer.autonet.cli.common.GatewayLogSource;
 import computer.autonet.cli.common.Program;
 import computer.autonet.client.GatewayApi;
 import computer.autonet.client.NetworkClient;
+import computer.autonet.client.market.MarketClient;
 import computer.autonet.codec.Ids;
 import computer.autonet.codec.KnownVersions;
+import computer.autonet.engine.market.InferenceProvider;
+import computer.autonet.engine.market.PublishedModels;
 import computer.autonet.port.Evaluators;
 import computer.autonet.port.training.GreyImages;
 import computer.autonet.port.training.ModelSpec;
 import computer.autonet.port.training.Trainer;
+import computer.autonet.protocol.account.AccountCommand;
+import computer.autonet.protocol.account.Mandate;
+import computer.autonet.protocol.account.Right;
 import computer.autonet.protocol.crypto.Ed25519Key;
+import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.genesis.Genesis;
 import computer.autonet.protocol.message.DataItem;
 import computer.autonet.protocol.message.Tag;
@@ -36,6 +49,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -44,10 +58,13 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.ForkJoinPool;
+import java.util.stream.Stream;
 
 /**
  * {@code demo --programs}: a currency, an order book, two traders, and one that asks a model which participants have trained, each a
- * program in Lua. The traders are woken by their clocks, and the node that hosts them all is killed half-way.
+ * program in Lua. The traders are woken by their clocks, and the node that hosts them all is killed half-way. A last program
+ * buys answers at a market.
  */
 final class ProgramsDemo {
     /** Of each trader. */
@@ -55,6 +72,9 @@ final class ProgramsDemo {
 
     /** That the reader is shown before its node is killed, and once more after that. */
     static final int IMAGES = 10;
+
+    /** Answers that the shopper's mandate covers; it tries to buy two more. */
+    static final int PURCHASES = 8;
 
     private static final int ORDERS_BEFORE_THE_KILL = 5;
     private static final long AWAY_MILLIS = 3_000;
@@ -94,29 +114,92 @@ final class ProgramsDemo {
     /** What became of the images that were shown to the reader. */
     record Readings(int shown, int right) {}
 
-    record Result(List<Row> programs, long trades, long supply, Readings digits, String log, boolean holds) {}
+    /** What became of the shopper's requests to the market. */
+    record Purchases(int bought, int right, int refused) {}
+
+    record Result(
+            List<Row> programs,
+            long trades,
+            long supply,
+            Readings digits,
+            Purchases market,
+            String log,
+            boolean holds) {}
 
     Result run() throws IOException, InterruptedException {
         GreyImages images;
         TrainedModel model;
+        ProcessId project;
         try (Node node = start()) {
             var round = new OneRound(node, cast, folder, seed);
             images = round.lesson().partition().test();
-            model = train(round);
+            project = round.found();
+            model = train(round, project);
         }
         try (HostProcess host = HostProcess.start(folder, seed)) {
             found(host.gateway(), model);
-            show(host.gateway(), images, 0);
+            show(host.gateway(), program("reader"), images, 0);
             await(host.gateway(), ORDERS_BEFORE_THE_KILL, 0, false);
         }
         say("the node is killed and stays down for %d s; the traders' timers keep running", AWAY_MILLIS / 1_000);
         Thread.sleep(AWAY_MILLIS);
         try (Node node = start()) {
             say("the node has restarted");
-            show(node.api(), images, IMAGES);
+            show(node.api(), program("reader"), images, IMAGES);
             await(node.api(), ORDERS, 2 * IMAGES, true);
-            return finish(node.api());
+            return finish(node.api(), shop(node, project, images));
         }
+    }
+
+    private Purchases shop(Node node, ProcessId project, GreyImages images) throws IOException, InterruptedException {
+        Amount price = Amount.parseTokens("0.01");
+        say("a provider sells the model at %s ATN per image; a program may buy %d answers", price, PURCHASES);
+        MarketClient market = LocalMarket.create(
+                node.client(), owner, project, Duration.ofMillis(PATIENCE_MILLIS), Duration.ofMinutes(10));
+        ProcessId shopper = spawn(node.api(), "shopper", "shopper.lua");
+        var mandate = new Mandate(
+                new Identity(shopper.hash()),
+                List.of(Right.TRANSFER),
+                Optional.of(market.id().hash()),
+                price.share(PURCHASES, 1),
+                0,
+                Long.MAX_VALUE,
+                0,
+                Asset.ATN);
+        market.await(node.client()
+                .submit(
+                        owner,
+                        ProcessId.owned(
+                                Kind.ACCOUNT,
+                                genesis.networkId(),
+                                owner.identity().address()),
+                        new AccountCommand.GrantMandate(mandate, 0)));
+        SigningKey seller = cast.players().get(cast.players().size() - 1).key();
+        try (var models = new PublishedModels(new MarketModelLoader(trainer, 1));
+                var provider = new InferenceProvider(
+                        market,
+                        seller,
+                        new InferenceProvider.Listing(price, Amount.ofTokens(100), IMAGES, 0),
+                        models,
+                        ForkJoinPool.commonPool(),
+                        line -> {})) {
+            provider.start();
+            show(
+                    node.api(),
+                    shopper,
+                    images,
+                    0,
+                    new Tag("Market", ProgramState.text(market.id().hash())));
+            for (long waited = 0; waited < PATIENCE_MILLIS; waited += LOOK_MILLIS) {
+                Thread.sleep(LOOK_MILLIS);
+                Purchases done =
+                        JSON.readValue(ask(node.api(), shopper, "Purchases").asText("{}"), Purchases.class);
+                if (done.bought() + done.refused() == IMAGES) {
+                    return done;
+                }
+            }
+        }
+        throw new IllegalStateException("the shopper did not get its answers: see node.log in " + folder);
     }
 
     Node start() {
@@ -127,9 +210,9 @@ final class ProgramsDemo {
         screen.line(format, values);
     }
 
-    private TrainedModel train(OneRound round) throws InterruptedException {
+    private TrainedModel train(OneRound round, ProcessId project) throws InterruptedException {
         say("%d solvers train a digit classifier", OneRound.PARTICIPANTS);
-        OneRound.Trained trained = round.train(round.found(), () -> {});
+        OneRound.Trained trained = round.train(project, () -> {});
         say("  test accuracy: %.1f%%", 100 * trained.accuracy());
         ModelSpec shape = round.lesson().model();
         return new TrainedModel(
@@ -165,17 +248,21 @@ final class ProgramsDemo {
         }
     }
 
-    private void show(GatewayApi node, GreyImages images, int from) {
+    private void show(GatewayApi node, ProcessId program, GreyImages images, int from, Tag... more) {
         float[] image = new float[images.rows() * images.cols()];
         for (int i = from; i < from + IMAGES; i++) {
             images.copyImage(i, image, 0);
             submit(
                     node,
-                    Optional.of(program("reader").hash()),
+                    Optional.of(program.hash()),
                     Arrays.toString(image),
-                    new Tag("Type", "Message"),
-                    new Tag("Action", "Image"),
-                    new Tag("Digit", Integer.toString(images.label(i))));
+                    Stream.concat(
+                                    Stream.of(
+                                            new Tag("Type", "Message"),
+                                            new Tag("Action", "Image"),
+                                            new Tag("Digit", Integer.toString(images.label(i)))),
+                                    Stream.of(more))
+                            .toArray(Tag[]::new));
         }
     }
 
@@ -282,7 +369,7 @@ final class ProgramsDemo {
         return Tables.at(programs, name);
     }
 
-    private Result finish(GatewayApi node) throws IOException {
+    private Result finish(GatewayApi node, Purchases purchases) throws IOException {
         JsonNode balances =
                 JSON.readTree(ask(node, program("token"), "Balances").asText());
         List<Row> rows = new ArrayList<>();
@@ -313,6 +400,7 @@ final class ProgramsDemo {
                 ask(node, program("book"), "Trades").asLong(),
                 supply,
                 readings(node, program("reader")),
+                purchases,
                 export.toString(),
                 verdict.holds());
     }
@@ -328,6 +416,11 @@ final class ProgramsDemo {
         say(
                 "digits    the model read %d of %d correctly",
                 result.digits().right(), result.digits().shown());
+        say(
+                "market    %d answers bought, %d of them correct; %d refused at the mandate's cap",
+                result.market().bought(),
+                result.market().right(),
+                result.market().refused());
         say(
                 "log       every answer computed again and found %s: %s verify %s",
                 result.holds() ? "right" : "WRONG", Program.called(), Program.word(result.log()));

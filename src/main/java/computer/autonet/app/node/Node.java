@@ -181,6 +181,7 @@ public final class Node implements AutoCloseable {
                 identities::node,
                 new ClusterMembers(system, regions, ClusterView::name, this::disk)::list);
         endpoint.limitSigners(config.getInt("autonet.gateway.messages-per-signer"));
+        endpoint.allowFreeInference(config.getBoolean("autonet.gateway.free-inference"));
         this.awareness = new Awareness(this::surroundings);
         this.api = new NodeGateway(endpoint, Materializer.createMaterializer(system));
         this.client = new NetworkClient(api);

@@ -10,6 +10,7 @@ import computer.autonet.base.Tables;
 import computer.autonet.client.NetworkClient;
 import computer.autonet.client.NetworkInfo;
 import computer.autonet.client.Observed;
+import computer.autonet.client.ProjectReviews;
 import computer.autonet.engine.work.Participant;
 import computer.autonet.engine.work.Stake;
 import computer.autonet.port.keys.Keys;
@@ -242,7 +243,9 @@ public final class AutoJoiner implements AutoCloseable {
         Law law = await(client.law());
         Optional<String> objection = policy.objection(
                         project, account(id.hash()).balance(), law)
-                .or(() -> work.courtObjection(project.terms()));
+                .or(() -> work.courtObjection(project.terms()))
+                .or(() ->
+                        policy.approvedBy().flatMap(court -> new ProjectReviews(client, court).objection(id, project)));
         if (objection.isPresent()) {
             say("skips", id, part, objection.get());
             return;

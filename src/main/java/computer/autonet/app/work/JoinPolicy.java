@@ -25,14 +25,22 @@ import java.util.regex.Pattern;
  *
  * @param minPay for one solver's update in one round
  * @param maxStake over all identities and projects; empty if only balances limit it
+ * @param approvedBy the court that must have approved a project's description (JOIN-05)
  */
-public record JoinPolicy(Amount minPay, Optional<Amount> maxStake) {
+public record JoinPolicy(Amount minPay, Optional<Amount> maxStake, Optional<ProcessId> approvedBy) {
     private static final Pattern ROLE_NAME = Pattern.compile("(solver|coordinator|aggregator)(-\\d+)?");
 
     /** From amounts in ATN; an empty {@code maxStake} sets no limit. */
     public static JoinPolicy parse(String minPay, String maxStake) {
         return new JoinPolicy(
-                Parse.amount(minPay), maxStake.isEmpty() ? Optional.empty() : Optional.of(Parse.amount(maxStake)));
+                Parse.amount(minPay),
+                maxStake.isEmpty() ? Optional.empty() : Optional.of(Parse.amount(maxStake)),
+                Optional.empty());
+    }
+
+    /** The same with the full id of an approving court; empty for none. */
+    public JoinPolicy withApproval(String court) {
+        return court.isEmpty() ? this : new JoinPolicy(minPay, maxStake, Optional.of(Parse.process(Kind.COURT, court)));
     }
 
     /** CHAL-09: only full ids, because anyone can create a court whose id has a chosen prefix. */
@@ -43,7 +51,8 @@ public record JoinPolicy(Amount minPay, Optional<Amount> maxStake) {
     /** A node's policy, if it joins automatically. */
     public static Optional<JoinPolicy> of(Config config) {
         return config.getBoolean("autonet.auto")
-                ? Optional.of(parse(config.getString("autonet.min-pay"), config.getString("autonet.max-stake")))
+                ? Optional.of(parse(config.getString("autonet.min-pay"), config.getString("autonet.max-stake"))
+                        .withApproval(config.getString("autonet.approved-by")))
                 : Optional.empty();
     }
 

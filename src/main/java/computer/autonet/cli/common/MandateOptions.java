@@ -7,6 +7,7 @@ import computer.autonet.port.keys.KeyFiles;
 import computer.autonet.protocol.account.AccountCommand;
 import computer.autonet.protocol.account.Founding;
 import computer.autonet.protocol.account.Grant;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -35,6 +36,12 @@ public final class MandateOptions {
     public Hash owner(SignerOptions signer, KeyFiles files) {
         check();
         return principal.owner(signer, files);
+    }
+
+    /** The account's owner, if it is not the signer. */
+    public Optional<Hash> owner(KeystoreOptions keystore, KeyFiles files) {
+        check();
+        return Optional.ofNullable(principal.owner).map(name -> keystore.owner(files, name));
     }
 
     /** A lock that the owner could sign, or the same in its name, which ends with the mandate at the latest. */

@@ -8,6 +8,7 @@ import computer.autonet.base.ProcessId;
 import computer.autonet.cli.common.CliException;
 import computer.autonet.cli.common.Parse;
 import computer.autonet.cli.common.Report;
+import computer.autonet.cli.common.Session;
 import computer.autonet.cli.common.TextFile;
 import computer.autonet.codec.RefusalWording;
 import computer.autonet.codec.StrictJson;
@@ -57,6 +58,7 @@ public final class CharterFile {
             "approval",
             "signatures",
             "court",
+            "judges",
             "within",
             "delay",
             "change-delay",
@@ -186,13 +188,25 @@ public final class CharterFile {
                     parsed("spending-period", Unit.TIME, "30d"),
                     veto(people),
                     distinct("topics", Function.identity()),
-                    distinct("moderators", people));
+                    distinct("moderators", people),
+                    fields.field("judges").map(court -> processes.apply(Kind.COURT, court.string())));
         } catch (IllegalArgumentException e) {
             throw invalid(name, String.valueOf(e.getMessage()), "see docs/spec/charter.md");
         }
         charter.unfit().ifPresent(unfit -> {
             throw invalid(name, RefusalWording.plain(unfit.detail()), RefusalWording.plain(unfit.remedy()));
         });
+        return charter;
+    }
+
+    /** The charter for a network. Judges that can never review would block every proposal, also the one to replace them. */
+    Charter charter(Function<String, Identity> people, Session session) {
+        Charter charter = charter(people, session::process);
+        if (charter.judges()
+                .filter(court -> CourtCommands.founded(session, court).terms().models() == 0)
+                .isPresent()) {
+            throw invalid(name, "judges names a court of people", "name a court that was created with --models");
+        }
         return charter;
     }
 
@@ -311,7 +325,8 @@ public final class CharterFile {
         } else if (charter.procedure() instanceof Procedure.Signatures signatures) {
             report.with("signatures", signatures.needed()).with("within", Unit.TIME.write(signatures.withinMillis()));
         }
-        report.with("delay", Unit.TIME.write(charter.delayMillis()))
+        report.with("judges", charter.judges())
+                .with("delay", Unit.TIME.write(charter.delayMillis()))
                 .with("change delay", Unit.TIME.write(charter.changeDelayMillis()));
         List<String> spending = new ArrayList<>();
         charter.spending().forEach((asset, amount) -> spending.add(asset.describe(amount)));

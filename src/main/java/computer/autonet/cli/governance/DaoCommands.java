@@ -143,8 +143,7 @@ public final class DaoCommands implements Runnable {
                         .map(who -> new Identity(signer.owner(equipment.keyFiles(), who)))
                         .toList();
         try (Session session = gateway.open(equipment.connector())) {
-            Charter rules =
-                    file.charter(who -> new Identity(signer.owner(equipment.keyFiles(), who)), session::process);
+            Charter rules = file.charter(who -> new Identity(signer.owner(equipment.keyFiles(), who)), session);
             var founding = new DaoCommand.Found(key.identity(), name, purpose, rules, named, own, Optional.empty());
             Receipt receipt = session.submit(key, new AccountCommand.Create(founding, funds, Asset.ATN));
 

@@ -2,6 +2,7 @@ package computer.autonet.cli.governance;
 
 import computer.autonet.base.Amount;
 import computer.autonet.base.Hash;
+import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
 import computer.autonet.cli.common.CliContext;
 import computer.autonet.cli.common.CliException;
@@ -12,6 +13,7 @@ import computer.autonet.cli.common.Report;
 import computer.autonet.cli.common.Reports;
 import computer.autonet.cli.common.Session;
 import computer.autonet.cli.common.SignerOptions;
+import computer.autonet.client.ProjectReviews;
 import computer.autonet.protocol.account.Backed;
 import computer.autonet.protocol.constitution.ConstitutionState;
 import computer.autonet.protocol.constitution.ConstitutionState.Amendment;
@@ -22,6 +24,7 @@ import computer.autonet.protocol.court.CourtRules;
 import computer.autonet.protocol.court.CourtState;
 import computer.autonet.protocol.court.Docket;
 import computer.autonet.protocol.crypto.SigningKey;
+import computer.autonet.protocol.project.ProjectState;
 import computer.autonet.protocol.trial.CourtTerms;
 import computer.autonet.protocol.trial.JurySeat;
 import computer.autonet.protocol.trial.Reasoning;
@@ -62,7 +65,7 @@ public final class JudgeCommands implements Runnable {
 
     @Override
     public void run() {
-        throw new ParameterException(spec.commandLine(), "give a command: ask, show or serve");
+        throw new ParameterException(spec.commandLine(), "give a command: ask, review, show or serve");
     }
 
     @Command(
@@ -113,18 +116,59 @@ public final class JudgeCommands implements Runnable {
                 var rulings = List.of(new Ruling("yes", Optional.empty()), new Ruling("no", Optional.empty()));
                 asked = new CourtCommand.Claim(String.valueOf(question), text, List.of(), rulings, Amount.ZERO);
             }
-            CourtTerms terms = CourtCommands.founded(session, id).terms();
-            Amount fees = terms.fee().share(terms.seats(), 1);
-            output.print(Reports.applied(session.submit(
-                            key, CourtCommand.lock(id, CourtCommand.Claim.PURPOSE, fees, session.nowMillis(), asked)))
-                    .with("court", id)
-                    .with("judges", CourtCommands.judges(terms))
-                    .with("locked", fees)
+            output.print(file(session, key, id, asked)
                     .with(
                             "next",
-                            amendment != null
-                                    ? Program.called() + " judge show --amendment " + amendment
-                                    : Program.called() + " court show " + id.brief() + " lists the trial in a moment"));
+                            Optional.ofNullable(amendment)
+                                    .map(number -> Program.called() + " judge show --amendment " + number)));
+        }
+        return 0;
+    }
+
+    /** Locks the fees of the first panel. */
+    private static Report file(Session session, SigningKey key, ProcessId court, Backed asked) {
+        CourtTerms terms = CourtCommands.founded(session, court).terms();
+        Amount fees = terms.fee().share(terms.seats(), 1);
+        return Reports.applied(session.submit(
+                        key, CourtCommand.lock(court, CourtCommand.Claim.PURPOSE, fees, session.nowMillis(), asked)))
+                .with("court", court)
+                .with("judges", CourtCommands.judges(terms))
+                .with("locked", fees)
+                .with("next", Program.called() + " court show " + court.brief() + " lists the trial in a moment");
+    }
+
+    @Command(
+            name = "review",
+            mixinStandardHelpOptions = true,
+            description = {
+                "As a project's owner, have judges check its description against the constitution.",
+                "You pay the first panel. Workers with --approved-by join only approved projects."
+            },
+            footer = "Example: autonet judge review \"Sorts mail by topic\" --project HEX --court HEX --as alice")
+    int review(
+            @Mixin OutputOptions output,
+            @Mixin GatewayOptions gateway,
+            @Mixin SignerOptions signer,
+            @Option(names = "--project", required = true, paramLabel = "ID", description = "Your project.")
+                    String project,
+            @Option(names = "--court", required = true, paramLabel = "ID", description = "The court to ask.")
+                    String court,
+            @Parameters(paramLabel = "DESCRIPTION", description = "The model's purpose and data.") String description) {
+        if (description.isBlank() || description.length() > ProjectReviews.MAX_DESCRIPTION) {
+            throw CliException.users(
+                    "INVALID_ARGUMENT",
+                    "the description is empty or too long",
+                    "write up to " + ProjectReviews.MAX_DESCRIPTION + " characters");
+        }
+        SigningKey key = signer.key(equipment.keyFiles());
+        try (Session session = gateway.open(equipment.connector())) {
+            ProcessId id = session.process(Kind.PROJECT, project);
+            ProjectState.Founded state = session.created(id, ProjectState.Founded.class)
+                    .filter(found -> found.owner().equals(key.identity()))
+                    .orElseThrow(() ->
+                            CliException.users("NOT_YOURS", "you own no " + id.brief(), "sign as the project's owner"));
+            var reviews = new ProjectReviews(session.client(), session.process(Kind.COURT, court));
+            output.print(file(session, key, reviews.court(), reviews.claim(id, state, description)));
         }
         return 0;
     }

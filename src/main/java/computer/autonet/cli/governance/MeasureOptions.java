@@ -135,8 +135,8 @@ final class MeasureOptions {
     List<Measure> asked(Session session, Function<String, Hash> owners) {
         List<Measure> measures = new ArrayList<>(entrusted(session, owners));
         if (charter != null) {
-            measures.add(new Measure.Amend(CharterFile.read(charter, Map.of())
-                    .charter(who -> new Identity(owners.apply(who)), session::process)));
+            measures.add(new Measure.Amend(
+                    CharterFile.read(charter, Map.of()).charter(who -> new Identity(owners.apply(who)), session)));
         }
         return measures;
     }

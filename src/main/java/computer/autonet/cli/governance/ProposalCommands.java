@@ -18,6 +18,7 @@ import computer.autonet.cli.program.MessageOptions;
 import computer.autonet.client.RefusedException;
 import computer.autonet.client.RollBook;
 import computer.autonet.protocol.charter.Alternative;
+import computer.autonet.protocol.charter.Charter;
 import computer.autonet.protocol.charter.Measure;
 import computer.autonet.protocol.charter.Procedure;
 import computer.autonet.protocol.charter.RollEntry;
@@ -451,7 +452,7 @@ public final class ProposalCommands implements Runnable {
             name = "refer",
             mixinStandardHelpOptions = true,
             description = {
-                "As the author, refer a proposal to a jury, if the charter provides for one.",
+                "Refer a proposal to the charter's language-model judges or, as its author, to its jury.",
                 "You lock the jurors' fees."
             },
             footer = "Example: autonet proposal refer proposal:1234abcd --as alice")
@@ -463,23 +464,29 @@ public final class ProposalCommands implements Runnable {
         SigningKey key = signer.key(equipment.keyFiles());
         try (Session session = gateway.open(equipment.connector())) {
             ProcessId id = session.process(ProposalRules.KIND, proposal);
-            if (!(read(session, id).motion().charter().procedure() instanceof Procedure.Jury jury)) {
-                throw CliException.users("NO_JURY", "members decide about " + id.brief(), "vote on it");
+            ProposalState.Put put = read(session, id);
+            Charter charter = put.motion().charter();
+            ProcessId court = charter.procedure() instanceof Procedure.Jury jury
+                    ? jury.court()
+                    : charter.judges()
+                            .orElseThrow(() ->
+                                    CliException.users("NO_JURY", "members decide about " + id.brief(), "vote on it"));
+            if (charter.judges().isPresent()
+                    && !(put instanceof ProposalState.Discussing && put.motion().awaitsReview())) {
+                throw CliException.users("WRONG_PHASE", ProposalReport.stage(put), "judges read a proposal only once");
             }
-            CourtTerms terms = CourtCommands.founded(session, jury.court()).terms();
+            CourtTerms terms = CourtCommands.founded(session, court).terms();
             Amount fees = terms.fee().share(terms.seats(), 1);
             output.print(Reports.applied(session.submit(
                             key,
                             CourtCommand.lock(
-                                    jury.court(),
+                                    court,
                                     CourtCommand.Claim.PURPOSE,
                                     fees,
                                     session.nowMillis(),
                                     new CourtCommand.Refer(id))))
                     .with("locked", fees)
-                    .with(
-                            "next",
-                            Program.called() + " court show " + jury.court().brief() + " lists the trial in a moment"));
+                    .with("next", Program.called() + " court show " + court.brief() + " lists the trial in a moment"));
         }
         return 0;
     }

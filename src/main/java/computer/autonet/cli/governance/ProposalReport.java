@@ -17,6 +17,7 @@ import computer.autonet.protocol.charter.Measure;
 import computer.autonet.protocol.charter.Procedure;
 import computer.autonet.protocol.program.ProgramState;
 import computer.autonet.protocol.proposal.Motion;
+import computer.autonet.protocol.proposal.ProposalReview;
 import computer.autonet.protocol.proposal.ProposalState;
 import computer.autonet.protocol.proposal.Remark;
 import java.time.Instant;
@@ -40,7 +41,9 @@ final class ProposalReport {
                 .with("title", motion.title())
                 .with("text", motion.text())
                 .with("author", motion.author())
-                .with("stage", stage(put));
+                .with("stage", stage(put))
+                .with("review", motion.review().map(ProposalReport::finding))
+                .with("review trial", motion.review().map(ProposalReview::trial));
         count(put)
                 .ifPresent(count -> report.with("leads", leads(motion, count))
                         .with("for", DaoCommands.weight(asset, count.support()))
@@ -62,6 +65,14 @@ final class ProposalReport {
                                 "text",
                                 remark.hidden().isEmpty() ? remark.text() : "(hidden: " + remark.hidden() + ")")));
         return report.with("remarks", remarks);
+    }
+
+    private static String finding(ProposalReview review) {
+        return switch (review.finding()) {
+            case CONSISTENT -> "judges found it consistent with the constitution";
+            case VIOLATES -> "judges found that it violates the constitution";
+            case UNDECIDED -> "too few judges, or no clear verdict; the decision is left to the members";
+        };
     }
 
     private static String side(Remark remark) {
@@ -109,11 +120,14 @@ final class ProposalReport {
     static String stage(ProposalState.Put put) {
         if (put instanceof ProposalState.Discussing discussing) {
             String until = Instant.ofEpochMilli(discussing.untilMillis()).toString();
+            if (put.motion().awaitsReview()) {
+                return "members discuss; it lapses unless proposal refer sends it to the judges by " + until;
+            }
             return put.motion().charter().procedure() instanceof Procedure.Jury
                     ? "members discuss; its author can take it to jurors until " + until
                     : "members discuss until " + until;
         } else if (put instanceof ProposalState.Judging) {
-            return "jurors decide";
+            return put.motion().awaitsReview() ? "judges check it against the constitution" : "jurors decide";
         } else if (put instanceof ProposalState.Approving approving) {
             return "members approve it or not until " + Instant.ofEpochMilli(approving.untilMillis());
         } else if (put instanceof ProposalState.Voting voting) {

@@ -14,19 +14,23 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 
 /** {@code autonet infer}: runs a published model on the user's inputs. */
 @Command(
         name = "infer",
         mixinStandardHelpOptions = true,
-        description = "Run inputs through a project's published model.",
+        description = "Run inputs through a project's published model, free of charge or at a market.",
         footer = {
             "Example: autonet infer --project HEX --input digits:0-9",
             "         autonet infer --project HEX --input images.csv",
+            "         autonet infer --market HEX --input new.csv --budget 1 --check 10%% --as alice",
             "Inputs are those of predict. The built-in networks take images, or rows of pixel values from 0 to 1."
         })
 public final class InferCommand implements Callable<Integer> {
@@ -41,7 +45,10 @@ public final class InferCommand implements Callable<Integer> {
     @Mixin
     PredictionOptions options = new PredictionOptions();
 
-    @Option(names = "--project", required = true, paramLabel = "ID", description = "Whose model.")
+    @Mixin
+    InferenceSource source;
+
+    @Option(names = "--project", paramLabel = "ID", description = "The project whose model the gateway runs for free.")
     String project = "";
 
     @Option(
@@ -53,40 +60,55 @@ public final class InferCommand implements Callable<Integer> {
 
     @Option(
             names = "--input",
-            required = true,
             paramLabel = "FILE|-|SET:INDEX",
             description =
                     "A table, an image or a folder of images; for a built-in network also images of digits, fashion or an IDX folder by index.")
     String input = "";
 
     public InferCommand(CliContext equipment) {
+        this(equipment, new InferenceSource.FreeOnly());
+    }
+
+    public InferCommand(CliContext equipment, InferenceSource source) {
+        this.source = source;
         this.equipment = equipment;
     }
 
     @Override
     public Integer call() {
         Samples.requireExists(input, equipment.images());
+        OptionalInt status = source.run(new InferenceSource.Invocation(
+                gateway, output, round, input.isEmpty() ? Optional.empty() : Optional.of(this::predict)));
+        if (status.isPresent()) {
+            return status.getAsInt();
+        }
+        if (project.isEmpty() || input.isEmpty()) {
+            throw new ParameterException(output.command.commandLine(), "give --input with --project or --market");
+        }
         try (Session session = gateway.open(equipment.connector())) {
             RemoteModel remote = RemoteModel.find(session, project, round);
             if (remote.model().hasWithdrawnBy()) {
                 output.progress("warning: the model of round " + round
                         + " was withdrawn after a challenge; leave out --round for the latest good one");
             }
-            Report report = ModelCommands.report(remote.model());
-            ModelDefinition definition = RemoteModel.definition(remote.model());
-            if (definition instanceof ModelManifest manifest) {
-                options.run(remote.predictor(manifest), Path.of(input), report, output);
-            } else if (options.anyGiven()) {
-                throw CliException.users(
-                        "OPTIONS_INVALID",
-                        "--out, --text and --decimal do not apply to a built-in network",
-                        "leave them out; --json gives a result for programs");
-            } else {
-                Samples samples = Samples.read(input, equipment.images(), (ModelSpec) definition);
-                output.print(withPredictions(report, samples, remote.predict(samples)));
-            }
+            predict(remote, ModelCommands.report(remote.model()));
         }
         return 0;
+    }
+
+    private void predict(RemoteModel remote, Report report) {
+        ModelDefinition definition = RemoteModel.definition(remote.model());
+        if (definition instanceof ModelManifest manifest) {
+            options.run(remote.predictor(manifest), Path.of(input), report, output);
+        } else if (options.anyGiven()) {
+            throw CliException.users(
+                    "OPTIONS_INVALID",
+                    "--out, --text and --decimal do not apply to a built-in network",
+                    "leave them out; --json gives a result for programs");
+        } else {
+            Samples samples = Samples.read(input, equipment.images(), (ModelSpec) definition);
+            output.print(withPredictions(report, samples, remote.predict(samples)));
+        }
     }
 
     private Report withPredictions(Report report, Samples samples, List<Prediction> predictions) {

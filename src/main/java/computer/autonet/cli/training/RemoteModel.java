@@ -35,6 +35,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 
 /** One published model, reached through a gateway. Its round is fixed, so that all batches are answered by the same model. */
@@ -43,10 +44,24 @@ public final class RemoteModel {
 
     private final Session session;
     private final Model model;
+    private final Function<List<Sample>, List<Prediction>> inference;
 
     RemoteModel(Session session, Model model) {
         this.session = session;
         this.model = model;
+        this.inference = this::infer;
+    }
+
+    /** The same model, whose outputs come from elsewhere than the gateway's free inference. */
+    public RemoteModel(RemoteModel published, Function<List<Sample>, float[][]> outputs) {
+        this.session = published.session;
+        this.model = published.model;
+        this.inference = samples -> Arrays.stream(outputs.apply(samples))
+                .map(output -> Prediction.newBuilder()
+                        .setLabel(TrainableModel.mostProbable(output))
+                        .addAllProbabilities(sample(output).getValuesList())
+                        .build())
+                .toList();
     }
 
     /** The model of a round; 0 is the latest. */
@@ -103,7 +118,7 @@ public final class RemoteModel {
         int capacity = InputBatch.capacity(definition(model).schema().input());
         List<Prediction> predictions = new ArrayList<>();
         while (predictions.size() < samples.values().size()) {
-            predictions.addAll(infer(samples.values().stream()
+            predictions.addAll(inference.apply(samples.values().stream()
                     .skip(predictions.size())
                     .limit(capacity)
                     .map(RemoteModel::sample)
@@ -117,12 +132,14 @@ public final class RemoteModel {
         return new Predictor(
                 manifest,
                 fetch(manifest.preprocessing(), MAX_PREPROCESSING_BYTES),
-                inputs -> infer(IntStream.range(0, inputs.count())
-                                .mapToObj(i -> sample(inputs, i))
-                                .toList())
-                        .stream()
-                        .map(RemoteModel::output)
-                        .toArray(float[][]::new));
+                inputs ->
+                        inference
+                                .apply(IntStream.range(0, inputs.count())
+                                        .mapToObj(i -> sample(inputs, i))
+                                        .toList())
+                                .stream()
+                                .map(RemoteModel::output)
+                                .toArray(float[][]::new));
     }
 
     /** The model's parameters, or those of one layer of a built-in network, as named tensors. */
@@ -202,7 +219,8 @@ public final class RemoteModel {
         return predictions;
     }
 
-    private static Sample sample(EncodedExamples inputs, int index) {
+    /** One input as an inference request carries it. */
+    public static Sample sample(EncodedExamples inputs, int index) {
         ExampleSchema.Input shape = inputs.schema().input();
         if (shape instanceof ExampleSchema.Pixels) {
             float[] pixels = new float[shape.maxBytes()];
@@ -219,7 +237,7 @@ public final class RemoteModel {
         return sample.build();
     }
 
-    private static Sample sample(float[] values) {
+    public static Sample sample(float[] values) {
         var sample = Sample.newBuilder();
         for (float value : values) {
             sample.addValues(value);

@@ -4,11 +4,13 @@ import computer.autonet.base.Amount;
 import computer.autonet.base.Asset;
 import computer.autonet.base.Identity;
 import computer.autonet.base.Kind;
+import computer.autonet.base.ProcessId;
 import computer.autonet.base.Tables;
 import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.law.Unit;
 import computer.autonet.protocol.process.Code;
 import computer.autonet.protocol.process.Refusal;
+import computer.autonet.protocol.process.RulesVersion;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -24,6 +26,7 @@ import java.util.regex.Pattern;
  * @param spendingMillis how long that period is
  * @param topics by which members can delegate their votes
  * @param moderators who can hide remarks in discussions
+ * @param judges the court of language models that checks each proposal before the vote (VOTE-15)
  */
 public record Charter(
         Electorate electorate,
@@ -34,7 +37,8 @@ public record Charter(
         long spendingMillis,
         Optional<VetoRight> veto,
         List<String> topics,
-        List<Identity> moderators) {
+        List<Identity> moderators,
+        Optional<ProcessId> judges) {
     /** Of identities, assets or topics in one charter, which is part of every proposal. */
     public static final int MOST = 100;
 
@@ -49,6 +53,40 @@ public record Charter(
         spending = Tables.copyOf(spending);
         topics = List.copyOf(topics);
         moderators = List.copyOf(moderators);
+    }
+
+    /** Without judges. */
+    public Charter(
+            Electorate electorate,
+            Procedure procedure,
+            long delayMillis,
+            long changeDelayMillis,
+            SortedMap<Asset, Amount> spending,
+            long spendingMillis,
+            Optional<VetoRight> veto,
+            List<String> topics,
+            List<Identity> moderators) {
+        this(
+                electorate,
+                procedure,
+                delayMillis,
+                changeDelayMillis,
+                spending,
+                spendingMillis,
+                veto,
+                topics,
+                moderators,
+                Optional.empty());
+    }
+
+    /** Why the network's rules are too old for this charter. */
+    public Optional<Refusal> unsupported(Law law) {
+        return judges.flatMap(court -> RulesVersion.unlessVersion2(law, "a charter with judges"));
+    }
+
+    /** How long a proposal binds members' pledges. With judges, the referral and the trial each get as long as the procedure. */
+    public long bindingMillis() {
+        return (judges.isPresent() ? 3 : 1) * procedure.longestMillis();
     }
 
     /** Why nobody could decide by this charter, or one part could decide alone against the rest; names the field and what is allowed. */
@@ -105,6 +143,12 @@ public record Charter(
     }
 
     private Optional<Refusal> unfitRest() {
+        if (judges.isPresent()
+                && (judges.get().kind() != Kind.COURT
+                        || procedure instanceof Procedure.Jury
+                        || procedure instanceof Procedure.Approval)) {
+            return refuse("judges", judges.get().brief(), "name a court, in a charter whose members vote or sign");
+        }
         Optional<Refusal> first = time("delay", delayMillis, 0)
                 .or(() -> time("change-delay", changeDelayMillis, 0))
                 .or(() -> time("spending-period", spendingMillis, 1))

@@ -15,7 +15,6 @@ import computer.autonet.protocol.process.Code;
 import computer.autonet.protocol.process.Context;
 import computer.autonet.protocol.process.Decision;
 import computer.autonet.protocol.process.Refusal;
-import computer.autonet.protocol.proposal.ProposalCommand;
 import computer.autonet.protocol.trial.CourtTerms;
 import computer.autonet.protocol.trial.JurySeat;
 import computer.autonet.protocol.trial.TrialCommand;
@@ -173,13 +172,13 @@ record CourtHandler(Founded state, Context context) implements CourtCommand.Visi
         if (against.isPresent()) {
             return new Decision.Refused<>(against.get());
         }
-        Optional<Refusal> unfit = Referral.unfit(command.proposal(), state);
+        Optional<Refusal> unfit = Referral.unfit(command.proposal(), state, context.law());
         return unfit.isPresent()
                 ? new Decision.Refused<>(unfit.get())
                 : Acts.<CourtEvent>in(context)
                         .ask(
                                 command.proposal(),
-                                new ProposalCommand.Refer(command.backing().orElseThrow()))
+                                Referral.request(command.backing().orElseThrow(), state))
                         .accept();
     }
 

@@ -3,6 +3,7 @@ package computer.autonet.protocol.court;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
 import computer.autonet.protocol.account.AccountCommand;
+import computer.autonet.protocol.account.Backing;
 import computer.autonet.protocol.challenge.Challenge;
 import computer.autonet.protocol.challenge.ChallengeAdmitted;
 import computer.autonet.protocol.constitution.ConstitutionCommand;
@@ -17,7 +18,6 @@ import computer.autonet.protocol.process.Decision;
 import computer.autonet.protocol.process.Event;
 import computer.autonet.protocol.process.Refusal;
 import computer.autonet.protocol.process.Rules;
-import computer.autonet.protocol.proposal.ProposalCommand;
 import computer.autonet.protocol.proposal.ProposalEvent;
 import computer.autonet.protocol.trial.TrialCommand;
 import java.util.List;
@@ -92,11 +92,12 @@ public final class CourtRules implements Rules<CourtState, CourtCommand, CourtEv
     @Override
     public Decision.Accepted<CourtEvent> onDone(CourtState state, Command ours, List<Event> events, Context context) {
         var sitting = new CourtTransition((Founded) state, context);
-        if (ours instanceof ProposalCommand.Refer refer) {
+        Optional<Backing> referred = Referral.fees(ours);
+        if (referred.isPresent()) {
             events.stream()
                     .filter(ProposalEvent.Referred.class::isInstance)
                     .forEach(about -> sitting.open(
-                            Referral.filing(refer.fees(), (ProposalEvent.Referred) about, sitting.state(), context)));
+                            Referral.filing(referred.get(), (ProposalEvent.Referred) about, sitting.state(), context)));
         } else if (ours instanceof Challenge challenge) {
             events.stream()
                     .filter(ChallengeAdmitted.class::isInstance)
@@ -114,8 +115,9 @@ public final class CourtRules implements Rules<CourtState, CourtCommand, CourtEv
     @Override
     public Decision.Accepted<CourtEvent> onBounce(CourtState state, Command ours, Refusal refusal, Context context) {
         var sitting = new CourtTransition((Founded) state, context);
-        if (ours instanceof ProposalCommand.Refer refer) {
-            sitting.release(Fund.of(refer.fees()));
+        Optional<Backing> referred = Referral.fees(ours);
+        if (referred.isPresent()) {
+            sitting.release(Fund.of(referred.get()));
         } else if (ours instanceof ConstitutionCommand.Refer refer) {
             sitting.release(Fund.of(refer.fees()));
         } else if (ours instanceof Challenge challenge) {

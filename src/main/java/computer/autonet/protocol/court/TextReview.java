@@ -62,14 +62,7 @@ final class TextReview {
             ConstitutionalText judged, Backing lock, long knownMillis, Founded state, Context context) {
         return new Filing(
                 "amendment " + judged.amendment(),
-                new Matter(
-                        context.self(),
-                        state.nextTrial(),
-                        List.of(),
-                        ConstitutionalText.question(context.genesis().principles()),
-                        judged.title() + "\n\n" + judged.text(),
-                        FITS_OR_NOT,
-                        state.terms()),
+                matter(judged.title(), judged.text(), state, context),
                 Stream.of(lock.owner(), lock.root(), judged.author().address())
                         .distinct()
                         .toList(),
@@ -79,6 +72,17 @@ final class TextReview {
                 Optional.of(judged.hash()),
                 Optional.empty(),
                 Optional.empty());
+    }
+
+    static Matter matter(String title, String text, Founded state, Context context) {
+        return new Matter(
+                context.self(),
+                state.nextTrial(),
+                List.of(),
+                ConstitutionalText.question(context.genesis().principles()),
+                title + "\n\n" + text,
+                FITS_OR_NOT,
+                state.terms());
     }
 
     /** The constitution hears a ruling, and nothing if there is none. */

@@ -66,7 +66,7 @@ public sealed interface DaoCommand extends Command {
         /** DAO-01. */
         @Override
         public Optional<Refusal> unfit(Backing value, Context context) {
-            return DaoRules.unfit(this);
+            return charter.unsupported(context.law()).or(() -> DaoRules.unfit(this));
         }
 
         @Override

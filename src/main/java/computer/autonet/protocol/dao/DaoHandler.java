@@ -12,6 +12,7 @@ import computer.autonet.protocol.charter.Delegation;
 import computer.autonet.protocol.charter.Deposit;
 import computer.autonet.protocol.charter.Electorate;
 import computer.autonet.protocol.charter.Majority;
+import computer.autonet.protocol.charter.Measure;
 import computer.autonet.protocol.charter.Pledge;
 import computer.autonet.protocol.charter.Procedure;
 import computer.autonet.protocol.charter.RollRows;
@@ -30,6 +31,7 @@ import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Handles commands for an existing organisation. */
@@ -82,7 +84,7 @@ record DaoHandler(DaoState.Founded state, Context context) implements DaoCommand
                     "lock at least "
                             + deposit.get().asset().describe(deposit.get().least()) + " as " + DaoCommand.Join.PURPOSE);
         }
-        long least = context.timestampMillis() + charter().procedure().longestMillis();
+        long least = context.timestampMillis() + charter().bindingMillis();
         if (lock.untilMillis() < least) {
             return Decision.refuse(
                     Code.STAKE_TOO_LOW,
@@ -272,6 +274,12 @@ record DaoHandler(DaoState.Founded state, Context context) implements DaoCommand
         Optional<Refusal> against = unlessAssembled()
                 .or(() -> unlessFree(author, voter.weight()))
                 .or(() -> unfit(command))
+                .or(() -> command.alternatives().stream()
+                        .flatMap(alternative -> alternative.measures().stream())
+                        .flatMap(measure -> measure instanceof Measure.Amend amend
+                                ? amend.charter().unsupported(context.law()).stream()
+                                : Stream.<Refusal>empty())
+                        .findFirst())
                 .or(() -> DaoRules.unfit(command.alternatives(), state, context.timestampMillis()));
         if (against.isPresent()) {
             return new Decision.Refused<>(against.get());
@@ -293,7 +301,7 @@ record DaoHandler(DaoState.Founded state, Context context) implements DaoCommand
                         charter().procedure() instanceof Procedure.Approval ? Tabled.Stage.STANDING : Tabled.Stage.OPEN,
                         Majority.NONE,
                         context.timestampMillis()),
-                context.timestampMillis() + charter().procedure().longestMillis()));
+                context.timestampMillis() + charter().bindingMillis()));
         conduct.acts()
                 .send(
                         proposal,

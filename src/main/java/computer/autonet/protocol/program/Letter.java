@@ -127,6 +127,9 @@ public record Letter(
         if (command instanceof ProgramRequest.Returned returned) {
             return Content.of(returned.from(), returned.tags());
         }
+        if (command instanceof ProgramRequest.Purchased outcome) {
+            return new Content(outcome.from(), Bytes.EMPTY, outcome.tags(), outcome.data(), Optional.empty());
+        }
         if (command instanceof ProgramRequest.Receive paid) {
             Backing backing = paid.backing().orElseThrow();
             return Content.of(

@@ -2,6 +2,8 @@ package computer.autonet.protocol.program;
 
 import computer.autonet.base.Hash;
 import computer.autonet.protocol.account.AccountCommand;
+import computer.autonet.protocol.market.MarketCommand;
+import computer.autonet.protocol.market.MarketRequest;
 import computer.autonet.protocol.message.Tag;
 import computer.autonet.protocol.process.Code;
 import computer.autonet.protocol.process.Command;
@@ -47,6 +49,18 @@ final class News {
         return tags;
     }
 
+    /** MARKET-10: of an answer that it has bought. */
+    static List<Tag> answered(long request, MarketRequest answer, Command ours) {
+        List<Tag> tags = new ArrayList<>(List.of(
+                new Tag("Action", "Answer"),
+                new Tag("Request", Long.toString(request)),
+                new Tag("Provider", answer.provider().toHex()),
+                new Tag("Round", Integer.toString(answer.round())),
+                new Tag("Cost", answer.cost().toString())));
+        reference(ours).ifPresent(tags::add);
+        return tags;
+    }
+
     /** PROG-10: of its clock, for which it has no gas. */
     static List<Tag> stopped() {
         return List.of(
@@ -61,7 +75,7 @@ final class News {
     }
 
     /** The program's own name for the message. */
-    private static Optional<Tag> reference(List<Tag> ours) {
+    static Optional<Tag> reference(List<Tag> ours) {
         return Letter.value(ours, REFERENCE).map(value -> new Tag(REFERENCE, value));
     }
 
@@ -72,6 +86,10 @@ final class News {
             return found.birth().tags();
         } else if (ours instanceof ProgramRequest.Receive paid) {
             return paid.post().tags();
+        } else if (ours instanceof ProgramRequest.Purchased purchase) {
+            return purchase.tags();
+        } else if (ours instanceof MarketCommand.Buy buy) {
+            return tags(buy.reply());
         } else if (ours instanceof AccountCommand.Transfer transfer) {
             return transfer.act().map(News::tags).orElse(List.of());
         }

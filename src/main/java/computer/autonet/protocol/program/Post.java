@@ -3,9 +3,13 @@ package computer.autonet.protocol.program;
 import computer.autonet.base.Bytes;
 import computer.autonet.base.Commitment;
 import computer.autonet.base.Hash;
+import computer.autonet.base.ProcessId;
 import computer.autonet.protocol.account.AccountCommand;
+import computer.autonet.protocol.market.MarketCommand;
+import computer.autonet.protocol.market.MarketRules;
 import computer.autonet.protocol.message.Tag;
 import computer.autonet.protocol.process.Command;
+import computer.autonet.protocol.process.Context;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -52,11 +56,27 @@ public record Post(
         return payment.isPresent() || ProgramRules.KIND.marks(target);
     }
 
+    /** MARKET-10: the request to a market that this message stands for, if any. */
+    private Optional<Command> purchase(Context context) {
+        if (context.law().rulesVersion() < 2 || !Letter.value(tags, "Action").equals(Optional.of("Buy-Answer"))) {
+            return Optional.empty();
+        }
+        var reply = new ProgramRequest.Purchased(
+                context.self().hash(), target, News.reference(tags).stream().toList(), Bytes.EMPTY);
+        return Optional.of(new MarketCommand.Buy(
+                new ProcessId(MarketRules.KIND, target),
+                Letter.value(tags, "Provider").orElse(""),
+                Letter.value(tags, "Round").orElse(""),
+                data,
+                reply,
+                Optional.empty()));
+    }
+
     /** PROG-14: what the account that pays is asked. The message goes with the money if there is a program to read it. */
-    AccountCommand transfer(Money sum) {
+    AccountCommand transfer(Money sum, Context context) {
         Optional<Command> act = ProgramRules.KIND.marks(target)
                 ? Optional.of(new ProgramRequest.Receive(new Post(target, anchor, tags, data)))
-                : Optional.empty();
+                : purchase(context);
         return mandate.<AccountCommand>map(
                         held -> new AccountCommand.TransferUnder(held.number(), target, sum.amount(), sum.asset(), act))
                 .orElseGet(() -> new AccountCommand.Transfer(target, sum.amount(), sum.asset(), act));

@@ -37,6 +37,8 @@ public sealed interface ProgramCommand extends Command permits ProgramCommand.Ta
 
         R on(ProgramRequest.Returned command);
 
+        R on(ProgramRequest.Purchased command);
+
         R on(ProgramRequest.Fuel command);
 
         R on(ProgramRequest.Vouch command);

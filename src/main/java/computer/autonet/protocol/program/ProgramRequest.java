@@ -2,6 +2,7 @@ package computer.autonet.protocol.program;
 
 import computer.autonet.base.Amount;
 import computer.autonet.base.Asset;
+import computer.autonet.base.Bytes;
 import computer.autonet.base.Commitment;
 import computer.autonet.base.Hash;
 import computer.autonet.base.ProcessId;
@@ -10,6 +11,8 @@ import computer.autonet.protocol.account.Addressed;
 import computer.autonet.protocol.account.Backed;
 import computer.autonet.protocol.account.Backing;
 import computer.autonet.protocol.account.Enclosed;
+import computer.autonet.protocol.market.MarketRequest;
+import computer.autonet.protocol.market.PurchaseReply;
 import computer.autonet.protocol.message.Tag;
 import computer.autonet.protocol.process.Code;
 import computer.autonet.protocol.process.Context;
@@ -104,6 +107,33 @@ public sealed interface ProgramRequest extends ProgramCommand {
         @Override
         public ProcessId receiver() {
             return new ProcessId(ProgramRules.KIND, to);
+        }
+
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.on(this);
+        }
+    }
+
+    /** From a market, or from the account that has the payment back: the outcome of a purchase (MARKET-10). */
+    record Purchased(Hash to, Hash from, List<Tag> tags, Bytes data) implements ProgramRequest, PurchaseReply {
+        public Purchased {
+            tags = List.copyOf(tags);
+        }
+
+        @Override
+        public ProcessId receiver() {
+            return new ProcessId(ProgramRules.KIND, to);
+        }
+
+        @Override
+        public Purchased answered(long request, MarketRequest answer, Bytes output) {
+            return new Purchased(to, from, News.answered(request, answer, this), output);
+        }
+
+        @Override
+        public Purchased refused(Refusal refusal) {
+            return new Purchased(to, from, News.returned(refusal, this), Bytes.EMPTY);
         }
 
         @Override

@@ -12,6 +12,7 @@ import computer.autonet.protocol.account.Backing;
 import computer.autonet.protocol.account.Payment;
 import computer.autonet.protocol.genesis.Genesis;
 import computer.autonet.protocol.law.Parameter;
+import computer.autonet.protocol.market.MarketRules;
 import computer.autonet.protocol.message.DataItem;
 import computer.autonet.protocol.message.Tag;
 import computer.autonet.protocol.process.Acts;
@@ -381,6 +382,16 @@ public final class ProgramRules implements Rules<ProgramState, ProgramCommand, P
             return state.spawn().isEmpty() ? nobody() : next().acts.accept();
         }
 
+        /** MARKET-10: the program asked for it, so it is always taken. */
+        @Override
+        public Decision<ProgramEvent> on(ProgramRequest.Purchased command) {
+            if (!context.sentByKind(Kind.ACCOUNT) && !context.sentByKind(MarketRules.KIND)) {
+                return Decision.refuse(
+                        Code.NOT_AUTHORISED, "only a market or an account sends this", "send a message instead");
+            }
+            return state.spawn().isEmpty() ? nobody() : next().acts.accept();
+        }
+
         private Decision<ProgramEvent> nobody() {
             return Decision.refuse(
                     Code.NO_SUCH_PROCESS,
@@ -587,7 +598,7 @@ public final class ProgramRules implements Rules<ProgramState, ProgramCommand, P
                 Hash payer = post.mandate()
                         .map(HeldMandate::owner)
                         .orElse(context.self().hash());
-                acts.send(context.accountOf(payer), post.transfer(post.payment().get()));
+                acts.send(context.accountOf(payer), post.transfer(post.payment().get(), context));
             } else if (KIND.marks(post.target())) {
                 acts.send(new ProcessId(KIND, post.target()), new ProgramRequest.Deliver(post));
             }

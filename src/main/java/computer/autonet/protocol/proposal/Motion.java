@@ -6,6 +6,7 @@ import computer.autonet.protocol.charter.Alternative;
 import computer.autonet.protocol.charter.Charter;
 import computer.autonet.protocol.charter.Roll;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * What is proposed, to whom, and by which charter it is decided. Nothing of it changes once it is put (VOTE-01).
@@ -16,6 +17,7 @@ import java.util.List;
  * @param topic by which members delegate their votes; empty: none of its own
  * @param alternatives one to vote for or against, or several to choose from
  * @param openedMillis when it was put
+ * @param review added once, by the judges that the charter names
  */
 public record Motion(
         ProcessId dao,
@@ -28,8 +30,58 @@ public record Motion(
         List<Alternative> alternatives,
         Charter charter,
         Roll roll,
-        long openedMillis) {
+        long openedMillis,
+        Optional<ProposalReview> review) {
     public Motion {
         alternatives = List.copyOf(alternatives);
+    }
+
+    /** Before any review. */
+    public Motion(
+            ProcessId dao,
+            long number,
+            long slot,
+            Identity author,
+            String title,
+            String text,
+            String topic,
+            List<Alternative> alternatives,
+            Charter charter,
+            Roll roll,
+            long openedMillis) {
+        this(
+                dao,
+                number,
+                slot,
+                author,
+                title,
+                text,
+                topic,
+                alternatives,
+                charter,
+                roll,
+                openedMillis,
+                Optional.empty());
+    }
+
+    /** VOTE-15: whether judges must still read it before members vote. */
+    public boolean awaitsReview() {
+        return charter.judges().isPresent() && review.isEmpty();
+    }
+
+    Motion with(ProposalReview result) {
+        return new Motion(
+                dao,
+                number,
+                slot,
+                author,
+                title,
+                text,
+                topic,
+                alternatives,
+                charter,
+                roll,
+                openedMillis,
+                Optional.of(result));
     }
 }

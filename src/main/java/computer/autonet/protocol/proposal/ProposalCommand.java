@@ -129,6 +129,22 @@ public sealed interface ProposalCommand extends Command {
         }
     }
 
+    /** From the charter's judges: somebody has paid for the review (VOTE-15). */
+    record BeginReview(Backing fees) implements ProposalCommand {
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.on(this);
+        }
+    }
+
+    /** From the same court: its finding. */
+    record EndReview(ProposalReview review) implements ProposalCommand {
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.on(this);
+        }
+    }
+
     /** An answer to each command. */
     interface Visitor<R> {
         R on(Open command);
@@ -150,5 +166,9 @@ public sealed interface ProposalCommand extends Command {
         R on(Refer command);
 
         R on(Judge command);
+
+        R on(BeginReview command);
+
+        R on(EndReview command);
     }
 }

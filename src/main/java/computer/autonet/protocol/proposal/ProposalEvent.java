@@ -72,6 +72,15 @@ public sealed interface ProposalEvent extends Event {
         }
     }
 
+    /** Judges have read it, and the discussion goes on until then. */
+    record Reviewed(ProposalReview review, long untilMillis) implements ProposalEvent {
+        @Override
+        public ProposalState evolve(ProposalState state) {
+            var put = (Put) state;
+            return new Discussing(put.motion().with(review), put.remarks(), untilMillis);
+        }
+    }
+
     record VotingBegun(long atMillis, long endsMillis, long latestMillis) implements ProposalEvent {
         @Override
         public ProposalState evolve(ProposalState state) {

@@ -22,8 +22,10 @@ import computer.autonet.protocol.proposal.ProposalState.Discussing;
 import computer.autonet.protocol.proposal.ProposalState.Ending;
 import computer.autonet.protocol.proposal.ProposalState.Put;
 import computer.autonet.protocol.proposal.ProposalState.Voting;
+import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Handles commands for a proposal in a given state. */
@@ -64,7 +66,8 @@ record ProposalHandler(ProposalState state, Context context)
                     context.origin() + " is not " + command.motion().dao(),
                     "let the organisation put it");
         }
-        long discussion = command.motion().charter().procedure().discussionMillis();
+        Procedure procedure = command.motion().charter().procedure();
+        long discussion = command.motion().awaitsReview() ? procedure.longestMillis() : procedure.discussionMillis();
         var course = new ProposalTransition(state, context);
         course.record(new ProposalEvent.Opened(command.motion(), context.timestampMillis() + discussion));
         if (discussion == 0) {
@@ -212,6 +215,12 @@ record ProposalHandler(ProposalState state, Context context)
     /** VOTE-05. */
     @Override
     public Decision<ProposalEvent> on(ProposalCommand.Vote command) {
+        if (motion().awaitsReview() && !(state instanceof ProposalState.Closed)) {
+            return Decision.refuse(
+                    Code.WRONG_PHASE,
+                    "judges must read it before members vote",
+                    state instanceof Discussing ? "send it to them with proposal refer" : "wait for their verdict");
+        }
         if (!(state instanceof Voting voting)) {
             return wrongPhase(
                     state instanceof ProposalState.Approving
@@ -416,6 +425,36 @@ record ProposalHandler(ProposalState state, Context context)
                 .event(new ProposalEvent.Ended(
                         count, command.problem().isEmpty() ? Ending.DONE : otherwise, command.problem()))
                 .accept();
+    }
+
+    private Decision<ProposalEvent> fromJudges(boolean due, Consumer<ProposalTransition> step) {
+        if (!due || !motion().awaitsReview()) {
+            return wrongPhase("it needs no review by language models now");
+        }
+        if (!context.sentBy(motion().charter().judges().orElseThrow())) {
+            return Decision.refuse(Code.NOT_AUTHORISED, "the charter names other judges", "see them with dao show");
+        }
+        var transition = new ProposalTransition(state, context);
+        step.accept(transition);
+        return transition.accepted();
+    }
+
+    /** VOTE-15: payees are not excluded, or an author could remove every judge with tiny payments. */
+    @Override
+    public Decision<ProposalEvent> on(ProposalCommand.BeginReview command) {
+        return fromJudges(
+                state instanceof Discussing,
+                transition -> transition.record(new ProposalEvent.Referred(
+                        motion().title(),
+                        MotionText.of(motion()),
+                        List.of(motion().author().address()),
+                        motion().openedMillis())));
+    }
+
+    /** VOTE-15. */
+    @Override
+    public Decision<ProposalEvent> on(ProposalCommand.EndReview command) {
+        return fromJudges(state instanceof ProposalState.Judging, transition -> transition.reviewed(command.review()));
     }
 
     private Optional<Refusal> unlessCourt() {

@@ -72,6 +72,8 @@ public final class ProposalRules implements Rules<ProposalState, ProposalCommand
         } else if (state instanceof Discussing discussing
                 && discussing.motion().charter().procedure() instanceof Procedure.Jury) {
             course.close(Count.NOTHING, Ending.REJECTED, "its author has not taken it to a court");
+        } else if (state instanceof Discussing unread && unread.motion().awaitsReview()) {
+            course.close(Count.NOTHING, Ending.REJECTED, "nobody referred it to the judges");
         } else if (state instanceof Discussing) {
             course.vote();
         } else if (state instanceof Voting voting) {

@@ -56,6 +56,18 @@ final class ProposalTransition {
                                         motion().roll().weight())));
     }
 
+    /** VOTE-15: only a ruling against it stops a proposal. */
+    void reviewed(ProposalReview review) {
+        long discussed =
+                motion().openedMillis() + motion().charter().procedure().discussionMillis();
+        record(new ProposalEvent.Reviewed(review, discussed));
+        if (review.finding() == ProposalReview.Finding.VIOLATES) {
+            close(Count.NOTHING, Ending.REJECTED, "judges found that it violates the constitution");
+        } else if (discussed <= context.timestampMillis()) {
+            vote();
+        }
+    }
+
     void vote() {
         long now = context.timestampMillis();
         record(

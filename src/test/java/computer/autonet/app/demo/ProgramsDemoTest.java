@@ -27,6 +27,8 @@ class ProgramsDemoTest {
         assertThat(result.holds()).isTrue();
         assertThat(result.supply()).isEqualTo(1_000_000);
         assertThat(result.trades()).isPositive();
+        assertThat(result.market().bought()).isEqualTo(ProgramsDemo.PURCHASES);
+        assertThat(result.market().right()).isGreaterThan(ProgramsDemo.PURCHASES / 2);
         assertThat(result.digits().shown()).isEqualTo(2 * ProgramsDemo.IMAGES);
         assertThat(result.digits().right())
                 .as("digits that a model read after one round")

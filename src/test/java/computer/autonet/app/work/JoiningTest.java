@@ -200,6 +200,22 @@ class JoiningTest {
     }
 
     @Test
+    void join05AProjectWithoutApprovalIsSkipped() {
+        ProcessId project = project(100, 100);
+        JoinPolicy policy =
+                JoinPolicy.parse("0", "").withApproval(Hash.digest("court").toHex());
+        new AutoJoiner(
+                        client,
+                        work,
+                        KEYS,
+                        List.of(new ParticipantConfig(Role.SOLVER, "me", Stake.USUAL, Optional.empty())),
+                        policy,
+                        console)
+                .scan(0);
+        assertThat(printed.toString()).contains(project.hash().brief() + ": its owner has not asked");
+    }
+
+    @Test
     void theStakeLimitHoldsOverAllProjects() {
         List<ProcessId> projects = List.of(project(100, 100), project(100, 100), project(100, 100));
         AutoJoiner joiner = joiner("0", "160");

@@ -81,7 +81,8 @@ class StateCommandTableTest {
             suits.run();
             return Stream.of(debate.world(), suits.world());
         });
-        return Stream.concat(Stream.of(puzzles.world()), debates).toList();
+        return Stream.concat(Stream.of(puzzles.world(), JudgedProposalsTest.played()), debates)
+                .toList();
     }
 
     @AfterAll

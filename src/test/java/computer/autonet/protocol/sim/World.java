@@ -147,6 +147,10 @@ final class World {
         return entries;
     }
 
+    void disturb(Faults from) {
+        faults = from;
+    }
+
     void calm() {
         faults = Faults.NONE;
     }

@@ -1,0 +1,79 @@
+package computer.autonet.client;
+
+import computer.autonet.base.Amount;
+import computer.autonet.base.Kind;
+import computer.autonet.base.ProcessId;
+import computer.autonet.codec.KindCodec;
+import computer.autonet.protocol.court.CourtCommand;
+import computer.autonet.protocol.court.CourtState;
+import computer.autonet.protocol.court.Docket;
+import computer.autonet.protocol.project.ProjectState;
+import computer.autonet.protocol.trial.Ruling;
+import computer.autonet.protocol.trial.TrialState;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+
+/** A court's verdicts on projects' descriptions (JOIN-05). A review is an ordinary claim in a fixed form. Methods block. */
+public record ProjectReviews(NetworkClient client, ProcessId court) {
+    /** With the principles, it fits in a claim. */
+    public static final int MAX_DESCRIPTION = 4_000;
+
+    private static final int PAGE_ROWS = 1_000;
+    private static final List<Ruling> RULINGS =
+            List.of(new Ruling("yes", Optional.empty()), new Ruling("no", Optional.empty()));
+
+    /** The claim with which an owner asks for a review. */
+    public CourtCommand.Claim claim(ProcessId id, ProjectState.Founded project, String description) {
+        String text = "Principles: " + String.join("; ", await(client.genesis()).principles()) + ".\n\nProject: "
+                + project.terms().name() + "\n\n" + description;
+        return new CourtCommand.Claim(
+                "Does " + id.hash().toHex() + " respect all the principles?", text, List.of(), RULINGS, Amount.ZERO);
+    }
+
+    /** Why the project does not count as approved. One rejection is final, so asking again cannot outweigh it. */
+    public Optional<String> objection(ProcessId id, ProjectState.Founded project) {
+        CourtCommand.Claim form = claim(id, project, "");
+        // Naming further parties would keep judges off the panel.
+        List<TrialState.Opened> reviews = dockets().stream()
+                .filter(docket -> docket.question().equals(form.question())
+                        && docket.parties().get(0).equals(project.owner().address())
+                        && docket.parties().size() <= 2)
+                .flatMap(docket -> await(client.state(docket.trial(), TrialState.Opened.class)).stream())
+                .filter(trial -> trial.matter().rulings().equals(RULINGS)
+                        && trial.matter().text().startsWith(form.text()))
+                .toList();
+        if (reviews.isEmpty()) {
+            return Optional.of("its owner has not asked " + court.brief() + " for a review");
+        }
+        if (reviews.stream().anyMatch(trial -> trial.stage() != TrialState.Stage.OVER)) {
+            return Optional.of(court.brief() + " is still reviewing it");
+        }
+        if (reviews.stream().anyMatch(trial -> trial.ruling() == 2)) {
+            return Optional.of(court.brief() + " rejected its description");
+        }
+        return reviews.stream().anyMatch(trial -> trial.ruling() == 1)
+                ? Optional.empty()
+                : Optional.of(court.brief()
+                        + " had too few judges or no clear verdict; decide yourself, and join with --project");
+    }
+
+    private List<Docket> dockets() {
+        List<Docket> all = new ArrayList<>();
+        while (KindCodec.of(Kind.COURT)
+                        .stateFromProto(await(client.process(court, all.size(), PAGE_ROWS))
+                                .state())
+                instanceof CourtState.Founded page) {
+            all.addAll(page.trials().values());
+            if (page.trials().size() < PAGE_ROWS) {
+                break;
+            }
+        }
+        return all;
+    }
+
+    private <T> T await(CompletionStage<T> stage) {
+        return client.timer().await(stage.toCompletableFuture());
+    }
+}

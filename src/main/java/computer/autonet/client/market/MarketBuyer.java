@@ -1,0 +1,267 @@
+package computer.autonet.client.market;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import computer.autonet.base.Amount;
+import computer.autonet.base.Bytes;
+import computer.autonet.base.Hash;
+import computer.autonet.client.Observed;
+import computer.autonet.client.RefusedException;
+import computer.autonet.client.Subscription;
+import computer.autonet.protocol.crypto.HybridKey;
+import computer.autonet.protocol.crypto.SigningKey;
+import computer.autonet.protocol.market.MarketCommand;
+import computer.autonet.protocol.market.MarketEvent;
+import computer.autonet.protocol.market.MarketOffer;
+import computer.autonet.protocol.market.MarketProvider;
+import computer.autonet.protocol.market.MarketRequest;
+import computer.autonet.protocol.market.MarketRules;
+import computer.autonet.protocol.market.MarketState;
+import computer.autonet.protocol.market.RequestSecret;
+import computer.autonet.protocol.process.Code;
+import computer.autonet.protocol.process.Event;
+import java.security.SecureRandom;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Buys answers on one tab from the cheapest provider that gives them (MARKET-11). It blocks, and is thread-safe. */
+public final class MarketBuyer implements AutoCloseable {
+    private static final long REFRESH_MILLIS = 5_000;
+    private static final long AVOID_MILLIS = 600_000;
+    private static final Pattern REASON = Pattern.compile("([A-Z_]{1,40}): (.*); (.*)");
+
+    private final MarketClient market;
+    private final SigningKey key;
+    private final long tab;
+    private final long timeoutMillis;
+    private final Subscription watch;
+    private final SecureRandom random = new SecureRandom();
+
+    /** An outcome can arrive before the receipt that has the request's number. */
+    private final Map<Hash, CompletableFuture<Ended>> waiting = new ConcurrentHashMap<>();
+
+    private final Map<Long, MarketRequest> pending = new ConcurrentHashMap<>();
+    private final Map<Hash, Long> avoidedUntil = new ConcurrentHashMap<>();
+    private volatile List<Map.Entry<Hash, MarketProvider>> offers = List.of();
+    private volatile long refreshMillis;
+
+    private record Ended(MarketRequest request, Event outcome) {}
+
+    /** Uses a tab that is open already. */
+    public MarketBuyer(MarketClient market, SigningKey key, long tab) {
+        this.market = market;
+        this.key = key;
+        this.tab = tab;
+        Observed<MarketState> now = market.observe(1);
+        timeoutMillis = now.state().terms().orElseThrow().answerMillis() + MarketClient.PATIENCE_MILLIS;
+        watch = market.client()
+                .watch(
+                        market.id(),
+                        now.nextSlot(),
+                        entry -> entry.draft().events().forEach(this::observe));
+        var unused = watch.ended()
+                .whenComplete((done, failure) ->
+                        waiting.values().forEach(outcome -> outcome.completeExceptionally(new TimeoutException())));
+    }
+
+    /** Locks a budget in the key's own account. */
+    public static MarketBuyer open(MarketClient market, SigningKey key, Amount budget) {
+        Hash buyer = key.identity().address();
+        long now = market.await(market.client().network()).nowMillis();
+        return new MarketBuyer(
+                market, key, market.lock(key, buyer, MarketCommand.OpenTab.lock(market.id(), budget, buyer, now)));
+    }
+
+    public long tab() {
+        return tab;
+    }
+
+    private void observe(Event event) {
+        if (event instanceof MarketEvent.Asked asked && asked.state().tab() == tab) {
+            pending.put(asked.request(), asked.state());
+        }
+        if (event instanceof MarketEvent.Offered || event instanceof MarketEvent.Missed) {
+            refreshMillis = 0;
+        }
+        MarketRequest ended = pending.remove(LoggedRequest.endedBy(event));
+        if (ended != null) {
+            ended.saltHash().map(waiting::get).ifPresent(outcome -> outcome.complete(new Ended(ended, event)));
+        }
+    }
+
+    /** Asks the newest model on offer, at any price that the budget covers. */
+    public PaidAnswer ask(byte[] request, int maxUnits) {
+        return ask(request, maxUnits, 0, Optional.empty());
+    }
+
+    /**
+     * Tries the providers of a round in the order of their prices. At most one of them is paid.
+     *
+     * @param round 0 for the newest on offer
+     * @throws RefusedException with the reason of the first provider if none answers
+     */
+    public PaidAnswer ask(byte[] request, int maxUnits, int round, Optional<Amount> maxPrice) {
+        if (watch.ended().toCompletableFuture().isDone()) {
+            throw new RefusedException("UNAVAILABLE", "the buyer no longer follows the market", "connect again");
+        }
+        Map<Hash, RefusedException> failures = new LinkedHashMap<>();
+        for (Map.Entry<Hash, MarketProvider> provider : candidates(round, maxPrice)) {
+            Optional<PaidAnswer> answer = attempt(
+                    provider.getKey(),
+                    provider.getValue().offer(),
+                    Bytes.of(request),
+                    maxUnits,
+                    why -> failures.put(provider.getKey(), why));
+            if (answer.isPresent()) {
+                // The request was valid, so those that declined it are unreliable.
+                failures.forEach((failed, why) -> {
+                    if (!why.is(Code.NO_CAPACITY) && !why.is(Code.INSUFFICIENT_FUNDS)) {
+                        avoid(failed);
+                    }
+                });
+                return answer.get();
+            }
+        }
+        refreshMillis = 0;
+        throw failures.values().stream().findFirst().orElseGet(market::noProvider);
+    }
+
+    private void avoid(Hash provider) {
+        avoidedUntil.put(provider, market.client().timer().millis() + AVOID_MILLIS);
+    }
+
+    private List<Map.Entry<Hash, MarketProvider>> candidates(int round, Optional<Amount> maxPrice) {
+        long now = market.client().timer().millis();
+        if (now >= refreshMillis) {
+            offers = market.offers();
+            refreshMillis = now + REFRESH_MILLIS;
+            avoidedUntil.values().removeIf(until -> until < now);
+        }
+        var affordable = offers.stream()
+                .filter(row -> maxPrice.map(
+                                most -> most.covers(row.getValue().offer().price()))
+                        .orElse(true))
+                .toList();
+        if (affordable.isEmpty() && !offers.isEmpty()) {
+            throw new RefusedException(
+                    Code.INSUFFICIENT_FUNDS.name(),
+                    "the lowest price is " + offers.get(0).getValue().offer().price() + " ATN per unit, and at most "
+                            + maxPrice.orElseThrow() + " can be paid",
+                    "raise the budget or the price limit");
+        }
+        int wanted = round == 0 ? market.newestRound(affordable) : round;
+        Set<Hash> avoided = Set.copyOf(avoidedUntil.keySet());
+        return affordable.stream()
+                .filter(row -> row.getValue().offer().round() == wanted)
+                .sorted(Comparator.comparing(row -> avoided.contains(row.getKey())
+                        || row.getValue().history().convicted() > 0))
+                .toList();
+    }
+
+    /** Reports to {@code unpaid} the failures that cost nothing, and throws all others. */
+    private Optional<PaidAnswer> attempt(
+            Hash provider, MarketOffer offer, Bytes input, int units, Consumer<RefusedException> unpaid) {
+        byte[] entropy = new byte[HybridKey.ENTROPY_SIZE];
+        random.nextBytes(entropy);
+        HybridKey.Encapsulated envelope =
+                HybridKey.encapsulate(offer.key(), entropy).orElseThrow();
+        RequestSecret secret = RequestSecret.of(envelope.secret(), tab);
+        Hash saltHash = secret.salt().hash();
+        Bytes hint = Bytes.of(
+                LoggedRequest.mask(key, market.id(), saltHash, secret.salt().toArray()));
+        var ask = new MarketCommand.Ask(
+                tab,
+                provider,
+                offer.round(),
+                offer.price(),
+                units,
+                envelope.ciphertext(),
+                hint,
+                saltHash,
+                secret.seal(RequestSecret.Part.INPUT, input));
+        MarketClient.requireNone(MarketRules.oversized(ask.input()));
+        var outcome = new CompletableFuture<Ended>();
+        waiting.put(saltHash, outcome);
+        try {
+            market.submit(key, ask);
+            Ended ended = market.await(market.client().timer().within(timeoutMillis, outcome));
+            if (ended.outcome() instanceof MarketEvent.Answered answer) {
+                return Optional.of(decrypt(ended.request(), answer, secret));
+            }
+            unpaid.accept(reason(provider, ended.outcome(), secret));
+        } catch (RefusedException e) {
+            if (!e.is(Code.NO_CAPACITY) && !e.is(Code.INSUFFICIENT_FUNDS)) {
+                throw e;
+            }
+            unpaid.accept(e);
+        } finally {
+            waiting.remove(saltHash);
+        }
+        return Optional.empty();
+    }
+
+    private PaidAnswer decrypt(MarketRequest request, MarketEvent.Answered answer, RequestSecret secret) {
+        Bytes output = secret.open(RequestSecret.Part.OUTPUT, answer.output())
+                .orElseThrow(() -> reject(request.provider(), answer.request()));
+        return new PaidAnswer(
+                answer.request(),
+                request.provider(),
+                request.round(),
+                answer.units(),
+                request.price().share(answer.units(), 1),
+                output);
+    }
+
+    /** Avoids a provider whose answer cannot be read, and returns the error that says how to be refunded. */
+    public RefusedException reject(Hash provider, long request) {
+        avoid(provider);
+        return new RefusedException(
+                "ANSWER_INVALID",
+                "the answer of " + provider.brief() + " is malformed",
+                "get a refund with market challenge " + market.id().brief() + " " + request);
+    }
+
+    private static RefusedException reason(Hash provider, Event outcome, RequestSecret secret) {
+        if (!(outcome instanceof MarketEvent.Declined declined)) {
+            return new RefusedException(
+                    "TIMEOUT", provider.brief() + " did not answer in time", "retry; nothing was charged");
+        }
+        Matcher parts = REASON.matcher(new String(
+                secret.open(RequestSecret.Part.REASON, declined.reason())
+                        .orElse(Bytes.EMPTY)
+                        .toArray(),
+                UTF_8));
+        return parts.matches()
+                ? new RefusedException(parts.group(1), "the provider declined: " + parts.group(2), parts.group(3))
+                : new RefusedException(
+                        "UNAVAILABLE", provider.brief() + " declined without a reason", "retry; nothing was charged");
+    }
+
+    /** Stops following the market, and leaves the tab open for later use. */
+    public void detach() {
+        watch.close();
+    }
+
+    /** Closes the tab, unless that has happened already. */
+    @Override
+    public void close() {
+        detach();
+        try {
+            market.submit(key, new MarketCommand.CloseTab(tab));
+        } catch (RefusedException e) {
+            if (!e.is(Code.NO_SUCH_LOCK)) {
+                throw e;
+            }
+        }
+    }
+}

@@ -1,0 +1,231 @@
+package computer.autonet.client.market;
+
+import computer.autonet.base.Amount;
+import computer.autonet.base.Causes;
+import computer.autonet.base.Hash;
+import computer.autonet.base.Kind;
+import computer.autonet.base.ProcessId;
+import computer.autonet.client.NetworkClient;
+import computer.autonet.client.Observed;
+import computer.autonet.client.RefusedException;
+import computer.autonet.client.Subscription;
+import computer.autonet.codec.EntryCodec;
+import computer.autonet.codec.KindCodec;
+import computer.autonet.protocol.account.AccountCommand;
+import computer.autonet.protocol.crypto.SigningKey;
+import computer.autonet.protocol.law.Parameter;
+import computer.autonet.protocol.market.MarketCommand;
+import computer.autonet.protocol.market.MarketEvent;
+import computer.autonet.protocol.market.MarketProvider;
+import computer.autonet.protocol.market.MarketRules;
+import computer.autonet.protocol.market.MarketState;
+import computer.autonet.protocol.market.MarketTerms;
+import computer.autonet.protocol.process.Code;
+import computer.autonet.protocol.process.Draft;
+import computer.autonet.protocol.process.Input;
+import computer.autonet.protocol.process.Receipt;
+import computer.autonet.protocol.process.Refusal;
+import computer.autonet.protocol.project.ProjectState;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Predicate;
+
+/** Reads one market and sends commands to it. Its methods block, and throw {@link RefusedException} for refusals. */
+public record MarketClient(NetworkClient client, ProcessId id) {
+    /** How long a message between processes, or a deadline, may be late before the outcome counts as unknown. */
+    static final long PATIENCE_MILLIS = 600_000;
+
+    private static final long POLL_MILLIS = 50;
+
+    /** Creates a market, and waits until it exists. */
+    public static MarketClient create(NetworkClient client, SigningKey founder, MarketTerms terms) {
+        var create = new AccountCommand.Create(new MarketCommand.Found(founder.identity(), terms, Optional.empty()));
+        ProcessId account = await(client, client.network())
+                .owned(Kind.ACCOUNT, founder.identity().address());
+        var market = new MarketClient(
+                client,
+                await(client, client.submit(founder, account, create)).created().get(0));
+        long end = client.timer().millis() + PATIENCE_MILLIS;
+        while (!market.exists()) {
+            if (client.timer().millis() > end) {
+                throw unknownOutcome();
+            }
+            market.await(CompletableFuture.runAsync(() -> {}, client.timer().after(POLL_MILLIS)));
+        }
+        return market;
+    }
+
+    private boolean exists() {
+        try {
+            return observe(1).nextSlot() > 0;
+        } catch (RefusedException e) {
+            if (e.is(Code.NO_SUCH_PROCESS)) {
+                return false;
+            }
+            throw e;
+        }
+    }
+
+    /** The state with at most {@code maxRows} of each table; 0 for a full page. */
+    public Observed<MarketState> observe(int maxRows) {
+        var seen = await(client.process(id, 0, maxRows));
+        var state = (MarketState) KindCodec.of(MarketRules.KIND).stateFromProto(seen.state());
+        if (state.terms().isEmpty()) {
+            throw new RefusedException(Code.NO_SUCH_PROCESS.name(), "there is no " + id, "see market list");
+        }
+        return new Observed<>(state, seen.nextSlot());
+    }
+
+    /** All providers, tabs and pending requests, and the oldest unsettled answers. */
+    public MarketState state() {
+        return observe(0).state();
+    }
+
+    public MarketTerms terms() {
+        return observe(1).state().terms().orElseThrow();
+    }
+
+    /** The project whose models are sold. */
+    public ProjectState.Founded project() {
+        ProcessId project = terms().project();
+        if (await(client.project(project)).state() instanceof ProjectState.Founded founded) {
+            return founded;
+        }
+        throw new RefusedException(Code.NO_SUCH_PROCESS.name(), "there is no " + project, "use another market");
+    }
+
+    /** The active providers of models that are published and not withdrawn, cheapest first. */
+    public List<Map.Entry<Hash, MarketProvider>> offers() {
+        ProjectState.Founded project = project();
+        return observe(MarketRules.MAX_PROVIDERS).state().ranking().stream()
+                .filter(row -> isUsable(project, row.getValue().offer().round()))
+                .toList();
+    }
+
+    /** Whether the round's model is published and not withdrawn. */
+    public static boolean isUsable(ProjectState.Founded project, int round) {
+        return round >= 1 && round <= project.models().size() && !project.isWithdrawn(round);
+    }
+
+    /** The newest round on offer. */
+    public int servedRound() {
+        return newestRound(offers());
+    }
+
+    int newestRound(List<Map.Entry<Hash, MarketProvider>> offers) {
+        return offers.stream()
+                .mapToInt(row -> row.getValue().offer().round())
+                .max()
+                .orElseThrow(this::noProvider);
+    }
+
+    RefusedException noProvider() {
+        return new RefusedException(
+                "NO_PROVIDER",
+                "no active provider offers the model on these terms",
+                "see the offers with market show " + id.brief());
+    }
+
+    public Receipt submit(SigningKey key, MarketCommand command) {
+        return await(client.submit(key, id, command));
+    }
+
+    /** Sends a lock to an owner's account, and returns the slot at which the market accepted it. */
+    public long lock(SigningKey key, Hash owner, AccountCommand lock) {
+        long from = observe(1).nextSlot();
+        Receipt locked = await(client.submit(key, await(client.network()).owned(Kind.ACCOUNT, owner), lock));
+        Draft entry = awaitEntry(
+                from,
+                PATIENCE_MILLIS,
+                draft -> draft.input() instanceof Input.FromProcess message
+                        && message.source().equals(locked.process())
+                        && message.slot() == locked.slot());
+        requireNone(entry.bounced());
+        return entry.slot();
+    }
+
+    /** Closes a tab, and returns the unspent budget. */
+    public Amount closeTab(SigningKey key, long tab) {
+        return event(
+                        entry(submit(key, new MarketCommand.CloseTab(tab)).slot())
+                                .orElseThrow(),
+                        MarketEvent.TabRefunded.class)
+                .orElseThrow()
+                .amount();
+    }
+
+    /** Sends the collected royalties through the bridge, and returns them; zero if they are below a withdrawal's minimum. */
+    public Amount forwardRoyalty(SigningKey key) {
+        Amount collected = await(client.account(id.hash())).state().balance();
+        if (collected.isZero() || !collected.covers(await(client.law()).amount(Parameter.FIRST_PAYMENT))) {
+            return Amount.ZERO;
+        }
+        submit(key, new MarketCommand.ForwardRoyalty(collected));
+        return collected;
+    }
+
+    /** The entry at a slot, if the log has it. */
+    public Optional<Draft> entry(long slot) {
+        return slot < 0
+                ? Optional.empty()
+                : await(client.stored(id, slot, 1, 0)).stream()
+                        .findFirst()
+                        .map(stored -> EntryCodec.read(id, stored).draft());
+    }
+
+    /** Waits for the first matching entry from a slot on. */
+    public Draft awaitEntry(long fromSlot, long timeoutMillis, Predicate<Draft> wanted) {
+        var found = new CompletableFuture<Draft>();
+        try (Subscription watch = client.watch(id, fromSlot, entry -> {
+            if (wanted.test(entry.draft())) {
+                found.complete(entry.draft());
+            }
+        })) {
+            var unused = watch.ended().exceptionally(failure -> {
+                found.completeExceptionally(failure);
+                return null;
+            });
+            return await(client.timer().within(timeoutMillis, found));
+        }
+    }
+
+    /** An entry's first event of a type. */
+    public static <E extends MarketEvent> Optional<E> event(Draft entry, Class<E> type) {
+        return entry.events().stream().filter(type::isInstance).map(type::cast).findFirst();
+    }
+
+    /** Throws the refusal, if there is one. */
+    public static void requireNone(Optional<Refusal> refusal) {
+        refusal.ifPresent(why -> {
+            throw new RefusedException(why.code().name(), why.detail(), why.remedy());
+        });
+    }
+
+    public <T> T await(CompletionStage<T> stage) {
+        return await(client, stage);
+    }
+
+    private static <T> T await(NetworkClient client, CompletionStage<T> stage) {
+        try {
+            return client.timer().await(stage.toCompletableFuture());
+        } catch (CompletionException e) {
+            Throwable cause = Causes.of(e);
+            if (cause instanceof TimeoutException) {
+                throw unknownOutcome();
+            }
+            throw cause instanceof RuntimeException known ? known : e;
+        }
+    }
+
+    private static RefusedException unknownOutcome() {
+        return new RefusedException(
+                "OUTCOME_UNKNOWN",
+                "the market has not logged an outcome yet",
+                "check with market show before you retry");
+    }
+}

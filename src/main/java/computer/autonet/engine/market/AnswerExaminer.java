@@ -1,0 +1,66 @@
+package computer.autonet.engine.market;
+
+import computer.autonet.base.Bytes;
+import computer.autonet.base.ProcessId;
+import computer.autonet.client.NetworkClient;
+import computer.autonet.client.market.LoggedRequest;
+import computer.autonet.client.market.MarketClient;
+import computer.autonet.engine.challenge.ChallengeExaminer;
+import computer.autonet.engine.challenge.Examination;
+import computer.autonet.port.market.MarketModel;
+import computer.autonet.protocol.challenge.Challenge;
+import computer.autonet.protocol.challenge.ChallengeOutcome;
+import computer.autonet.protocol.crypto.Salt;
+import computer.autonet.protocol.market.MarketCommand;
+import computer.autonet.protocol.market.MarketEvent;
+import computer.autonet.protocol.market.RequestSecret;
+import java.time.Duration;
+import java.util.Optional;
+
+/** Recomputes a challenged answer and compares the bytes (MARKET-08). A generation that exceeds {@code limit} fails. */
+public record AnswerExaminer(NetworkClient client, PublishedModels models, Duration limit)
+        implements ChallengeExaminer {
+    @Override
+    public Optional<Examination> examine(ProcessId subject, Challenge challenge) {
+        if (!(challenge instanceof MarketCommand.ChallengeAnswer contested)) {
+            return Optional.empty();
+        }
+        return Optional.of(findFault(new MarketClient(client, subject), contested)
+                .map(fault -> Examination.of(ChallengeOutcome.FALSE, fault))
+                .orElseGet(() -> Examination.of(ChallengeOutcome.STANDS, "the model gives the same answer")));
+    }
+
+    /** What is wrong with the answer, if anything. */
+    public Optional<String> findFault(MarketClient market, MarketCommand.ChallengeAnswer challenge) {
+        LoggedRequest request = LoggedRequest.read(market, challenge.request());
+        MarketEvent.Answered answer = market.entry(challenge.answerSlot())
+                .flatMap(entry -> MarketClient.event(entry, MarketEvent.Answered.class))
+                .orElseThrow();
+        Optional<Bytes> input = open(challenge.salt(), RequestSecret.Part.INPUT, request.input());
+        Optional<Bytes> output = open(challenge.salt(), RequestSecret.Part.OUTPUT, answer.output());
+        if (input.isEmpty() || output.isEmpty()) {
+            return Optional.of("the request or its answer does not decrypt");
+        }
+        long end = client.timer().millis() + limit.toMillis();
+        try {
+            MarketModel.Output expected = models.answer(
+                    market,
+                    request.state().round(),
+                    input.get(),
+                    request.state().units(),
+                    () -> client.timer().millis() > end);
+            if (!expected.bytes().equals(output.get())) {
+                return Optional.of("the model gives another answer");
+            }
+            return answer.units() > expected.units()
+                    ? Optional.of("it charges " + answer.units() + " units for " + expected.units())
+                    : Optional.empty();
+        } catch (MarketModel.InvalidRequestException e) {
+            return Optional.of("the request had to be declined (" + e.getMessage() + ")");
+        }
+    }
+
+    private static Optional<Bytes> open(Bytes salt, RequestSecret.Part part, Bytes logged) {
+        return salt.isEmpty() ? Optional.of(logged) : new RequestSecret(Salt.of(salt.toArray())).open(part, logged);
+    }
+}

@@ -1,0 +1,262 @@
+package computer.autonet.engine.market;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import computer.autonet.base.Amount;
+import computer.autonet.base.Bytes;
+import computer.autonet.base.Causes;
+import computer.autonet.base.Hash;
+import computer.autonet.client.NetworkInfo;
+import computer.autonet.client.Observed;
+import computer.autonet.client.RefusedException;
+import computer.autonet.client.Subscription;
+import computer.autonet.client.market.LoggedRequest;
+import computer.autonet.client.market.MarketClient;
+import computer.autonet.port.market.MarketModel;
+import computer.autonet.protocol.crypto.HybridKey;
+import computer.autonet.protocol.crypto.SigningKey;
+import computer.autonet.protocol.market.MarketCommand;
+import computer.autonet.protocol.market.MarketEvent;
+import computer.autonet.protocol.market.MarketOffer;
+import computer.autonet.protocol.market.MarketProvider;
+import computer.autonet.protocol.market.MarketRules;
+import computer.autonet.protocol.market.MarketState;
+import computer.autonet.protocol.market.ProviderStatus;
+import computer.autonet.protocol.market.RequestSecret;
+import computer.autonet.protocol.process.Code;
+import computer.autonet.protocol.process.Draft;
+import computer.autonet.protocol.process.Event;
+import computer.autonet.protocol.project.ProjectState;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeoutException;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** Answers a market's requests (MARKET-13). It follows the log, so it needs no open port and stores nothing. */
+public final class InferenceProvider implements AutoCloseable {
+    /** Three bytes each still fit in a decline. */
+    private static final int MAX_REASON_CHARS = 320;
+
+    /** The operator's choices. Round 0 follows the project's latest model. */
+    public record Listing(Amount price, Amount stake, int capacity, int round) {}
+
+    private final MarketClient market;
+    private final SigningKey key;
+    private final Hash address;
+    private final HybridKey decryption;
+    private final Listing listing;
+    private final PublishedModels models;
+    private final Executor executor;
+    private final Consumer<String> log;
+    private final long answerMillis;
+
+    /** Completing one sends the reply, so a request gets either its answer or the decline for lack of time. */
+    private final Map<Long, CompletableFuture<MarketCommand>> replies = new ConcurrentHashMap<>();
+
+    private @Nullable Subscription watch;
+
+    /** Models run on {@code executor}. Nothing happens before {@link #start}. */
+    public InferenceProvider(
+            MarketClient market,
+            SigningKey key,
+            Listing listing,
+            PublishedModels models,
+            Executor executor,
+            Consumer<String> log) {
+        this.market = market;
+        this.key = key;
+        this.address = key.identity().address();
+        this.decryption =
+                HybridKey.ofSeed(key.salt(market.id(), 0, "market-provider").toArray());
+        this.listing = listing;
+        this.models = models;
+        this.executor = executor;
+        this.log = log;
+        this.answerMillis = market.terms().answerMillis();
+    }
+
+    /** Loads the model, takes up requests that are still pending, and stakes unless this key has a stake already. */
+    public InferenceProvider start() {
+        MarketOffer offer = offer();
+        Observed<MarketState> now = market.observe(0);
+        NetworkInfo network = market.await(market.client().network());
+        now.state().pending().forEach((number, request) -> {
+            if (request.provider().equals(address)) {
+                accept(
+                        LoggedRequest.read(market, number),
+                        request.dueMillis() + now.state().outageMillis() - network.nowMillis());
+            }
+        });
+        watch = market.client().watch(market.id(), now.nextSlot(), entry -> observe(entry.draft(), network));
+        if (now.state().providers().containsKey(address)) {
+            market.submit(key, new MarketCommand.Offer(offer));
+        } else {
+            market.lock(key, address, MarketCommand.Join.lock(market.id(), listing.stake(), offer));
+        }
+        announce(offer);
+        return this;
+    }
+
+    private MarketOffer offer() {
+        ProjectState.Founded project = market.project();
+        int round = listing.round() == 0 ? project.latestRound() : listing.round();
+        if (!MarketClient.isUsable(project, round)) {
+            throw new RefusedException(
+                    "NO_SUCH_MODEL",
+                    round == 0
+                            ? "the project has no published model"
+                            : "round " + round + " is withdrawn or not published",
+                    "see model list");
+        }
+        var offer = new MarketOffer(listing.price(), listing.capacity(), round, decryption.publicKey());
+        MarketClient.requireNone(offer.unfit());
+        models.load(market, round);
+        return offer;
+    }
+
+    private void announce(MarketOffer offer) {
+        log.accept("serving round " + offer.round() + " at " + offer.price() + " ATN per unit");
+    }
+
+    /**
+     * Moves to a new round, and returns after a miss. Call it every few seconds.
+     *
+     * @throws RefusedException if the provider must stop
+     */
+    public void refresh() {
+        MarketProvider own =
+                market.observe(MarketRules.MAX_PROVIDERS).state().providers().get(address);
+        if (own == null
+                || own.status() == ProviderStatus.LEAVING
+                || watch == null
+                || watch.ended().toCompletableFuture().isDone()) {
+            throw new RefusedException(
+                    Code.NOT_A_MEMBER.name(), "this provider has left the market or lost its log", "start it again");
+        }
+        if (own.status() == ProviderStatus.AWAY && own.history().convicted() > 0) {
+            throw new RefusedException(
+                    "CONVICTED",
+                    "the court found an answer of this provider false",
+                    "check the machine and the court before you serve again");
+        }
+        MarketOffer offer = offer();
+        if (own.status() == ProviderStatus.AWAY ? own.pending() == 0 : !offer.equals(own.offer())) {
+            market.submit(key, new MarketCommand.Offer(offer));
+            announce(offer);
+        }
+    }
+
+    private void observe(Draft entry, NetworkInfo network) {
+        LoggedRequest.of(entry)
+                .filter(request -> request.state().provider().equals(address))
+                .ifPresent(request -> accept(request, request.askedMillis() + answerMillis - network.nowMillis()));
+        for (Event event : entry.events()) {
+            if (event instanceof MarketEvent.Missed missed && missed.provider().equals(address)) {
+                log.accept("missed request " + missed.request() + "; charged " + missed.charge() + " ATN");
+            }
+        }
+    }
+
+    private void accept(LoggedRequest request, long leftMillis) {
+        long number = request.number();
+        Optional<RequestSecret> secret =
+                request.ask().map(ask -> RequestSecret.of(decryption.decapsulate(ask.envelope()), ask.tab()));
+        Optional<Bytes> input = secret.isPresent()
+                ? secret.get().open(RequestSecret.Part.INPUT, request.input())
+                : Optional.of(request.input());
+        // With the hash of another salt, a buyer could later show jurors that a correct answer does not decrypt.
+        if (input.isEmpty()
+                || !secret.map(known -> known.salt().hash())
+                        .equals(request.state().saltHash())) {
+            send(number, new MarketCommand.Decline(number, Bytes.EMPTY));
+            return;
+        }
+        var reply = new CompletableFuture<MarketCommand>();
+        replies.put(number, reply);
+        // A fifth of the time is kept for delivering the decline, which is free, while a miss is not.
+        var unused = market.client()
+                .timer()
+                .within(Math.max(1, leftMillis - answerMillis / 5), reply)
+                .exceptionally(failure -> decline(number, secret, failure))
+                .thenAccept(command -> send(number, command));
+        executor.execute(() -> {
+            try {
+                if (!reply.isDone()) {
+                    reply.complete(answer(request, input.get(), secret, reply::isDone));
+                }
+            } catch (RuntimeException e) {
+                reply.completeExceptionally(e);
+            }
+        });
+    }
+
+    private MarketCommand answer(
+            LoggedRequest request, Bytes input, Optional<RequestSecret> secret, BooleanSupplier cancelled) {
+        MarketModel.Output output = models.answer(
+                market, request.state().round(), input, request.state().units(), cancelled);
+        Bytes logged = seal(secret, RequestSecret.Part.OUTPUT, output.bytes());
+        MarketClient.requireNone(MarketRules.oversized(logged));
+        return new MarketCommand.Answer(request.number(), output.units(), logged);
+    }
+
+    private MarketCommand decline(long number, Optional<RequestSecret> secret, Throwable failure) {
+        Throwable cause = Causes.of(failure);
+        String reason;
+        if (cause instanceof MarketModel.InvalidRequestException
+                || (cause instanceof RefusedException refused && refused.is(Code.TOO_LARGE))) {
+            reason = String.valueOf(cause.getMessage());
+        } else if (cause instanceof TimeoutException) {
+            reason = "TIMEOUT: the answer was not ready in time; retry, or ask for less";
+        } else {
+            log.accept("declined request " + number + ": " + cause.getMessage());
+            reason = "UNAVAILABLE: the model could not run; retry later";
+        }
+        if (reason.length() > MAX_REASON_CHARS) {
+            reason = reason.substring(0, MAX_REASON_CHARS / 2) + "..."
+                    + reason.substring(reason.length() - MAX_REASON_CHARS / 2);
+        }
+        return new MarketCommand.Decline(
+                number, seal(secret, RequestSecret.Part.REASON, Bytes.of(reason.getBytes(UTF_8))));
+    }
+
+    private static Bytes seal(Optional<RequestSecret> secret, RequestSecret.Part part, Bytes plain) {
+        return secret.map(known -> known.seal(part, plain)).orElse(plain);
+    }
+
+    private void send(long number, MarketCommand reply) {
+        var unused = market.client().submit(key, market.id(), reply).whenComplete((receipt, failure) -> {
+            replies.remove(number);
+            if (failure != null) {
+                log.accept("the reply to request " + number + " was not accepted: "
+                        + Causes.of(failure).getMessage());
+            }
+        });
+    }
+
+    /** Declines what is pending and leaves the market, so that stopping costs nothing. */
+    public void leave() {
+        replies.values()
+                .forEach(reply -> reply.completeExceptionally(new CancellationException("the provider is leaving")));
+        try {
+            market.submit(key, new MarketCommand.Leave());
+        } catch (RefusedException e) {
+            if (!e.is(Code.NOT_A_MEMBER)) {
+                throw e;
+            }
+        }
+    }
+
+    /** Stops answering without telling the market. */
+    @Override
+    public void close() {
+        if (watch != null) {
+            watch.close();
+        }
+    }
+}

@@ -1,0 +1,40 @@
+package computer.autonet.port.market;
+
+import computer.autonet.base.Bytes;
+import computer.autonet.port.training.BlobSource;
+import computer.autonet.port.training.ModelDefinition;
+import computer.autonet.protocol.learning.Parameters;
+import java.util.function.BooleanSupplier;
+
+/** A model as a function from a request's bytes to an answer's bytes, the same on every machine (MARKET-12). For one thread at a time. */
+@FunctionalInterface
+public interface MarketModel extends AutoCloseable {
+    /** An output, and the units that may be charged for it. */
+    record Output(Bytes bytes, int units) {}
+
+    /** Opens a published model; it may block. */
+    @FunctionalInterface
+    interface Loader {
+        MarketModel load(ModelDefinition definition, Parameters parameters, BlobSource blobs);
+    }
+
+    /** The request has no answer on any machine. Failures of this machine are other exceptions. */
+    final class InvalidRequestException extends RuntimeException {
+        private static final long serialVersionUID = 1;
+
+        public InvalidRequestException(String code, String problem, String remedy) {
+            super(code + ": " + problem + "; " + remedy);
+        }
+    }
+
+    /**
+     * Computes an answer.
+     *
+     * @throws InvalidRequestException also if it could need more than {@code maxUnits}
+     * @throws java.util.concurrent.CancellationException if it stopped because of {@code cancelled}
+     */
+    Output answer(Bytes request, int maxUnits, BooleanSupplier cancelled);
+
+    @Override
+    default void close() {}
+}

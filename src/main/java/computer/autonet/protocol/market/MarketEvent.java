@@ -1,0 +1,59 @@
+package computer.autonet.protocol.market;
+
+import computer.autonet.base.Amount;
+import computer.autonet.base.Bytes;
+import computer.autonet.base.Hash;
+import computer.autonet.base.Identity;
+import computer.autonet.protocol.challenge.ChallengeAdmitted;
+import computer.autonet.protocol.challenge.ChallengeRuling;
+import computer.autonet.protocol.challenge.ChallengeVerdict;
+import computer.autonet.protocol.process.Event;
+import java.util.List;
+import java.util.Optional;
+
+/** What has happened in a market. */
+public sealed interface MarketEvent extends Event {
+    record Founded(Identity founder, MarketTerms terms) implements MarketEvent {}
+
+    /** A provider has joined, changed its offer or begun to leave. */
+    record Offered(Hash provider, MarketProvider state) implements MarketEvent {}
+
+    record Left(Hash provider) implements MarketEvent {}
+
+    record TabOpened(long tab, MarketTab state) implements MarketEvent {}
+
+    /** The tab takes no more requests, and what was available has returned to the buyer. */
+    record TabRefunded(long tab, Amount amount) implements MarketEvent {}
+
+    record TabEnded(long tab) implements MarketEvent {}
+
+    record Asked(long request, MarketRequest state) implements MarketEvent {}
+
+    record Answered(long request, int units, Bytes output, long slot) implements MarketEvent {}
+
+    record Declined(long request, Bytes reason) implements MarketEvent {}
+
+    record Missed(long request, Hash provider, Amount charge) implements MarketEvent {}
+
+    /** All answers up to this request are paid. */
+    record Settled(long through) implements MarketEvent {}
+
+    record Challenged(long request, MarketTrial trial, List<Hash> accused, long raisedMillis)
+            implements MarketEvent, ChallengeAdmitted {
+        public Challenged {
+            accused = List.copyOf(accused);
+        }
+
+        @Override
+        public String question() {
+            return "Is the answer to request " + request + " correct?";
+        }
+
+        @Override
+        public ChallengeRuling reply() {
+            return new MarketCommand.Adjudge(request, Optional.empty());
+        }
+    }
+
+    record Adjudged(long request, ChallengeVerdict verdict, Amount refund, Amount slash) implements MarketEvent {}
+}

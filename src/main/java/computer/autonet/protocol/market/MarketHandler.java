@@ -1,0 +1,402 @@
+package computer.autonet.protocol.market;
+
+import computer.autonet.base.Amount;
+import computer.autonet.base.Bytes;
+import computer.autonet.base.Hash;
+import computer.autonet.base.Tables;
+import computer.autonet.protocol.account.Backed;
+import computer.autonet.protocol.account.Backing;
+import computer.autonet.protocol.bridge.BridgeCommand;
+import computer.autonet.protocol.crypto.Salt;
+import computer.autonet.protocol.law.Parameter;
+import computer.autonet.protocol.law.Unit;
+import computer.autonet.protocol.process.Acts;
+import computer.autonet.protocol.process.Code;
+import computer.autonet.protocol.process.Command;
+import computer.autonet.protocol.process.Context;
+import computer.autonet.protocol.process.Decision;
+import computer.autonet.protocol.process.Refusal;
+import java.nio.charset.StandardCharsets;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+
+/** Checks the commands to a market. */
+record MarketHandler(MarketState state, Context context) {
+    Decision<MarketEvent> decide(MarketCommand command) {
+        if (command instanceof MarketCommand.Found found) {
+            return found(found);
+        } else if (state.terms().isEmpty()) {
+            return Decision.refuse(Code.NO_SUCH_PROCESS, "the market does not exist", "create it first");
+        } else if (command instanceof MarketCommand.Ask ask) {
+            return ask(ask);
+        } else if (command instanceof MarketCommand.Answer answer) {
+            return ifAsked(answer.request(), answer.output(), request -> answer(answer, request));
+        } else if (command instanceof MarketCommand.Decline decline) {
+            return ifAsked(decline.request(), decline.reason(), request -> decline(decline, request));
+        } else if (command instanceof MarketCommand.Join join) {
+            return ifLocked(join, stake -> join(join.offer(), stake));
+        } else if (command instanceof MarketCommand.Offer offer) {
+            return unless(offer.offer().unfit(), () -> ifProvider(provider -> offer(offer.offer(), provider)));
+        } else if (command instanceof MarketCommand.Leave) {
+            return ifProvider(provider -> next().leave(signer()).accepted());
+        } else if (command instanceof MarketCommand.OpenTab open) {
+            return ifLocked(open, budget -> openTab(open.agent(), budget));
+        } else if (command instanceof MarketCommand.CloseTab close) {
+            return ifOwnTab(close.tab(), tab -> next().close(close.tab()).accepted());
+        } else if (command instanceof MarketCommand.Buy buy) {
+            return buy(buy);
+        } else if (command instanceof MarketCommand.ChallengeAnswer challenge) {
+            return challenge(challenge);
+        } else if (command instanceof MarketCommand.Adjudge ruling) {
+            return adjudge(ruling);
+        }
+        return forward(((MarketCommand.ForwardRoyalty) command).amount());
+    }
+
+    private MarketTransition next() {
+        return new MarketTransition(state, context);
+    }
+
+    private MarketTerms terms() {
+        return state.terms().orElseThrow();
+    }
+
+    private Hash signer() {
+        return context.signer().address();
+    }
+
+    private static Decision<MarketEvent> unless(Optional<Refusal> refusal, Supplier<Decision<MarketEvent>> then) {
+        return refusal.isPresent() ? new Decision.Refused<>(refusal.get()) : then.get();
+    }
+
+    private static Decision<MarketEvent> onlyThrough(String sender) {
+        return Decision.refuse(Code.NOT_AUTHORISED, "the command has the wrong sender", "send it through " + sender);
+    }
+
+    private Decision<MarketEvent> ifLocked(Backed command, Function<Backing, Decision<MarketEvent>> then) {
+        return command.backing()
+                .filter(lock -> context.sentBy(context.accountOf(lock.owner())))
+                .map(lock -> unless(command.unfit(lock, context), () -> then.apply(lock)))
+                .orElseGet(() -> onlyThrough("your account, with a lock"));
+    }
+
+    private Decision<MarketEvent> ifProvider(Function<MarketProvider, Decision<MarketEvent>> then) {
+        MarketProvider provider = state.providers().get(signer());
+        return provider == null
+                ? Decision.refuse(Code.NOT_A_MEMBER, "you have no stake in this market", "join with market serve")
+                : then.apply(provider);
+    }
+
+    private Decision<MarketEvent> ifOwnTab(long number, Function<MarketTab, Decision<MarketEvent>> then) {
+        MarketTab tab = state.tabs().get(number);
+        if (tab == null || tab.closing()) {
+            return Decision.refuse(Code.NO_SUCH_LOCK, "tab " + number + " is not open", "lock a new budget");
+        }
+        return tab.belongsTo(signer())
+                ? then.apply(tab)
+                : Decision.refuse(
+                        Code.NOT_YOURS,
+                        "tab " + number + " belongs to " + tab.buyer().brief(),
+                        "lock your own budget");
+    }
+
+    private Decision<MarketEvent> ifAsked(
+            long number, Bytes payload, Function<MarketRequest, Decision<MarketEvent>> then) {
+        MarketRequest request = state.pending().get(number);
+        if (request == null) {
+            return Decision.refuse(
+                    Code.ALREADY_DONE, "request " + number + " awaits no answer", "nothing is left to do");
+        }
+        return request.provider().equals(signer())
+                ? unless(MarketRules.oversized(payload), () -> then.apply(request))
+                : Decision.refuse(
+                        Code.NOT_YOURS, "request " + number + " is for another provider", "answer your own requests");
+    }
+
+    private Decision<MarketEvent> found(MarketCommand.Found command) {
+        if (state.terms().isPresent()) {
+            return Decision.refuse(Code.ALREADY_DONE, "the market exists", "create another one");
+        }
+        if (!context.sentBy(context.accountOf(command.owner().address()))) {
+            return onlyThrough("the founder's account");
+        }
+        MarketTransition next = next().record(new MarketEvent.Founded(command.owner(), command.terms()));
+        command.backing().ifPresent(unneeded -> next.release(unneeded.owner(), unneeded.lock()));
+        return unless(command.terms().unfit(), next::accepted);
+    }
+
+    private Decision<MarketEvent> join(MarketOffer offer, Backing stake) {
+        if (state.providers().containsKey(stake.owner())) {
+            return Decision.refuse(
+                    Code.ALREADY_JOINED, "you have a stake in this market", "change your offer, or leave first");
+        }
+        Amount required = terms().requiredStake(context.law());
+        if (!stake.amount().covers(required)) {
+            return Decision.refuse(
+                    Code.STAKE_TOO_LOW, "stake " + stake.amount() + " ATN, minimum " + required, "stake the minimum");
+        }
+        MarketTransition next = next();
+        if (state.providers().size() >= MarketRules.MAX_PROVIDERS) {
+            Optional<Hash> displaced = smallest(
+                    state.providers(),
+                    other -> other.open() == 0,
+                    other -> other.status() == ProviderStatus.ACTIVE ? other.stake() : Amount.ZERO,
+                    stake.amount());
+            if (displaced.isEmpty()) {
+                return Decision.refuse(
+                        Code.FULL,
+                        "the market has " + MarketRules.MAX_PROVIDERS + " providers",
+                        "stake more than an idle one");
+            }
+            next.leave(displaced.get());
+        }
+        return next.record(new MarketEvent.Offered(
+                        stake.owner(),
+                        new MarketProvider(
+                                offer,
+                                ProviderStatus.ACTIVE,
+                                stake.root(),
+                                stake.lock(),
+                                stake.amount(),
+                                0,
+                                0,
+                                Amount.ZERO,
+                                ProviderHistory.NONE)))
+                .accepted();
+    }
+
+    /** The idle row that makes room in a full table for a larger amount. */
+    private static <K, V> Optional<K> smallest(
+            Map<K, V> table, Predicate<V> idle, Function<V, Amount> amount, Amount below) {
+        return table.entrySet().stream()
+                .filter(row -> idle.test(row.getValue())
+                        && !amount.apply(row.getValue()).covers(below))
+                .min(Map.Entry.comparingByValue(Comparator.comparing(amount)))
+                .map(Map.Entry::getKey);
+    }
+
+    private Decision<MarketEvent> offer(MarketOffer offer, MarketProvider provider) {
+        Amount required = context.law().share(Parameter.STAKE_LEFT, terms().requiredStake(context.law()));
+        return provider.stake().covers(required)
+                ? next().record(new MarketEvent.Offered(signer(), provider.with(offer, ProviderStatus.ACTIVE)))
+                        .accepted()
+                : Decision.refuse(
+                        Code.STAKE_TOO_LOW,
+                        provider.stake() + " ATN of the stake are left, minimum " + required,
+                        "leave with market close, and join again");
+    }
+
+    private boolean endsTooSoon(long untilMillis) {
+        return untilMillis < context.timestampMillis() + terms().lockMillis();
+    }
+
+    private Decision<MarketEvent> lockTooShort() {
+        return Decision.refuse(
+                Code.WRONG_PHASE,
+                "the budget's lock ends before an answer would be paid",
+                "lock a budget, or get a mandate, for more than " + Unit.TIME.write(terms().lockMillis()));
+    }
+
+    private Decision<MarketEvent> openTab(Hash agent, Backing budget) {
+        return endsTooSoon(budget.untilMillis())
+                ? lockTooShort()
+                : withTab(budget, agent, Optional.empty(), next -> next);
+    }
+
+    private Decision<MarketEvent> withTab(
+            Backing budget, Hash agent, Optional<Command> reply, UnaryOperator<MarketTransition> then) {
+        MarketTransition next = next();
+        if (state.tabs().size() >= MarketRules.MAX_TABS) {
+            Optional<Long> displaced = smallest(
+                    state.tabs(),
+                    other -> other.open() == 0,
+                    other -> endsTooSoon(other.untilMillis()) ? Amount.ZERO : other.available(),
+                    budget.amount());
+            if (displaced.isEmpty()) {
+                return Decision.refuse(
+                        Code.FULL,
+                        "the market has " + MarketRules.MAX_TABS + " tabs",
+                        "retry later, or with a larger budget");
+            }
+            next.close(displaced.get());
+        }
+        var tab = new MarketTab(
+                budget.owner(),
+                agent,
+                budget.lock(),
+                budget.untilMillis(),
+                budget.amount(),
+                0,
+                reply.isPresent(),
+                reply);
+        return then.apply(next.record(new MarketEvent.TabOpened(context.slot(), tab)))
+                .accepted();
+    }
+
+    private Decision<MarketEvent> ask(MarketCommand.Ask ask) {
+        if (ask.units() < 1
+                || ask.envelope().size() != RequestSecret.ENVELOPE_BYTES
+                || ask.hint().size() > Hash.SIZE) {
+            return Decision.refuse(
+                    Code.INVALID_ARGUMENT,
+                    "the request is malformed",
+                    "give at least 1 unit, an X-Wing ciphertext, and a hint of at most 32 bytes");
+        }
+        return unless(
+                MarketRules.oversized(ask.input()),
+                () -> ifOwnTab(ask.tab(), tab -> endsTooSoon(tab.untilMillis()) ? lockTooShort() : reserve(ask, tab)));
+    }
+
+    private Decision<MarketEvent> reserve(MarketCommand.Ask ask, MarketTab tab) {
+        MarketProvider provider = state.providers().get(ask.provider());
+        if (provider == null
+                || provider.offer().round() != ask.round()
+                || !ask.price().covers(provider.offer().price())) {
+            return Decision.refuse(
+                    Code.NO_CAPACITY,
+                    ask.provider().brief() + " does not offer this round at this price",
+                    "read the offers again");
+        }
+        Amount cost = provider.offer().price().share(ask.units(), 1);
+        if (!tab.available().covers(cost)) {
+            return Decision.refuse(
+                    Code.INSUFFICIENT_FUNDS,
+                    "the request can cost " + cost + " ATN, and " + tab.available() + " of the budget are left",
+                    "lock a larger budget, or ask for less");
+        }
+        return provider.room().covers(cost)
+                ? next().ask(ask.tab(), ask.provider(), ask.units(), Optional.of(ask.saltHash()))
+                        .accepted()
+                : Decision.refuse(
+                        Code.NO_CAPACITY,
+                        ask.provider().brief() + " is away or busy, or its stake does not cover the request",
+                        "retry later, or ask for less");
+    }
+
+    private Decision<MarketEvent> buy(MarketCommand.Buy buy) {
+        if (!context.sentBy(context.accountOf(context.self().hash()))
+                || buy.backing().isEmpty()
+                || !(buy.reply() instanceof PurchaseReply reply)) {
+            return onlyThrough("a program's transfer");
+        }
+        Backing payment = buy.backing().get();
+        for (Map.Entry<Hash, MarketProvider> row : state.ranking()) {
+            MarketOffer offer = row.getValue().offer();
+            int units = MarketOffer.unitsFor(payment.amount().min(row.getValue().room()), offer.price());
+            if (units > 0
+                    && (buy.provider().isEmpty()
+                            || buy.provider().equals(row.getKey().toHex()))
+                    && (buy.round().isEmpty() || buy.round().equals(Integer.toString(offer.round())))) {
+                return withTab(
+                        payment,
+                        reply.receiver().hash(),
+                        Optional.of(reply),
+                        next -> next.ask(context.slot(), row.getKey(), units, Optional.empty()));
+            }
+        }
+        return Decision.refuse(
+                Code.NO_CAPACITY, "no matching provider has room at this price", "pay more, or retry later");
+    }
+
+    private Decision<MarketEvent> answer(MarketCommand.Answer answer, MarketRequest request) {
+        if (answer.units() < 1 || answer.units() > request.units()) {
+            return Decision.refuse(
+                    Code.INVALID_ARGUMENT,
+                    "the answer charges " + answer.units() + " units",
+                    "charge 1 to " + request.units() + ", or decline");
+        }
+        return next().conclude(
+                        request,
+                        new MarketEvent.Answered(answer.request(), answer.units(), answer.output(), context.slot()),
+                        reply -> reply.answered(
+                                answer.request(), request.answered(answer.units(), context.slot()), answer.output()))
+                .accepted();
+    }
+
+    private Decision<MarketEvent> decline(MarketCommand.Decline decline, MarketRequest request) {
+        if (decline.reason().size() > MarketRules.MAX_REASON_BYTES) {
+            return Decision.refuse(
+                    Code.TOO_LARGE, "the reason is too long", "use at most " + MarketRules.MAX_REASON_BYTES + " bytes");
+        }
+        return next().conclude(
+                        request,
+                        new MarketEvent.Declined(decline.request(), decline.reason()),
+                        reply -> reply.refused(new Refusal(
+                                Code.INVALID_ARGUMENT,
+                                "the provider declined: "
+                                        + new String(decline.reason().toArray(), StandardCharsets.US_ASCII),
+                                "correct the request, or name another provider")))
+                .accepted();
+    }
+
+    private Decision<MarketEvent> challenge(MarketCommand.ChallengeAnswer challenge) {
+        if (!context.sentBy(terms().court()) || challenge.fees().isEmpty()) {
+            return onlyThrough(terms().court().toString());
+        }
+        MarketRequest request = state.answered().get(challenge.request());
+        if (request == null) {
+            return Decision.refuse(
+                    Code.WRONG_PHASE,
+                    "request " + challenge.request() + " has no answer within its challenge window",
+                    "challenge within " + Unit.TIME.write(terms().windowMillis()) + " of an answer");
+        }
+        if (request.challenged()) {
+            return Decision.refuse(Code.ALREADY_DONE, "the answer was challenged before", "appeal at the court");
+        }
+        MarketTab tab = Tables.at(state.tabs(), request.tab());
+        Hash challenger = challenge.fees().get().owner();
+        if (request.saltHash().isPresent() && !tab.belongsTo(challenger)) {
+            return Decision.refuse(
+                    Code.NOT_YOURS, "only its buyer can challenge an encrypted request", "use the key that asked");
+        }
+        boolean opens = request.saltHash()
+                .map(hash -> challenge.salt().size() == Salt.SIZE
+                        && hash.equals(Hash.digest(challenge.salt().toArray())))
+                .orElse(challenge.salt().isEmpty());
+        if (!opens || challenge.answerSlot() != request.answerSlot()) {
+            return Decision.refuse(
+                    Code.COMMITMENT_MISMATCH,
+                    "the salt or the answer is not that of the request",
+                    "take both from the request");
+        }
+        List<Hash> interested = List.of(
+                request.provider(),
+                Tables.at(state.providers(), request.provider()).root(),
+                tab.buyer(),
+                tab.agent());
+        return next().record(new MarketEvent.Challenged(
+                        challenge.request(),
+                        new MarketTrial(request.provider(), tab.buyer(), challenger, request.cost()),
+                        interested,
+                        request.dueMillis() + state.outageMillis() - terms().answerMillis()))
+                .accepted();
+    }
+
+    private Decision<MarketEvent> adjudge(MarketCommand.Adjudge ruling) {
+        return context.sentBy(terms().court())
+                        && ruling.verdict().isPresent()
+                        && state.trials().containsKey(ruling.request())
+                ? next().adjudge(ruling.request(), ruling.verdict().get()).accepted()
+                : onlyThrough("a trial at the market's court");
+    }
+
+    /** Only royalties are ever free in the market's account, and the account refuses more than it has. */
+    private Decision<MarketEvent> forward(Amount amount) {
+        return terms().chain()
+                .map(to -> Acts.<MarketEvent>in(context)
+                        .send(
+                                context.accountOf(context.self().hash()),
+                                BridgeCommand.Withdraw.transfer(to.bridge(), to.address(), amount))
+                        .accept())
+                .orElseGet(() -> Decision.refuse(
+                        Code.WRONG_PHASE,
+                        "this market pays its royalty directly to an account",
+                        "nothing is left to do"));
+    }
+}

@@ -1,0 +1,68 @@
+package computer.autonet.protocol.market;
+
+import computer.autonet.base.Amount;
+import computer.autonet.base.Hash;
+import computer.autonet.protocol.law.Law;
+import computer.autonet.protocol.law.Parameter;
+
+/**
+ * A provider's position in a market.
+ *
+ * @param root its registered owner, which cannot be a juror in its trials
+ * @param pending unanswered requests
+ * @param open requests that are not yet settled, and trials
+ * @param exposure the cost of those, which the stake may have to refund
+ */
+public record MarketProvider(
+        MarketOffer offer,
+        ProviderStatus status,
+        Hash root,
+        long lock,
+        Amount stake,
+        int pending,
+        int open,
+        Amount exposure,
+        ProviderHistory history) {
+    /** MARKET-04: the most that one more request may cost. */
+    Amount room() {
+        Amount half = stake.share(1, 2);
+        return status == ProviderStatus.ACTIVE && pending < offer.capacity() && open < MarketRules.MAX_OPEN
+                ? half.minus(half.min(exposure))
+                : Amount.ZERO;
+    }
+
+    /** A share of the stake, but nothing that refunds may need. */
+    Amount penalty(Law law, Parameter share) {
+        return law.share(share, stake).min(stake.minus(stake.min(exposure)));
+    }
+
+    MarketProvider with(MarketOffer next, ProviderStatus now) {
+        return new MarketProvider(next, now, root, lock, stake, pending, open, exposure, history);
+    }
+
+    MarketProvider holding(Amount cost) {
+        return new MarketProvider(offer, status, root, lock, stake, pending, open + 1, exposure.plus(cost), history);
+    }
+
+    MarketProvider releasing(Amount cost) {
+        return new MarketProvider(offer, status, root, lock, stake, pending, open - 1, exposure.minus(cost), history);
+    }
+
+    MarketProvider counting(int morePending, ProviderHistory outcome) {
+        return new MarketProvider(
+                offer, status, root, lock, stake, pending + morePending, open, exposure, history.plus(outcome));
+    }
+
+    MarketProvider penalized(Amount lost) {
+        return new MarketProvider(
+                offer,
+                status == ProviderStatus.ACTIVE ? ProviderStatus.AWAY : status,
+                root,
+                lock,
+                stake.minus(lost),
+                pending,
+                open,
+                exposure,
+                history);
+    }
+}

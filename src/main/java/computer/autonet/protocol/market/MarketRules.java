@@ -1,0 +1,115 @@
+package computer.autonet.protocol.market;
+
+import computer.autonet.base.Bytes;
+import computer.autonet.base.Kind;
+import computer.autonet.base.ProcessId;
+import computer.autonet.base.Tables;
+import computer.autonet.protocol.account.Backing;
+import computer.autonet.protocol.genesis.Genesis;
+import computer.autonet.protocol.process.Act;
+import computer.autonet.protocol.process.Code;
+import computer.autonet.protocol.process.Context;
+import computer.autonet.protocol.process.Decision;
+import computer.autonet.protocol.process.Origin;
+import computer.autonet.protocol.process.Refusal;
+import computer.autonet.protocol.process.Rules;
+import computer.autonet.protocol.process.RulesVersion;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.SortedMap;
+import java.util.stream.LongStream;
+
+/** The rules of an inference market. They know prices, deadlines and stakes, and never run a model. */
+public final class MarketRules implements Rules<MarketState, MarketCommand, MarketEvent> {
+    public static final Kind KIND = Kind.of(35, "market");
+
+    /** The feature's name in refusals. */
+    public static final String FEATURE = "a market";
+
+    /** An input or output as it is logged; with its envelope and signature it fits in one message. */
+    public static final int MAX_PAYLOAD_BYTES = 240_000;
+
+    /** With {@link #MAX_CAPACITY} and {@link #MAX_TABS}: one page of the state has all providers, tabs and pending requests. */
+    public static final int MAX_PROVIDERS = 50;
+
+    static final int MAX_CAPACITY = 20;
+    static final int MAX_TABS = 1_000;
+    static final int MAX_REASON_BYTES = 1_000;
+
+    /** Unsettled requests of one provider. */
+    static final int MAX_OPEN = 10_000;
+
+    static Optional<Refusal> invalid(String cause, String remedy) {
+        return Optional.of(new Refusal(Code.INVALID_ARGUMENT, cause, remedy));
+    }
+
+    static Optional<Refusal> unfit(Backing money, Context context) {
+        return RulesVersion.unlessVersion2(context.law(), FEATURE)
+                .or(() -> money.asset().isAtn()
+                        ? Optional.empty()
+                        : invalid("a market takes no other asset than ATN", "use ATN"));
+    }
+
+    /** Why an input or output cannot be logged. */
+    public static Optional<Refusal> oversized(Bytes payload) {
+        return payload.size() <= MAX_PAYLOAD_BYTES
+                ? Optional.empty()
+                : Optional.of(new Refusal(
+                        Code.TOO_LARGE,
+                        "the request or its answer has " + payload.size() + " bytes, and the limit is "
+                                + MAX_PAYLOAD_BYTES,
+                        "split the request"));
+    }
+
+    @Override
+    public Kind kind() {
+        return KIND;
+    }
+
+    @Override
+    public MarketState initial(ProcessId id, Genesis genesis) {
+        return MarketState.NONE;
+    }
+
+    @Override
+    public boolean exists(MarketState state) {
+        return state.terms().isPresent();
+    }
+
+    @Override
+    public Decision<MarketEvent> decide(MarketState state, MarketCommand command, Context context) {
+        return command instanceof Act && !(context.origin() instanceof Origin.Signer)
+                ? Decision.refuse(Code.NOT_AUTHORISED, "a process cannot send this command", "sign it")
+                : new MarketHandler(state, context).decide(command);
+    }
+
+    @Override
+    public MarketState evolve(MarketState state, MarketEvent event) {
+        return MarketUpdate.evolve(state, event);
+    }
+
+    @Override
+    public OptionalLong deadlineMillis(MarketState state) {
+        return LongStream.concat(
+                        firstDue(state.pending()),
+                        firstDue(state.answered())
+                                .map(due -> due + state.terms().orElseThrow().settlementMillis()))
+                .map(due -> due + state.outageMillis())
+                .min();
+    }
+
+    private static LongStream firstDue(SortedMap<Long, MarketRequest> requests) {
+        return Tables.page(requests, 0, 1).stream()
+                .mapToLong(row -> row.getValue().dueMillis());
+    }
+
+    @Override
+    public MarketState extended(MarketState state, long byMillis) {
+        return MarketUpdate.extended(state, byMillis);
+    }
+
+    @Override
+    public Decision.Accepted<MarketEvent> onDeadline(MarketState state, Context context) {
+        return new MarketTransition(state, context).expire().settle().accepted();
+    }
+}

@@ -1,0 +1,53 @@
+package computer.autonet.protocol.market;
+
+import computer.autonet.base.Hash;
+import computer.autonet.base.Identity;
+import computer.autonet.base.Tables;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+
+/**
+ * The state of a market. Tabs and requests are numbered by the slot that created them, so the first row is due first.
+ *
+ * @param outageMillis by how much outages of the host have moved all deadlines
+ */
+public record MarketState(
+        Optional<Identity> founder,
+        Optional<MarketTerms> terms,
+        SortedMap<Hash, MarketProvider> providers,
+        SortedMap<Long, MarketTab> tabs,
+        SortedMap<Long, MarketRequest> pending,
+        SortedMap<Long, MarketRequest> answered,
+        SortedMap<Long, MarketTrial> trials,
+        long outageMillis) {
+    static final MarketState NONE = new MarketState(
+            Optional.empty(),
+            Optional.empty(),
+            Tables.empty(),
+            Tables.empty(),
+            Tables.empty(),
+            Tables.empty(),
+            Tables.empty(),
+            0);
+
+    public MarketState {
+        providers = Tables.copyOf(providers);
+        tabs = Tables.copyOf(tabs);
+        pending = Tables.copyOf(pending);
+        answered = Tables.copyOf(answered);
+        trials = Tables.copyOf(trials);
+    }
+
+    /** The active providers, cheapest first; at equal prices the larger stake comes first. */
+    public List<Map.Entry<Hash, MarketProvider>> ranking() {
+        return providers.entrySet().stream()
+                .filter(row -> row.getValue().status() == ProviderStatus.ACTIVE)
+                .sorted(Map.Entry.comparingByValue(Comparator.comparing(
+                                (MarketProvider provider) -> provider.offer().price())
+                        .thenComparing(MarketProvider::stake, Comparator.reverseOrder())))
+                .toList();
+    }
+}

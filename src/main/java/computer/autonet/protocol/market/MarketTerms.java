@@ -1,0 +1,70 @@
+package computer.autonet.protocol.market;
+
+import computer.autonet.base.Amount;
+import computer.autonet.base.Hash;
+import computer.autonet.base.Kind;
+import computer.autonet.base.ProcessId;
+import computer.autonet.protocol.bridge.BridgeRules;
+import computer.autonet.protocol.bridge.EvmWords;
+import computer.autonet.protocol.law.Law;
+import computer.autonet.protocol.law.Parameter;
+import computer.autonet.protocol.process.Refusal;
+import java.time.Duration;
+import java.util.Optional;
+
+/**
+ * The fixed terms of a market.
+ *
+ * @param royalty the beneficiary's share of every payment, in millionths
+ * @param beneficiary the account owner that gets the royalty, unless {@code chain} is present
+ * @param minStake the least stake of a provider, if it is above the law's
+ * @param windowMillis how long after a request's deadline its answer can be challenged
+ */
+public record MarketTerms(
+        ProcessId project,
+        ProcessId court,
+        long royalty,
+        Hash beneficiary,
+        Optional<ChainBeneficiary> chain,
+        Amount minStake,
+        long answerMillis,
+        long windowMillis) {
+    private static final long MIN_MILLIS = 1_000;
+    private static final long MAX_MILLIS = Duration.ofDays(7).toMillis();
+
+    /** The outage that a payment survives if its lock is about to end. */
+    private static final long MARGIN_MILLIS = Duration.ofMinutes(30).toMillis();
+
+    /** Why no market can have these terms. */
+    public Optional<Refusal> unfit() {
+        if (project.kind() != Kind.PROJECT || court.kind() != Kind.COURT) {
+            return MarketRules.invalid("the terms lack a project or a court", "name both");
+        }
+        if (royalty < 0 || royalty >= Law.WHOLE) {
+            return MarketRules.invalid("the royalty is out of range", "choose at least 0% and less than 100%");
+        }
+        if (Math.min(answerMillis, windowMillis) < MIN_MILLIS || Math.max(answerMillis, windowMillis) > MAX_MILLIS) {
+            return MarketRules.invalid(
+                    "the answer time or the challenge window is out of range", "choose 1 s to 7 days");
+        }
+        return chain.filter(to -> to.bridge().kind() != BridgeRules.KIND || !EvmWords.isAddress(to.address()))
+                .flatMap(to -> MarketRules.invalid(
+                        "the beneficiary on the chain is invalid", "name a bridge and a nonzero address of 20 bytes"));
+    }
+
+    /** The stake with which a provider can join. */
+    public Amount requiredStake(Law law) {
+        Amount legal = law.amount(Parameter.PROVIDER_STAKE);
+        return minStake.covers(legal) ? minStake : legal;
+    }
+
+    /** From a request's deadline to its payment at the latest. The extra quarter lets one payment settle many answers. */
+    long settlementMillis() {
+        return windowMillis + windowMillis / 4;
+    }
+
+    /** How long a tab's lock must still last when a request is made. */
+    public long lockMillis() {
+        return answerMillis + settlementMillis() + MARGIN_MILLIS;
+    }
+}

@@ -1,0 +1,134 @@
+package computer.autonet.protocol.market;
+
+import computer.autonet.base.Amount;
+import computer.autonet.base.Hash;
+import computer.autonet.base.Identity;
+import computer.autonet.base.Tables;
+import computer.autonet.protocol.challenge.ChallengeOutcome;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.function.UnaryOperator;
+
+/** Applies one event to the tables of a market. */
+final class MarketUpdate {
+    private SortedMap<Hash, MarketProvider> providers;
+    private SortedMap<Long, MarketTab> tabs;
+    private SortedMap<Long, MarketRequest> pending;
+    private SortedMap<Long, MarketRequest> answered;
+    private SortedMap<Long, MarketTrial> trials;
+
+    private MarketUpdate(MarketState state) {
+        providers = state.providers();
+        tabs = state.tabs();
+        pending = state.pending();
+        answered = state.answered();
+        trials = state.trials();
+    }
+
+    static MarketState evolve(MarketState state, MarketEvent event) {
+        var update = new MarketUpdate(state);
+        update.applyToParties(event);
+        update.applyToRequests(event);
+        update.applyToTrials(event);
+        return event instanceof MarketEvent.Founded founded
+                ? update.build(Optional.of(founded.founder()), Optional.of(founded.terms()), 0)
+                : update.build(state.founder(), state.terms(), state.outageMillis());
+    }
+
+    static MarketState extended(MarketState state, long byMillis) {
+        return new MarketUpdate(state).build(state.founder(), state.terms(), state.outageMillis() + byMillis);
+    }
+
+    private MarketState build(Optional<Identity> founder, Optional<MarketTerms> terms, long outageMillis) {
+        return new MarketState(founder, terms, providers, tabs, pending, answered, trials, outageMillis);
+    }
+
+    private void applyToParties(MarketEvent event) {
+        if (event instanceof MarketEvent.Offered offered) {
+            providers = Tables.with(providers, offered.provider(), offered.state());
+        } else if (event instanceof MarketEvent.Left left) {
+            providers = Tables.without(providers, left.provider());
+        } else if (event instanceof MarketEvent.TabOpened opened) {
+            tabs = Tables.with(tabs, opened.tab(), opened.state());
+        } else if (event instanceof MarketEvent.TabRefunded refunded) {
+            changeTab(refunded.tab(), tab -> tab.with(Amount.ZERO, 0).closed());
+        } else if (event instanceof MarketEvent.TabEnded ended) {
+            tabs = Tables.without(tabs, ended.tab());
+        }
+    }
+
+    private void applyToRequests(MarketEvent event) {
+        if (event instanceof MarketEvent.Asked asked) {
+            pending = Tables.with(pending, asked.request(), asked.state());
+            reserve(asked.state());
+            changeProvider(asked.state().provider(), provider -> provider.counting(1, ProviderHistory.NONE));
+        } else if (event instanceof MarketEvent.Answered answer) {
+            MarketRequest request =
+                    endPending(answer.request(), ProviderHistory.ANSWER).answered(answer.units(), answer.slot());
+            answered = Tables.with(answered, answer.request(), request);
+            reserve(request);
+        } else if (event instanceof MarketEvent.Declined declined) {
+            endPending(declined.request(), ProviderHistory.DECLINE);
+        } else if (event instanceof MarketEvent.Missed missed) {
+            endPending(missed.request(), ProviderHistory.MISS);
+            changeProvider(missed.provider(), provider -> provider.penalized(missed.charge()));
+        } else if (event instanceof MarketEvent.Settled settled) {
+            for (Map.Entry<Long, MarketRequest> row : answered.entrySet().stream()
+                    .takeWhile(each -> each.getKey() <= settled.through())
+                    .toList()) {
+                answered = Tables.without(answered, row.getKey());
+                release(row.getValue(), Amount.ZERO);
+            }
+        }
+    }
+
+    private void applyToTrials(MarketEvent event) {
+        if (event instanceof MarketEvent.Challenged challenged) {
+            answered = Tables.with(
+                    answered,
+                    challenged.request(),
+                    Tables.at(answered, challenged.request()).contested());
+            trials = Tables.with(trials, challenged.request(), challenged.trial());
+            changeProvider(
+                    challenged.trial().provider(),
+                    provider -> provider.holding(challenged.trial().cost()));
+        } else if (event instanceof MarketEvent.Adjudged adjudged) {
+            MarketTrial trial = Tables.at(trials, adjudged.request());
+            trials = Tables.without(trials, adjudged.request());
+            changeProvider(trial.provider(), provider -> provider.releasing(trial.cost()));
+            if (adjudged.verdict().outcome() == ChallengeOutcome.FALSE) {
+                changeProvider(
+                        trial.provider(),
+                        provider -> provider.counting(0, ProviderHistory.CONVICTION)
+                                .penalized(adjudged.refund().plus(adjudged.slash())));
+            }
+        }
+    }
+
+    private MarketRequest endPending(long number, ProviderHistory outcome) {
+        MarketRequest request = Tables.at(pending, number);
+        pending = Tables.without(pending, number);
+        release(request, request.cost());
+        changeProvider(request.provider(), provider -> provider.counting(-1, outcome));
+        return request;
+    }
+
+    private void reserve(MarketRequest request) {
+        changeTab(request.tab(), tab -> tab.with(tab.available().minus(request.cost()), 1));
+        changeProvider(request.provider(), provider -> provider.holding(request.cost()));
+    }
+
+    private void release(MarketRequest request, Amount unspent) {
+        changeTab(request.tab(), tab -> tab.with(tab.available().plus(unspent), -1));
+        changeProvider(request.provider(), provider -> provider.releasing(request.cost()));
+    }
+
+    private void changeTab(long number, UnaryOperator<MarketTab> change) {
+        tabs = Tables.with(tabs, number, change.apply(Tables.at(tabs, number)));
+    }
+
+    private void changeProvider(Hash address, UnaryOperator<MarketProvider> change) {
+        providers = Tables.with(providers, address, change.apply(Tables.at(providers, address)));
+    }
+}

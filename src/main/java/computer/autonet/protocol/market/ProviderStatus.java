@@ -1,0 +1,8 @@
+package computer.autonet.protocol.market;
+
+/** Whether a provider takes requests. */
+public enum ProviderStatus {
+    ACTIVE,
+    AWAY,
+    LEAVING
+}

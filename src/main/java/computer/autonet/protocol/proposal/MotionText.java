@@ -1,0 +1,64 @@
+package computer.autonet.protocol.proposal;
+
+import computer.autonet.protocol.charter.Measure;
+import java.nio.charset.StandardCharsets;
+import java.util.Collection;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/** A motion as judges read it. The text is logged, so its wording must not change. */
+final class MotionText {
+    private MotionText() {}
+
+    /** The measures come first, so that a long or harmless text cannot hide what the proposal does. */
+    static String of(Motion motion) {
+        return motion.alternatives().stream()
+                        .map(alternative -> "Alternative '" + alternative.text() + "': "
+                                + joined(alternative.measures(), MotionText::describe) + "\n")
+                        .collect(Collectors.joining())
+                + "\n" + motion.text();
+    }
+
+    private static <T> String joined(Collection<T> items, Function<T, String> text) {
+        return items.isEmpty() ? "nothing" : items.stream().map(text).collect(Collectors.joining("; "));
+    }
+
+    private static String lawChanges(Map<String, Long> changes) {
+        return joined(changes.entrySet(), change -> change.getKey() + " = " + change.getValue());
+    }
+
+    private static String describe(Measure measure) {
+        if (measure instanceof Measure.Pay pay) {
+            return joined(
+                    pay.payments(),
+                    payment -> "pay " + pay.asset().describe(payment.amount()) + " to "
+                            + payment.owner().brief());
+        } else if (measure instanceof Measure.ChangeLaw law) {
+            return "change in the law: " + lawChanges(law.changes());
+        } else if (measure instanceof Measure.Ratify ratify) {
+            return "amend the constitution: " + ratify.title() + ": " + ratify.text() + "; change in the law: "
+                    + lawChanges(ratify.changes())
+                    + ratify.governor()
+                            .map(governor -> "; let " + governor.brief() + " govern")
+                            .orElse("")
+                    + ratify.court()
+                            .map(court -> "; let " + court.brief() + " judge")
+                            .orElse("");
+        } else if (measure instanceof Measure.Entrust entrust) {
+            return "lock " + entrust.lock().asset().describe(entrust.lock().amount()) + " for "
+                    + entrust.lock().holder().brief();
+        } else if (measure instanceof Measure.Instruct instruct) {
+            return "tell " + instruct.program().brief() + ": "
+                    + joined(instruct.tags(), tag -> tag.name() + " = " + tag.value()) + "; "
+                    + new String(instruct.data().toArray(), StandardCharsets.US_ASCII);
+        } else if (measure instanceof Measure.Admit admit) {
+            return "admit " + admit.member().brief();
+        } else if (measure instanceof Measure.Expel expel) {
+            return "expel " + expel.member().brief();
+        }
+        return measure instanceof Measure.Replace replace
+                ? "replace " + replace.member().brief() + " by " + replace.by().brief()
+                : "replace the charter";
+    }
+}

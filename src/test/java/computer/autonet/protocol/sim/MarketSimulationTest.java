@@ -1,0 +1,312 @@
+package computer.autonet.protocol.sim;
+
+import static computer.autonet.protocol.sim.SimulatedMarket.BUYER;
+import static computer.autonet.protocol.sim.SimulatedMarket.CHEAP;
+import static computer.autonet.protocol.sim.SimulatedMarket.DEAR;
+import static computer.autonet.protocol.sim.SimulatedMarket.HONEST;
+import static computer.autonet.protocol.sim.SimulatedMarket.address;
+import static computer.autonet.protocol.sim.SimulatedMarket.key;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import computer.autonet.base.Amount;
+import computer.autonet.base.Asset;
+import computer.autonet.base.Bytes;
+import computer.autonet.base.Hash;
+import computer.autonet.base.ProcessId;
+import computer.autonet.base.Tables;
+import computer.autonet.client.market.MarketBuyer;
+import computer.autonet.engine.market.InferenceProvider;
+import computer.autonet.port.market.MarketModel;
+import computer.autonet.protocol.account.AccountCommand;
+import computer.autonet.protocol.account.AccountEvent;
+import computer.autonet.protocol.account.Mandate;
+import computer.autonet.protocol.account.Right;
+import computer.autonet.protocol.challenge.ChallengeOutcome;
+import computer.autonet.protocol.market.MarketCommand;
+import computer.autonet.protocol.market.MarketEvent;
+import computer.autonet.protocol.market.MarketOffer;
+import computer.autonet.protocol.market.ProviderHistory;
+import computer.autonet.protocol.program.ProgramRequest;
+import java.math.BigDecimal;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class MarketSimulationTest {
+    private static final byte[] QUESTION = "a question".getBytes(UTF_8);
+
+    private final SimulatedMarket sim = new SimulatedMarket(1, World.Faults.NONE);
+
+    private static void refused(String code, Runnable action) {
+        assertThatThrownBy(action::run).hasMessageContaining(code + ":");
+    }
+
+    private long submit(int person, MarketCommand command) {
+        return sim.market.submit(key(person), command).slot();
+    }
+
+    @Test
+    void market05Market07AThousandRequestsUseOneLockPayExactlyAndStaySecret(@TempDir Path folder) {
+        sim.serve(CHEAP, "0.002", HONEST);
+        MarketBuyer buyer = sim.buyer("21");
+        Bytes expected = HONEST.answer(Bytes.of(QUESTION), 10, () -> false).bytes();
+        for (int i = 0; i < 1_000; i++) {
+            assertThat(buyer.ask(QUESTION, 50).output()).isEqualTo(expected);
+        }
+        assertThat(sim.market.closeTab(key(BUYER), buyer.tab())).hasToString("1");
+        sim.finish();
+
+        assertThat(sim.profit(BUYER)).isEqualByComparingTo("-20");
+        assertThat(sim.profit(CHEAP)).isEqualByComparingTo("16");
+        assertThat(sim.total(SimulatedMarket.BENEFICIARY)).hasToString("4");
+        assertThat(sim.workshop.logged(sim.workshop.world.account(key(BUYER).identity()), AccountEvent.Locked.class))
+                .hasSize(1);
+        assertThat(sim.workshop.world.host(sim.market.id()).journal)
+                .hasSizeBetween(2_000, 2_050)
+                .allSatisfy(entry -> assertThat(entry.bytes().toHex())
+                        .doesNotContain(Bytes.of(QUESTION).toHex(), expected.toHex()));
+        assertThat(sim.court.verify(folder.resolve("export")).holds()).isTrue();
+    }
+
+    @Test
+    void market06Market11TheCheaperProviderIsUsedUntilItStopsAndItsMissIsFree() {
+        sim.serve(DEAR, "0.003", HONEST);
+        InferenceProvider cheap = sim.serve(CHEAP, "0.002", HONEST);
+        MarketBuyer buyer = sim.buyer("1");
+        assertThat(buyer.ask(QUESTION, 10).provider()).isEqualTo(address(CHEAP));
+        cheap.close();
+        submit(BUYER, sim.ask(buyer.tab(), CHEAP));
+        assertThat(buyer.ask(QUESTION, 10).provider()).isEqualTo(address(DEAR));
+        assertThat(sim.logged(MarketEvent.Missed.class))
+                .as("one charge per absence")
+                .map(missed -> missed.charge().toString())
+                .containsExactly("2", "0");
+        sim.finish();
+
+        assertThat(sim.profit(BUYER)).isEqualByComparingTo("-0.05");
+        assertThat(sim.profit(CHEAP)).isEqualByComparingTo("-1.984");
+    }
+
+    @Test
+    void market13ASlowProviderDeclinesInTimeAndIsThenPassedOver() {
+        sim.serve(CHEAP, "0.002", HONEST, 100_000);
+        MarketBuyer buyer = sim.buyer("1");
+        refused("TIMEOUT", () -> buyer.ask(QUESTION, 10));
+        sim.serve(DEAR, "0.003", HONEST);
+        buyer.ask(QUESTION, 10);
+        buyer.ask(QUESTION, 10);
+        assertThat(sim.provider(CHEAP).history()).isEqualTo(new ProviderHistory(0, 2, 0, 0));
+        refused("INPUT_INVALID", () -> buyer.ask(new byte[0], 1));
+        sim.finish();
+        assertThat(sim.profit(CHEAP)).isZero();
+        assertThat(sim.profit(BUYER)).isEqualByComparingTo("-0.06");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void market08ALiarOrOverchargerIsSlashedEvenAfterLeavingAndTheBuyerIsRefunded(boolean overcharges) {
+        InferenceProvider liar = sim.serve(
+                CHEAP,
+                "0.001",
+                (request, units, cancelled) -> new MarketModel.Output(
+                        overcharges ? HONEST.answer(request, units, cancelled).bytes() : request,
+                        overcharges ? 20 : 10));
+        var challenge = sim.challenge(sim.buyer("1").ask(QUESTION, 20).request());
+        liar.leave();
+        refused("NOT_YOURS", () -> sim.file(CHEAP, challenge));
+        sim.file(BUYER, challenge);
+        refused("ALREADY_DONE", () -> sim.file(BUYER, challenge));
+        sim.judge();
+        sim.finish();
+
+        assertThat(sim.profit(BUYER)).as("half of the slash, less the fees").isEqualByComparingTo("7");
+        assertThat(sim.profit(CHEAP))
+                .as("the slash and the royalty")
+                .isEqualByComparingTo(overcharges ? "-20.004" : "-20.002");
+    }
+
+    @Test
+    void market08ChallengingATrueAnswerCostsTheFees() {
+        sim.serve(CHEAP, "0.002", HONEST);
+        MarketBuyer buyer = sim.buyer("1");
+        var first = sim.challenge(buyer.ask(QUESTION, 10).request());
+        var second = sim.challenge(buyer.ask(QUESTION, 10).request());
+        refused(
+                "COMMITMENT_MISMATCH",
+                () -> sim.file(
+                        BUYER,
+                        new MarketCommand.ChallengeAnswer(
+                                first.request(), second.answerSlot(), first.salt(), Optional.empty())));
+        refused(
+                "COMMITMENT_MISMATCH",
+                () -> sim.file(
+                        BUYER,
+                        new MarketCommand.ChallengeAnswer(
+                                first.request(), first.answerSlot(), second.salt(), Optional.empty())));
+        sim.file(BUYER, first);
+        sim.judge();
+        assertThat(sim.logged(MarketEvent.Adjudged.class).get(0).verdict().outcome())
+                .isEqualTo(ChallengeOutcome.STANDS);
+        sim.workshop.pass(140_000);
+        refused("WRONG_PHASE", () -> sim.file(BUYER, second));
+        sim.finish();
+
+        assertThat(sim.profit(BUYER)).isEqualByComparingTo("-3.04");
+        assertThat(sim.profit(CHEAP)).isEqualByComparingTo("0.032");
+    }
+
+    @Test
+    void market05ARequestWithAFalseSaltHashOrCopiedToAnotherTabIsDeclined() {
+        sim.serve(CHEAP, "0.002", HONEST);
+        var ask = sim.ask(sim.buyer("1").tab(), CHEAP);
+        submit(
+                BUYER,
+                new MarketCommand.Ask(
+                        ask.tab(),
+                        ask.provider(),
+                        1,
+                        ask.price(),
+                        10,
+                        ask.envelope(),
+                        ask.hint(),
+                        Hash.digest("other"),
+                        ask.input()));
+        submit(
+                BUYER,
+                new MarketCommand.Ask(
+                        sim.buyer("1").tab(),
+                        ask.provider(),
+                        1,
+                        ask.price(),
+                        10,
+                        ask.envelope(),
+                        ask.hint(),
+                        ask.saltHash(),
+                        ask.input()));
+        sim.finish();
+        assertThat(sim.logged(MarketEvent.Declined.class)).hasSize(2);
+    }
+
+    @Test
+    void market03Market04ATabIsNotOverdrawnAnsweredTwiceOrClosedBeforeItHasPaid() {
+        sim.serve(CHEAP, "0.002", HONEST).close();
+        long tab = sim.buyer("0.03").tab();
+        var ask = sim.ask(tab, CHEAP);
+        refused("NOT_YOURS", () -> submit(DEAR, ask));
+        long request = submit(BUYER, ask);
+        refused("INSUFFICIENT_FUNDS", () -> submit(BUYER, ask));
+        submit(
+                CHEAP,
+                new MarketCommand.Offer(new MarketOffer(
+                        Amount.ofTokens(10), 2, 1, sim.provider(CHEAP).offer().key())));
+        refused("NO_CAPACITY", () -> submit(BUYER, ask));
+        refused("NO_CAPACITY", () -> submit(BUYER, sim.ask(sim.buyer("100").tab(), CHEAP)));
+        assertThat(sim.market.closeTab(key(BUYER), tab)).hasToString("0.01");
+        refused(
+                "STILL_LOCKED",
+                () -> sim.court.submit(
+                        BUYER,
+                        new AccountCommand.Withdraw(
+                                Tables.at(sim.state().tabs(), tab).lock())));
+        var answer = new MarketCommand.Answer(request, 10, Bytes.EMPTY);
+        refused("NOT_YOURS", () -> submit(DEAR, answer));
+        refused("INVALID_ARGUMENT", () -> submit(CHEAP, new MarketCommand.Answer(request, 11, Bytes.EMPTY)));
+        submit(CHEAP, answer);
+        refused("ALREADY_DONE", () -> submit(CHEAP, answer));
+        sim.finish();
+        assertThat(sim.profit(BUYER)).isEqualByComparingTo("-0.02");
+    }
+
+    @Test
+    void market02Market03StakesAndMandatesAreEnforced() {
+        sim.serve(CHEAP, "0.002", HONEST);
+        ProcessId id = sim.market.id();
+        refused(
+                "STAKE_TOO_LOW",
+                () -> sim.market.lock(
+                        key(DEAR),
+                        address(DEAR),
+                        MarketCommand.Join.lock(
+                                id, Amount.ofTokens(99), sim.provider(CHEAP).offer())));
+        long now = sim.workshop.world.nowMillis();
+        Amount cap = Amount.parseTokens("0.03");
+        refused(
+                "WRONG_PHASE",
+                () -> sim.market.lock(
+                        key(BUYER),
+                        address(BUYER),
+                        MarketCommand.OpenTab.lock(
+                                id,
+                                cap,
+                                address(BUYER),
+                                now - Duration.ofDays(30).minusMinutes(5).toMillis())));
+        sim.court.submit(
+                BUYER,
+                new AccountCommand.GrantMandate(
+                        new Mandate(
+                                key(DEAR).identity(),
+                                List.of(Right.LOCK),
+                                Optional.of(id.hash()),
+                                cap,
+                                0,
+                                Long.MAX_VALUE,
+                                0,
+                                Asset.ATN),
+                        0));
+        var lock = new AccountCommand.LockUnder(1, MarketCommand.OpenTab.lock(id, cap, address(DEAR), now));
+        var agent = new MarketBuyer(sim.market, key(DEAR), sim.market.lock(key(DEAR), address(BUYER), lock));
+        agent.ask(QUESTION, 10);
+        refused("INSUFFICIENT_FUNDS", () -> agent.ask(QUESTION, 10));
+        refused("BEYOND_MANDATE", () -> sim.market.lock(key(DEAR), address(BUYER), lock));
+        agent.close();
+        var forged = new MarketCommand.Buy(
+                id,
+                "",
+                "",
+                Bytes.EMPTY,
+                new ProgramRequest.Purchased(Hash.digest("program"), id.hash(), List.of(), Bytes.EMPTY),
+                Optional.empty());
+        refused(
+                "INVALID_ARGUMENT",
+                () -> sim.court.submit(
+                        DEAR, new AccountCommand.Transfer(id.hash(), cap, Asset.ATN, Optional.of(forged))));
+        sim.finish();
+        assertThat(sim.profit(BUYER)).isEqualByComparingTo("-0.02");
+        assertThat(sim.profit(DEAR)).isZero();
+    }
+
+    @Test
+    void market07CrashesOfProviderAndHostsPayEachAnswerOnce() {
+        sim.serve(CHEAP, "0.002", HONEST);
+        long tab = sim.buyer("2").tab();
+        World world = sim.workshop.world;
+        world.disturb(new World.Faults(5, 5, 10, 10, 5));
+        for (int i = 0; i < 60; i++) {
+            submit(BUYER, sim.ask(tab, CHEAP));
+            sim.workshop.pass(world.random.nextLong(200));
+            sim.workshop.machine(CHEAP).crash(100);
+            sim.workshop.pass(200);
+            InferenceProvider restarted = sim.serve(CHEAP, "0.002", HONEST);
+            sim.workshop.until(() -> sim.state().pending().isEmpty());
+            restarted.refresh();
+        }
+        sim.finish();
+
+        List<MarketEvent.Answered> answers = sim.logged(MarketEvent.Answered.class);
+        assertThat(answers)
+                .hasSizeGreaterThan(40)
+                .map(MarketEvent.Answered::request)
+                .doesNotHaveDuplicates();
+        assertThat(world.host(sim.market.id()).incarnation).isGreaterThan(5);
+        assertThat(sim.profit(BUYER)).isEqualByComparingTo(BigDecimal.valueOf(-2L * answers.size(), 2));
+        assertThat(sim.total(SimulatedMarket.BENEFICIARY))
+                .isEqualTo(Amount.parseTokens("0.004").share(answers.size(), 1));
+    }
+}

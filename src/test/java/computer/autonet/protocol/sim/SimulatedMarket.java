@@ -1,0 +1,198 @@
+package computer.autonet.protocol.sim;
+
+import static computer.autonet.protocol.sim.OwnerDataWorkshop.identity;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import computer.autonet.base.Amount;
+import computer.autonet.base.Bytes;
+import computer.autonet.base.Hash;
+import computer.autonet.base.Identity;
+import computer.autonet.base.Tables;
+import computer.autonet.client.NetworkClient;
+import computer.autonet.client.market.LoggedRequest;
+import computer.autonet.client.market.MarketBuyer;
+import computer.autonet.client.market.MarketClient;
+import computer.autonet.engine.challenge.ChallengeFiler;
+import computer.autonet.engine.challenge.ComputingJuror;
+import computer.autonet.engine.market.AnswerExaminer;
+import computer.autonet.engine.market.InferenceProvider;
+import computer.autonet.engine.market.PublishedModels;
+import computer.autonet.port.market.MarketModel;
+import computer.autonet.protocol.account.AccountState;
+import computer.autonet.protocol.challenge.Challenge;
+import computer.autonet.protocol.crypto.HybridKey;
+import computer.autonet.protocol.crypto.SigningKey;
+import computer.autonet.protocol.market.MarketCommand;
+import computer.autonet.protocol.market.MarketOffer;
+import computer.autonet.protocol.market.MarketProvider;
+import computer.autonet.protocol.market.MarketState;
+import computer.autonet.protocol.market.MarketTerms;
+import computer.autonet.protocol.market.ProviderStatus;
+import computer.autonet.protocol.market.RequestSecret;
+import java.math.BigDecimal;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
+
+/** A market on virtual time with the real buyer, providers and jurors. Its model hashes the request, and a unit is one byte. */
+final class SimulatedMarket {
+    static final int BUYER = 11;
+    static final int CHEAP = 1;
+    static final int DEAR = 2;
+    static final Hash BENEFICIARY = Hash.digest("beneficiary");
+    static final MarketModel HONEST = (request, maxUnits, cancelled) -> {
+        if (request.isEmpty()) {
+            throw new MarketModel.InvalidRequestException("INPUT_INVALID", "empty", "send more");
+        }
+        return new MarketModel.Output(Bytes.of(Hash.digest(request.toArray()).toArray()), request.size());
+    };
+
+    final ChallengeCourt court;
+    final OwnerDataWorkshop workshop;
+    final MarketClient market;
+    private final Map<Hash, Amount> before = new HashMap<>();
+
+    SimulatedMarket(long seed, World.Faults faults) {
+        court = new ChallengeCourt(seed);
+
+        court.start().finish();
+        workshop = court.workshop;
+        market = MarketClient.create(
+                workshop.client(),
+                key(0),
+                new MarketTerms(
+                        workshop.project(),
+                        court.court,
+                        200_000,
+                        BENEFICIARY,
+                        Optional.empty(),
+                        Amount.ZERO,
+                        60_000,
+                        60_000));
+        IntStream.rangeClosed(0, BUYER).forEach(person -> before.put(address(person), total(address(person))));
+        workshop.world.disturb(faults);
+    }
+
+    static SigningKey key(int person) {
+        return Workshop.key(person);
+    }
+
+    static Hash address(int person) {
+        return identity(person).address();
+    }
+
+    private static PublishedModels models(MarketModel model) {
+        return new PublishedModels((definition, parameters, blobs) -> model);
+    }
+
+    InferenceProvider serve(int person, String price, MarketModel model) {
+        return serve(person, price, model, 10);
+    }
+
+    InferenceProvider serve(int person, String price, MarketModel model, long computeMillis) {
+        NetworkClient client = workshop.machine(person).client();
+        return new InferenceProvider(
+                        new MarketClient(client, market.id()),
+                        key(person),
+                        new InferenceProvider.Listing(Amount.parseTokens(price), Amount.ofTokens(200), 2, 0),
+                        models(model),
+                        client.timer().after(computeMillis),
+                        court.log::add)
+                .start();
+    }
+
+    MarketBuyer buyer(String budget) {
+        return MarketBuyer.open(market, key(BUYER), Amount.parseTokens(budget));
+    }
+
+    /** A request of ten units that is built by hand. */
+    MarketCommand.Ask ask(long tab, int provider) {
+        MarketOffer offer = provider(provider).offer();
+        byte[] entropy = new byte[HybridKey.ENTROPY_SIZE];
+        workshop.world.random.nextBytes(entropy);
+        var envelope = HybridKey.encapsulate(offer.key(), entropy).orElseThrow();
+        var secret = RequestSecret.of(envelope.secret(), tab);
+        return new MarketCommand.Ask(
+                tab,
+                address(provider),
+                1,
+                offer.price(),
+                10,
+                envelope.ciphertext(),
+                Bytes.EMPTY,
+                secret.salt().hash(),
+                secret.seal(RequestSecret.Part.INPUT, Bytes.of(new byte[10])));
+    }
+
+    MarketCommand.ChallengeAnswer challenge(long request) {
+        return LoggedRequest.read(market, request).challenge(market, key(BUYER));
+    }
+
+    void file(int person, Challenge challenge) {
+        new ChallengeFiler(workshop.client(), key(person)).file(court.court, market.id(), challenge);
+    }
+
+    void judge() {
+        List<ComputingJuror> jurors = court.enlisted.stream()
+                .map(juror -> new ComputingJuror(
+                        workshop.client(),
+                        key(juror),
+                        court.court,
+                        List.of(new AnswerExaminer(workshop.client(), models(HONEST), Duration.ofHours(1))),
+                        court.log::add))
+                .toList();
+        for (int turn = 0; !state().trials().isEmpty(); turn++) {
+            assertThat(turn).as("%s", court.log).isLessThan(1_000);
+            jurors.forEach(ComputingJuror::turn);
+            workshop.pass(500);
+        }
+    }
+
+    MarketState state() {
+        return workshop.world.read(market.id(), MarketState.class).orElseThrow();
+    }
+
+    MarketProvider provider(int person) {
+        return Tables.at(state().providers(), address(person));
+    }
+
+    <E> List<E> logged(Class<E> type) {
+        return workshop.logged(market.id(), type);
+    }
+
+    /** Everybody leaves. Then no lock may remain, every log must replay, and the ledger must add up. */
+    void finish() {
+        for (int person = 0; person <= BUYER; person++) {
+            if (state().providers().containsKey(address(person))
+                    && provider(person).status() != ProviderStatus.LEAVING) {
+                market.submit(key(person), new MarketCommand.Leave());
+            }
+        }
+        state().tabs().forEach((number, tab) -> {
+            if (!tab.closing()) {
+                market.closeTab(key(BUYER), number);
+            }
+        });
+        workshop.until(() -> state().providers().isEmpty() && state().tabs().isEmpty());
+        workshop.finish();
+    }
+
+    Amount total(Hash owner) {
+        return workshop.world
+                .read(workshop.world.account(new Identity(owner)), AccountState.class)
+                .map(AccountState::total)
+                .orElse(Amount.ZERO);
+    }
+
+    /** In ATN, since the market was created. */
+    BigDecimal profit(int person) {
+        return new BigDecimal(
+                total(address(person))
+                        .units()
+                        .subtract(Tables.at(before, address(person)).units()),
+                Amount.DECIMALS);
+    }
+}
