@@ -90,9 +90,7 @@ public final class BridgeProofs {
         if (!funds.isClosed()) {
             last.ifPresentOrElse(
                     known -> funds.closeBridge(
-                            known.certificate().id(),
-                            known.exitTree().root(),
-                            known.bridge().deposits().size()),
+                            known.certificate().id(), known.exitTree().root(), known.creditedDeposits()),
                     () -> funds.closeBridge(Certificate.NO_PARENT, Certificate.NO_PARENT, 0));
         }
         Amount exited = Amount.ZERO;

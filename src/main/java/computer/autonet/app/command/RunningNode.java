@@ -32,6 +32,7 @@ import computer.autonet.engine.work.WorkEngine;
 import computer.autonet.port.training.Trainer;
 import computer.autonet.protocol.crypto.NativeBulk;
 import computer.autonet.protocol.genesis.Genesis;
+import computer.autonet.protocol.role.Role;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -125,6 +126,7 @@ final class RunningNode {
             joiner.ifPresent(auto -> node.joined().thenRun(auto::start));
             Membership.tell(node.system(), new News(console));
             JoinNotice.tellLater(node, config);
+            bridge.ifPresent(any -> node.joined().thenRun(() -> seatValidators(node, engine)));
             if (!jobs.isEmpty()) {
                 node.joined().thenRun(() -> targets.begin(work, console.output()::progress));
             }
@@ -158,6 +160,14 @@ final class RunningNode {
             threads.shutdownNow();
         }
         return forget(hook) ? End.CUT_OFF : End.STOPPED;
+    }
+
+    /** A bridge needs certificates even while no project is running. */
+    private void seatValidators(Node node, WorkEngine engine) {
+        jobs.stream()
+                .filter(job -> job.role() == Role.COORDINATOR)
+                .forEach(job -> engine.validator(
+                        NodeKeystore.signer(node.keys(), job.identity()), ProcessId.committee(genesis.networkId())));
     }
 
     private Node start(Trainer trainer) {

@@ -27,8 +27,12 @@ public final class BridgeLog {
 
     /** All bridges of a network. */
     public static List<BridgeLog> all(LogSource source) {
+        return startingWith(source, "");
+    }
+
+    private static List<BridgeLog> startingWith(LogSource source, String digits) {
         return source.processes().stream()
-                .filter(id -> id.kind() == BridgeRules.KIND)
+                .filter(id -> id.kind() == BridgeRules.KIND && id.hash().toHex().startsWith(digits))
                 .map(id -> new BridgeLog(source, id))
                 .filter(log -> log.read().terms().isPresent())
                 .toList();
@@ -41,10 +45,10 @@ public final class BridgeLog {
      */
     public static List<BridgeLog> matching(LogSource source, String id) {
         String digits = id.toLowerCase(Locale.ROOT).replaceFirst("^bridge:", "");
-        return all(source).stream()
+        return startingWith(source, digits).stream()
                 .filter(log -> id.isEmpty()
                         ? log.genesis.guardians().contains(log.last().owner().orElseThrow())
-                        : digits.length() >= 8 && log.id().hash().toHex().startsWith(digits))
+                        : digits.length() >= 8)
                 .toList();
     }
 

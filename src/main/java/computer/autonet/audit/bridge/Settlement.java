@@ -29,6 +29,11 @@ public record Settlement(
         finalRounds = List.copyOf(finalRounds);
     }
 
+    /** Deposit 0 backs every balance, so it is never refundable, even if the certificate is older than its confirmation. */
+    public long creditedDeposits() {
+        return Math.max(1, bridge.deposits().size());
+    }
+
     public MerkleTree exitTree() {
         return MerkleTree.of(IntStream.range(0, exits.size())
                 .mapToObj(index -> exits.get(index).leaf(index, contracts))
@@ -39,7 +44,7 @@ public record Settlement(
         Hash batch = Commitment.tagged("autonet/batch/1")
                 .with(certificate.id())
                 .with(exitTree().root())
-                .with(bridge.deposits().size())
+                .with(creditedDeposits())
                 .hash();
         return new AnchorRoots(
                 epoch,

@@ -137,16 +137,14 @@ public final class WorkEngine implements AutoCloseable {
         return start(key, Role.AGGREGATOR, project, stake, Optional.empty(), duties, duties::aggregator);
     }
 
-    private Participant start(
-            SigningKey key,
-            Role role,
-            ProcessId project,
-            Stake stake,
-            Optional<Hash> data,
-            Duties duties,
-            Function<ParticipantContext, Duty> maker) {
-        var open = new AtomicBoolean(true);
-        var context = new ParticipantContext(
+    /** Takes a seat in the validator set without waiting for a project. */
+    public void validator(SigningKey key, ProcessId committee) {
+        var unused = seat(context(key, Role.COORDINATOR, committee, () -> true), true);
+        scheduleStakeCheck();
+    }
+
+    private ParticipantContext context(SigningKey key, Role role, ProcessId project, BooleanSupplier working) {
+        return new ParticipantContext(
                 key,
                 role,
                 project,
@@ -157,8 +155,20 @@ public final class WorkEngine implements AutoCloseable {
                 new MissingBlobBudget(),
                 executor,
                 listener,
-                open::get,
+                working,
                 logs::recorded);
+    }
+
+    private Participant start(
+            SigningKey key,
+            Role role,
+            ProcessId project,
+            Stake stake,
+            Optional<Hash> data,
+            Duties duties,
+            Function<ParticipantContext, Duty> maker) {
+        var open = new AtomicBoolean(true);
+        ParticipantContext context = context(key, role, project, open::get);
         Duty duty = maker.apply(context);
         var enrolment = new Enrolment(
                 context,
@@ -167,7 +177,7 @@ public final class WorkEngine implements AutoCloseable {
                 data,
                 declarations,
                 this::courtObjection,
-                role == Role.COORDINATOR ? Optional.of(seat(context, duties)) : Optional.empty());
+                role == Role.COORDINATOR ? Optional.of(seat(context, duties.makesBeacons())) : Optional.empty());
         var participant = new Participant(context, enrolment, duty, logs, fresh, open);
         participants.add(participant);
         // After the end of its project it has no duties: it releases logs, data and updates.
@@ -200,10 +210,10 @@ public final class WorkEngine implements AutoCloseable {
     }
 
     /** It stays when the project is complete, because others need beacons, too. */
-    private CommitteeSeat seat(ParticipantContext context, Duties duties) {
+    private CommitteeSeat seat(ParticipantContext context, boolean makesBeacons) {
         members.put(context.me(), context.key());
         return seats.computeIfAbsent(context.me(), me -> {
-            var seat = new CommitteeSeat(context, duties.makesBeacons(), logs, fresh);
+            var seat = new CommitteeSeat(context, makesBeacons, logs, fresh);
             seat.wake();
             return seat;
         });

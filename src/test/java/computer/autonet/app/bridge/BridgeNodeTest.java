@@ -14,7 +14,6 @@ import computer.autonet.cli.common.GatewayLogSource;
 import computer.autonet.cli.common.GrpcConnector;
 import computer.autonet.cli.common.Session;
 import computer.autonet.codec.GenesisCodec;
-import computer.autonet.engine.governance.Certifier;
 import computer.autonet.gateway.http.ConsoleTest;
 import computer.autonet.protocol.bridge.AnchorStatus;
 import computer.autonet.protocol.bridge.BridgeMembers;
@@ -80,6 +79,10 @@ class BridgeNodeTest {
                 "--bridge=" + bridge.brief(),
                 "--chain-rpc=" + terminal.local.anvil().rpc(),
                 "--chain-wallet=" + terminal.walletFile(SIGNER),
+                "--keystore-file=" + folder.resolve("keys.p12"),
+                "--keystore-password-file=" + folder.resolve("password"),
+                "--work={role=coordinator, identity=alice}, {role=coordinator, identity=bob}",
+                "--sponsors=" + BridgeTerminal.ALICE.identity(),
                 "--chain-password-file=" + folder.resolve("password"));
     }
 
@@ -120,13 +123,10 @@ class BridgeNodeTest {
         await(bridge, state -> state.deposits().size() == 2);
         terminal.ok("bridge withdraw 40 --as bob --to " + BridgeTerminal.address("carol"));
         killAndRestart(bridge);
-        try (Session session = connect();
-                Certifier validators = BridgeTerminal.validators(session).start()) {
-            await(bridge, state -> state.lastEpoch() > 0);
-        }
+        await(bridge, state -> coversWithdrawal(state, AnchorStatus.PENDING));
         killAndRestart(bridge);
         terminal.passDays(8);
-        await(bridge, state -> Tables.at(state.checkpoints(), 1L).status() == AnchorStatus.FINAL);
+        await(bridge, state -> coversWithdrawal(state, AnchorStatus.FINAL));
         if (ConsoleTest.hasBrowser()) {
             assertThat(ConsoleTest.views(
                             "bridge",
@@ -158,6 +158,11 @@ class BridgeNodeTest {
                     .hasSize(4)
                     .allSatisfy(series -> assertThat(offered).containsPattern("\n" + series.group() + " \\d"));
         }
+    }
+
+    private static boolean coversWithdrawal(BridgeState state, AnchorStatus status) {
+        return state.checkpoints().values().stream()
+                .anyMatch(checkpoint -> checkpoint.leaves() > 0 && checkpoint.status() == status);
     }
 
     private ProcessId create() {

@@ -28,6 +28,7 @@ import computer.autonet.protocol.bridge.BridgeTerms;
 import computer.autonet.protocol.bridge.ChainEvent;
 import computer.autonet.protocol.bridge.ExitBalance;
 import computer.autonet.protocol.bridge.SignerSet;
+import computer.autonet.protocol.committee.Certificate;
 import computer.autonet.protocol.crypto.Ed25519Key;
 import computer.autonet.protocol.crypto.Secp256k1Key;
 import computer.autonet.protocol.crypto.SigningKey;
@@ -146,6 +147,18 @@ class ExitBalancesTest {
                 .hasSizeGreaterThan(10)
                 .allSatisfy(cut -> {
                     var state = (BridgeState) cut.states().get(1).domain();
+                    var certificate = new Certificate(
+                            1,
+                            bridge.hash(),
+                            bridge.hash(),
+                            bridge.hash(),
+                            bridge.hash(),
+                            1,
+                            new BlobId(bridge.hash()));
+                    assertThat(new Settlement(terms.contracts(), certificate, state, List.of(), List.of())
+                                    .creditedDeposits())
+                            .as("deposit 0 is never refundable")
+                            .isPositive();
                     assertThat(ExitBalances.at(cut, log, state))
                             .extracting(ExitBalance::amount)
                             .containsExactly(Amount.ofTokens(1_000).minus(state.reserve()));
