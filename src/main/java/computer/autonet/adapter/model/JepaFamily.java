@@ -15,6 +15,9 @@ public final class JepaFamily extends ReproducibleFamily {
     /** Patches along the longer side of an image. */
     private static final int MAX_GRID_SIDE = 8;
 
+    /** A single pixel says too little beside its position. */
+    private static final int MIN_PATCH_SIDE = 2;
+
     @Override
     public String name() {
         return NAME;
@@ -97,7 +100,10 @@ public final class JepaFamily extends ReproducibleFamily {
             throw ModelSettings.invalid("schema is " + schema + ", and jepa reads unlabelled images");
         }
         var image = (ExampleSchema.Pixels) schema.input();
-        var grid = new PatchGrid(image, (Math.max(image.height(), image.width()) + MAX_GRID_SIDE - 1) / MAX_GRID_SIDE);
+        var grid = new PatchGrid(
+                image,
+                Math.max(
+                        MIN_PATCH_SIDE, (Math.max(image.height(), image.width()) + MAX_GRID_SIDE - 1) / MAX_GRID_SIDE));
         if (Math.min(grid.rows(), grid.columns()) < PatchMask.MIN_GRID_SIDE) {
             throw new TrainingException(
                     TrainingException.Reason.RECIPE_INVALID,

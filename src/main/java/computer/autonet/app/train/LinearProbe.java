@@ -16,7 +16,8 @@ record LinearProbe(EncodedExamples training, EncodedExamples test) {
 
     private static final int MAX_TEST = 2_000;
 
-    private static final double PENALTY = 0.01;
+    /** A larger penalty hurts an untrained encoder more than a trained one, and so overstates the gain. */
+    private static final double PENALTY = 1e-5;
 
     /** Keeps the equations solvable when a feature is constant. */
     private static final double MIN_PENALTY = 1e-12;

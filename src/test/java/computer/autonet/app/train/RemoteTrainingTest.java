@@ -117,7 +117,7 @@ class RemoteTrainingTest {
     @Test
     void aSolverOnDjlTrainsAnEncoderOnPrivateUnlabelledImages() throws Exception {
         String work = """
-                { role = proposer, identity = proposer, data.set = digits }, { role = aggregator, identity = aggregator }
+                { role = proposer, identity = proposer, data.set = fashion }, { role = aggregator, identity = aggregator }
                 { role = coordinator, identity = coordinator-1 }, { role = coordinator, identity = coordinator-2 }
                 { role = coordinator, identity = coordinator-3 }
                 """;
@@ -128,7 +128,7 @@ class RemoteTrainingTest {
         try (Forked node =
                 node("--work", work, "--sponsors", TinyProject.owner(network()).identity())) {
             String options =
-                    "project create --name=encoder --dataset=digits --model=jepa --private-data --solvers=1 --truths=1 --rounds=1 --steps=200 --batch=8 --phase-seconds=600 --fund=300 --json";
+                    "project create --name=encoder --dataset=fashion --model=jepa --private-data --solvers=1 --truths=1 --rounds=1 --steps=200 --batch=8 --phase-seconds=600 --fund=300 --json";
             String project = new ObjectMapper()
                     .readTree(Printed.by(TrainRuns.words(
                             List.of(options.split(" ", -1)),
@@ -144,7 +144,7 @@ class RemoteTrainingTest {
                     TrainRuns.words(
                             "worker",
                             "--engine=djl",
-                            "--data=digits",
+                            "--data=fashion",
                             "--project=" + project,
                             "--work-dir=" + folder.resolve("work"),
                             gateway(node),
@@ -153,7 +153,7 @@ class RemoteTrainingTest {
             }
 
             JsonNode result =
-                    new TrainRuns(folder).train("model", "--resume", project, gateway(node), "--probe=digits");
+                    new TrainRuns(folder).train("model", "--resume", project, gateway(node), "--probe=fashion");
             assertThat(result.at("/rounds/0/accepted").asInt()).isOne();
             assertThat(result.at("/metrics/accuracy").asDouble()).isGreaterThan(0.5);
             assertOneLayerIsFetched(gateway(node), project, "target.patches");
