@@ -21,12 +21,11 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 
-/** Measures a bridge's gas per round on a local chain, and the rate of rounds with and without a bridge. */
+/** Measures a bridge's gas per round on a local chain, and the rate of rounds with and without a bridge. A run can be
+ * shorter than the pause between certificates, so the rate may leave out most of the signers' replay. */
 final class SettlementBenchmark implements Benchmark {
     /** The gas of a round that the contracts play by themselves, as their test suite measures it. */
     private static final String STANDALONE = "contracts/snapshots/StandaloneRound.json";
-
-    private static final int MAX_ROUNDS = 60;
 
     @Override
     public String name() {
@@ -36,18 +35,23 @@ final class SettlementBenchmark implements Benchmark {
     @Override
     public SortedMap<String, Object> measure(Path scratch, int seconds) throws IOException, InterruptedException {
         SortedMap<String, Object> figures = gas(scratch.resolve("gas"));
-        int rounds = Math.min(MAX_ROUNDS, Rounds.WARM_UP + 6 * seconds);
-        var unused = DemoRun.bridged(scratch.resolve("warm-up"), rounds, new NoTraining());
-        // One plain run on each side cancels a drift of the JVM or the machine.
-        double before = Rounds.Measured.of(DemoRun.of(scratch.resolve("before"), rounds, 1, new NoTraining()))
-                .perMinute();
-        double bridged = Rounds.Measured.of(DemoRun.bridged(scratch.resolve("bridged"), rounds, new NoTraining()))
-                .perMinute();
-        double after = Rounds.Measured.of(DemoRun.of(scratch.resolve("after"), rounds, 1, new NoTraining()))
-                .perMinute();
-        figures.put("roundsPerMinute", (before + after) / 2);
-        figures.put("roundsPerMinuteWithBridge", bridged);
-        figures.put("roundsRatio", 2 * bridged / (before + after));
+        var unused = DemoRun.of(scratch.resolve("warm-up"), Rounds.ALL, 1, new NoTraining());
+        int rounds = 0;
+        long plainMillis = 0;
+        long bridgedMillis = 0;
+        // Alternating runs share a drift of the JVM or the machine.
+        while (bridgedMillis < seconds * 1_000L) {
+            var bridged = Rounds.Measured.of(
+                    DemoRun.bridged(scratch.resolve("bridged-" + rounds), Rounds.ALL, new NoTraining()));
+            plainMillis += Rounds.Measured.of(
+                            DemoRun.of(scratch.resolve("plain-" + rounds), Rounds.ALL, 1, new NoTraining()))
+                    .millis();
+            bridgedMillis += bridged.millis();
+            rounds += bridged.rounds();
+        }
+        figures.put("roundsPerMinute", new Rounds.Measured(rounds, 0, plainMillis).perMinute());
+        figures.put("roundsPerMinuteWithBridge", new Rounds.Measured(rounds, 0, bridgedMillis).perMinute());
+        figures.put("roundsRatio", (double) plainMillis / bridgedMillis);
         return figures;
     }
 
