@@ -21,12 +21,22 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /** The generation loop (LLAMA-05). */
-record LlamaGenerator(LlamaDecoder decoder, ChatTokenizer tokenizer, Set<Integer> endTokens) implements TextGenerator {
+record LlamaGenerator(LlamaDecoder decoder, ChatTokenizer tokenizer, Set<Integer> endTokens, List<String> allowedTexts)
+        implements TextGenerator {
     /** A prompt is read in parts, which bounds both memory and the delay of a cancellation. */
     private static final int PROMPT_PART = 128;
 
     /** Far above any real text's average. A longer prompt is refused without being tokenized. */
     private static final int MAX_CHARS_PER_TOKEN = 32;
+
+    LlamaGenerator(LlamaDecoder decoder, ChatTokenizer tokenizer, Set<Integer> endTokens) {
+        this(decoder, tokenizer, endTokens, List.of());
+    }
+
+    @Override
+    public TextGenerator restrictedTo(List<String> texts) {
+        return new LlamaGenerator(decoder, tokenizer, endTokens, List.copyOf(texts));
+    }
 
     @Override
     public int contextLength() {
@@ -97,6 +107,7 @@ record LlamaGenerator(LlamaDecoder decoder, ChatTokenizer tokenizer, Set<Integer
         check(prompt);
         LlamaDecoder.Sequence sequence = decoder.newSequence();
         var sampler = new TokenSampler(settings);
+        var constraint = new OutputConstraint(allowedTexts, this::tokenBytes);
         var stream = new StreamedText(settings.stop());
         int limit = Math.min(settings.maxTokens(), contextLength() - prompt.length);
         List<GeneratedToken> tokens = new ArrayList<>();
@@ -107,9 +118,11 @@ record LlamaGenerator(LlamaDecoder decoder, ChatTokenizer tokenizer, Set<Integer
                 unread = Arrays.copyOfRange(unread, PROMPT_PART, unread.length);
                 continue;
             }
+            constraint.mask(logits);
             TokenSampler.Choice choice = sampler.next(logits);
+            boolean complete = constraint.advance(choice.id());
             boolean end = endTokens.contains(choice.id());
-            boolean last = end || tokens.size() + 1 == limit;
+            boolean last = end || complete || tokens.size() + 1 == limit;
             var token = new GeneratedToken(
                     choice.id(),
                     stream.append(end ? new byte[0] : tokenBytes(choice.id()), last),
@@ -117,7 +130,7 @@ record LlamaGenerator(LlamaDecoder decoder, ChatTokenizer tokenizer, Set<Integer
                     choice.top());
             tokens.add(token);
             listener.accept(token);
-            if (stream.stopped()) {
+            if (stream.stopped() || complete) {
                 return result(tokens, Finish.STOP);
             }
             if (last) {

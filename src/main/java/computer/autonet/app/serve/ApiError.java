@@ -31,7 +31,7 @@ final class ApiError extends RuntimeException {
         return new ApiError(400, "invalid_value", parameter, "'" + parameter + "' must be " + expected);
     }
 
-    static ApiError contextExceeded(String parameter, String cause) {
+    static ApiError contextExceeded(@Nullable String parameter, String cause) {
         return new ApiError(400, "context_length_exceeded", parameter, "maximum context length exceeded: " + cause);
     }
 
@@ -79,6 +79,8 @@ final class ApiError extends RuntimeException {
         return switch (status) {
             case 401 -> response.addHeader(RawHeader.create("WWW-Authenticate", "Bearer"));
             case 429, 503 -> response.addHeader(RawHeader.create("Retry-After", "1"));
+            // OpenAI's clients would retry, and might pay twice.
+            case 502 -> response.addHeader(RawHeader.create("X-Should-Retry", "false"));
             default -> response;
         };
     }

@@ -16,7 +16,7 @@ final class CompletionEndpoint {
     private final ObjectNode header;
 
     private CompletionEndpoint(ServedModel model, boolean chat, RequestFields fields, ApiResponder responder) {
-        CompletionModel generator = model.require(model.generator());
+        CompletionModel generator = ResponseFormat.apply(fields, model.require(model.generator()));
         this.chat = chat;
         this.request = chat ? CompletionRequest.chat(fields, generator) : CompletionRequest.text(fields, generator);
         this.responder = responder;

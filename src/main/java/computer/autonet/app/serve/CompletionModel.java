@@ -35,6 +35,15 @@ interface CompletionModel extends AutoCloseable {
     /** The token limit of a chat request that sets none. */
     int defaultChatTokens();
 
+    /** A view that generates only one of these texts. */
+    default CompletionModel restrictedTo(List<String> texts) {
+        throw new ApiError(
+                400,
+                "unsupported_parameter",
+                "response_format",
+                "'response_format' needs a model that runs on this server; leave it out");
+    }
+
     Prompt chat(List<ChatTurn> turns);
 
     Prompt text(String text);

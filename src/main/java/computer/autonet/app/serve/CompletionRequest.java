@@ -83,7 +83,6 @@ record CompletionRequest(
         fields.ignoreIf(value -> value.isBoolean() && !value.asBoolean(), "echo", "store");
         fields.ignoreIf(value -> value.asText().matches("none|auto"), "tool_choice");
         fields.ignoreIf(value -> value.asText().equals("1"), "best_of");
-        fields.ignoreIf(value -> value.path("type").asText().equals("text"), "response_format");
         fields.refuseUnread();
         return request;
     }

@@ -23,6 +23,11 @@ record LocalCompletionModel(TextGenerator generator) implements CompletionModel 
     }
 
     @Override
+    public CompletionModel restrictedTo(List<String> texts) {
+        return new LocalCompletionModel(generator.restrictedTo(texts));
+    }
+
+    @Override
     public Prompt chat(List<ChatTurn> turns) {
         return tokens(generator.encodeChat(turns));
     }

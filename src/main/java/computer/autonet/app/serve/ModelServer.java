@@ -63,6 +63,7 @@ final class ModelServer implements AutoCloseable {
     private final RequestQueue queue;
     private final ApiRoutes routes;
     private final InetSocketAddress address;
+    private volatile Runnable afterClose = () -> {};
 
     /** Starts to listen. Closing the server closes the models. */
     ModelServer(InetSocketAddress requested, List<ServedModel> models, ApiAccess access, RequestQueue queue) {
@@ -122,6 +123,11 @@ final class ModelServer implements AutoCloseable {
         return "http://" + new HostPort(address.getAddress().getHostAddress(), address.getPort()) + "/v1";
     }
 
+    /** Sets what {@link #close} releases last. */
+    void afterClose(Runnable action) {
+        afterClose = action;
+    }
+
     void awaitTermination() {
         system.getWhenTerminated().toCompletableFuture().join();
     }
@@ -134,5 +140,6 @@ final class ModelServer implements AutoCloseable {
         if (queue.shutdown()) {
             models.forEach(ServedModel::close);
         }
+        afterClose.run();
     }
 }

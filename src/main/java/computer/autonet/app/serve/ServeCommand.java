@@ -26,7 +26,11 @@ import picocli.CommandLine.Parameters;
         name = "serve",
         mixinStandardHelpOptions = true,
         description = "Serve models over an OpenAI-compatible HTTP API.",
-        footer = {"Example: autonet serve model --port 8000", "         autonet serve --project HEX"})
+        footer = {
+            "Example: autonet serve model --port 8000",
+            "         autonet serve --project HEX",
+            "         autonet serve --market HEX --budget 5 --as alice"
+        })
 public final class ServeCommand implements Callable<Integer> {
     /** One request is too small to keep more threads busy. */
     private static final int MAX_THREADS = 8;
@@ -39,6 +43,9 @@ public final class ServeCommand implements Callable<Integer> {
 
     @Mixin
     GatewayOptions gateway = new GatewayOptions();
+
+    @Mixin
+    ServeMarketOptions market = new ServeMarketOptions();
 
     @Parameters(
             paramLabel = "MODEL",
@@ -77,13 +84,17 @@ public final class ServeCommand implements Callable<Integer> {
     }
 
     ModelServer start() {
-        new GivenFlags(output.command).onlyWith("--project", "--round");
-        if (Stream.of(!sources.isEmpty(), project != null)
+        new GivenFlags(output.command)
+                .onlyWith(market.id == null ? "--project" : "--market", "--round")
+                .onlyWith("--market", "--as", "--budget", "--max-price");
+        if (Stream.of(!sources.isEmpty(), project != null, market.id != null)
                         .filter(given -> given)
                         .count()
                 != 1) {
             throw new UserError(
-                    "OPTIONS_INVALID", "serve needs exactly one source of models", "give model folders or --project");
+                    "OPTIONS_INVALID",
+                    "serve needs exactly one source of models",
+                    "give model folders, --project or --market");
         }
         if (sources.stream().map(this::nameOf).distinct().count() < sources.size()) {
             throw new UserError(
@@ -91,7 +102,14 @@ public final class ServeCommand implements Callable<Integer> {
                     "two models would have the same name",
                     "use folders with different names, and no --name");
         }
-        return listen.start(this::load);
+        try {
+            ModelServer server = listen.start(this::load);
+            server.afterClose(() -> market.close(output::progress));
+            return server;
+        } catch (RuntimeException e) {
+            market.close(output::progress);
+            throw e;
+        }
     }
 
     private List<ServedModel> load() {
@@ -102,6 +120,9 @@ public final class ServeCommand implements Callable<Integer> {
             try (Session session = gateway.openPatiently(new GrpcConnector())) {
                 models.add(loader.published(nameOf(project), RemoteModel.find(session, project, round)));
             }
+        }
+        if (market.id != null) {
+            models.add(market.open(nameOf(market.id), round, gateway, output::progress));
         }
         return models;
     }

@@ -128,7 +128,7 @@ public final class RemoteModel {
     }
 
     /** Fetches the preprocessing files, so that inputs are encoded here and only predicted by the gateway. */
-    Predictor predictor(ModelManifest manifest) {
+    public Predictor predictor(ModelManifest manifest) {
         return new Predictor(
                 manifest,
                 fetch(manifest.preprocessing(), MAX_PREPROCESSING_BYTES),

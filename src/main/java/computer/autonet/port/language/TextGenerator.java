@@ -44,6 +44,9 @@ public interface TextGenerator extends AutoCloseable {
         return generate(prompt, settings, () -> false, token -> {});
     }
 
+    /** A view that generates only one of these texts, and then stops. Its log probabilities are among the allowed tokens. */
+    TextGenerator restrictedTo(List<String> texts);
+
     /** Frees the tokenizer. No other call may be running. */
     @Override
     void close();

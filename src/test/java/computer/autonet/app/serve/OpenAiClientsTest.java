@@ -1,6 +1,7 @@
 package computer.autonet.app.serve;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -72,14 +73,14 @@ class OpenAiClientsTest {
     }
 
     @Test
-    void theJudgeRulesFromTheServersLogProbabilities() {
+    void theJudgePassesItsCheckOfTheEndpoint() {
         List<String> notices = new ArrayList<>();
-        new ChatJudge(
-                        List.of(new ChatEndpoint(server.url(), MODEL, Optional.of(KEY), Duration.ofMinutes(10))),
-                        true,
-                        notices::add)
-                .check();
+        var endpoint = new ChatEndpoint(server.url(), MODEL, Optional.of(KEY), Duration.ofMinutes(10));
+        new ChatJudge(List.of(endpoint), false, notices::add).check();
         // So small a model may rule wrongly, but nothing may be wrong with the endpoint.
         assertThat(notices).allMatch(notice -> notice.contains("easy trial question"));
+        // The log probabilities show the judge that this model, without a schema, does not begin with a number.
+        assertThatThrownBy(new ChatJudge(endpoint)::check)
+                .hasMessageStartingWith("NO_RULING: the model begins with 'The'");
     }
 }

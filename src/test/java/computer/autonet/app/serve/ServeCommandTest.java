@@ -30,6 +30,7 @@ import java.nio.file.Path;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -129,6 +130,21 @@ class ServeCommandTest {
         JsonNode stopped = server.answer("/completions", request + "'prompt':[97,98],'stop':'" + letter + "'}");
         assertThat(stopped.at("/choices/0/text").asText()).isEqualTo(text.substring(0, text.indexOf(letter)));
         assertThat(stopped.at("/choices/0/finish_reason").asText()).isEqualTo("stop");
+    }
+
+    @Test
+    void aJsonSchemaRestrictsTheOutput() throws IOException {
+        String request = """
+        {'model':'llama','prompt':'a','n':16,'seed':1,'temperature':2,'max_tokens':40,'response_format':{'type':'json_schema',
+         'json_schema':{'schema':{'properties':{'k':{'enum':[1,10,'é']},'b':{'type':'boolean'}}}}}}
+        """;
+        JsonNode answer = server.answer("/completions", request);
+        assertThat(Set.copyOf(answer.findValuesAsText("text")))
+                .hasSizeGreaterThan(2)
+                .allMatch(text -> text.matches("[{]\"k\": (1|10|\"é\"), \"b\": (true|false)}"));
+        assertThat(answer.findValuesAsText("finish_reason")).containsOnly("stop");
+        assertThat(error(server.post("/completions", request.replace("boolean", "string"))))
+                .isEqualTo("400 unsupported_parameter response_format");
     }
 
     @Test

@@ -1,0 +1,21 @@
+"""The exception of this package."""
+
+import re
+
+
+class AutonetError(Exception):
+    """A failure with a stable code, such as INSUFFICIENT_FUNDS. Its text is "CODE: cause; remedy"."""
+
+    def __init__(self, code: str, detail: str, transient: bool = False) -> None:
+        super().__init__(code, detail)
+        self.code = code
+        self.detail = detail
+        self.transient = transient
+
+    def __str__(self) -> str:
+        return f"{self.code}: {self.detail}"
+
+
+def parse_error(text: str, default_code: str, transient: bool = False) -> AutonetError:
+    match = re.fullmatch(r"([A-Z][A-Z0-9_]+): (.*)", text, re.DOTALL)
+    return AutonetError(match[1], match[2], transient) if match else AutonetError(default_code, text, transient)

@@ -1,0 +1,179 @@
+"""Paid inference (docs/spec/market.md)."""
+
+import json
+from collections.abc import Mapping
+from dataclasses import dataclass
+from typing import Any, Self
+
+from cryptography.exceptions import InvalidTag
+
+from .client import Client
+from .encryption import Part, SealedRequest
+from .errors import AutonetError, parse_error
+from .ids import parse_hash, sha256, with_kind
+from .projects import Project
+from .v1 import gateway_pb2 as api
+from .v1.account_pb2 import AccountCommand
+from .v1.any_command_pb2 import AnyCommand
+from .v1.journal_pb2 import EntryEvents, EntryInput
+from .v1.market_pb2 import PROVIDER_STATUS_ACTIVE, MarketCommand, MarketEvent, MarketState
+
+TAB_MILLIS = 30 * 24 * 3_600_000
+GRACE_SECONDS = 600
+MAX_PROVIDERS = 50
+DEFAULT_MAX_TOKENS = 128
+CHAT_TEMPLATE_TOKENS = 256
+
+
+@dataclass(frozen=True)
+class PaidAnswer:
+    """A provider's answer. `request` is the number that `autonet market challenge` takes."""
+
+    output: dict[str, Any]
+    request: int
+    provider: str
+    round: int
+    cost: int
+
+
+class Tab:
+    """A budget locked in a market. The constructor attaches to a tab that is already open."""
+
+    def __init__(self, client: Client, market: str, number: int) -> None:
+        self.market = with_kind("market", market)
+        self.number = number
+        self._client = client
+
+    @classmethod
+    def open(cls, client: Client, market: str, budget: int) -> Self:
+        market = with_kind("market", market)
+        head, _ = _read_market(client, market)
+        body = MarketCommand.OpenTab(agent=parse_hash(client.address)).SerializeToString()
+        lock = AccountCommand.Lock(
+            holder=head.process,
+            purpose="tab",
+            amount=str(budget),
+            until_millis=client.gateway.now_millis() + TAB_MILLIS,
+            act=AnyCommand(kind=head.process.kind, action="OpenTab", body=body),
+        )
+        receipt = client.submit(client.account_id(), lock)
+        for entry in client.gateway.watch(market, head.next_slot, GRACE_SECONDS):
+            if EntryInput.FromString(entry.raw.input).from_process.entry_hash == receipt.entry_hash:
+                if (refusal := EntryEvents.FromString(entry.raw.events).bounced).code:
+                    raise AutonetError(refusal.code, f"{refusal.detail}; {refusal.remedy}")
+                return cls(client, market, entry.raw.slot)
+        raise _outcome_unknown()
+
+    def __enter__(self) -> Self:
+        return self
+
+    def __exit__(self, *exception: object) -> None:
+        self.close()
+
+    def close(self) -> None:
+        """Returns the unspent budget to the account."""
+        try:
+            self._client.submit(self.market, MarketCommand.CloseTab(tab=self.number))
+        except AutonetError as error:
+            if error.code != "NO_SUCH_LOCK":
+                raise
+
+    def ask(self, request: Mapping[str, Any], max_price: int | None = None) -> PaidAnswer:
+        """Tries the providers of the newest model on offer, cheapest first. At most one is paid.
+
+        A request is, for example, {"rows": [...]} or {"messages": [...]}. A price is per input or per token.
+        """
+        plaintext = json.dumps(request, ensure_ascii=False, allow_nan=False).encode()
+        inputs = [request[name] for name in ("rows", "texts", "images", "samples") if name in request]
+        tokens = len(plaintext) + CHAT_TEMPLATE_TOKENS + request.get("max_tokens", DEFAULT_MAX_TOKENS)
+        _, state = _read_market(self._client, self.market)
+        failures = []
+        for provider in self._ranked(state, max_price):
+            outcome = self._attempt(
+                provider, plaintext, len(inputs[0]) if inputs else tokens, state.terms.answer_millis
+            )
+            if isinstance(outcome, PaidAnswer):
+                return outcome
+            failures.append(outcome)
+        raise failures[0] if failures else AutonetError("NO_PROVIDER", "no offer fits; see autonet market show")
+
+    def _ranked(self, state: MarketState, max_price: int | None) -> list[MarketState.ProvidersPair]:
+        models = Project(self._client, state.terms.project.hash.hex()).models()
+        rounds = {model.round for model in models if not model.HasField("withdrawn_by")}
+        usable = [
+            row
+            for row in state.providers
+            if row.value.status == PROVIDER_STATUS_ACTIVE
+            and row.value.offer.round in rounds
+            and (max_price is None or int(row.value.offer.price) <= max_price)
+        ]
+        newest = max((row.value.offer.round for row in usable), default=0)
+        usable.sort(key=lambda row: (row.value.history.convicted > 0, int(row.value.offer.price)))
+        return [row for row in usable if row.value.offer.round == newest]
+
+    def _attempt(
+        self, provider: MarketState.ProvidersPair, plaintext: bytes, units: int, answer_millis: int
+    ) -> PaidAnswer | AutonetError:
+        """Returns the failures that cost nothing, and raises all others."""
+        offer = provider.value.offer
+        sealed = SealedRequest(offer.key, self.number, plaintext)
+        ask = MarketCommand.Ask(
+            tab=self.number,
+            provider=provider.key,
+            round=offer.round,
+            price=offer.price,
+            units=units,
+            envelope=sealed.envelope,
+            hint=self._hint(sealed.salt),
+            salt_hash=sha256(sealed.salt),
+            input=sealed.input,
+        )
+        try:
+            number = self._client.submit(self.market, ask).slot
+        except AutonetError as error:
+            if error.code not in ("NO_CAPACITY", "INSUFFICIENT_FUNDS"):
+                raise
+            return error
+        for entry in self._client.gateway.watch(self.market, number, answer_millis / 1000 + GRACE_SECONDS):
+            for answer in entry.events(MarketEvent.Answered):
+                if answer.request == number:
+                    cost = answer.units * int(offer.price)
+                    return PaidAnswer(_output(sealed, answer), number, provider.key.hex(), offer.round, cost)
+            for declined in entry.events(MarketEvent.Declined):
+                if declined.request == number:
+                    return _reason(sealed, declined)
+            if any(missed.request == number for missed in entry.events(MarketEvent.Missed)):
+                return AutonetError("TIMEOUT", "the provider did not answer in time; retry, nothing was charged")
+        raise _outcome_unknown()
+
+    def _hint(self, salt: bytes) -> bytes:
+        """Lets the holder of the key recover the salt from the log, to challenge the answer."""
+        pad = self._client.signer.key.salt(self._client.gateway.parse_process(self.market), sha256(salt).hex())
+        return bytes(a ^ b for a, b in zip(salt, pad, strict=True))
+
+
+def _read_market(client: Client, market: str) -> tuple[api.Head, MarketState]:
+    request = api.GetProcessRequest(process=client.gateway.parse_process(market), max_rows=MAX_PROVIDERS)
+    response = client.gateway.call(request, api.GetProcessResponse)
+    state = MarketState.FromString(response.state)
+    if not state.HasField("terms"):
+        raise AutonetError("NO_SUCH_PROCESS", f"there is no {market}; check the id")
+    return response.head, state
+
+
+def _output(sealed: SealedRequest, answer: MarketEvent.Answered) -> dict[str, Any]:
+    try:
+        return {**json.loads(sealed.open(Part.OUTPUT, answer.output))}
+    except (InvalidTag, ValueError, TypeError):
+        raise AutonetError("ANSWER_INVALID", f"the answer is malformed; challenge request {answer.request}") from None
+
+
+def _reason(sealed: SealedRequest, declined: MarketEvent.Declined) -> AutonetError:
+    try:
+        return parse_error(sealed.open(Part.REASON, declined.reason).decode(errors="replace"), "UNAVAILABLE")
+    except InvalidTag:
+        return AutonetError("UNAVAILABLE", "the provider declined without a reason; retry, nothing was charged")
+
+
+def _outcome_unknown() -> AutonetError:
+    return AutonetError("OUTCOME_UNKNOWN", "the market has logged no outcome yet; see autonet market show")

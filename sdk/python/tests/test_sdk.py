@@ -1,0 +1,149 @@
+"""SdkTest runs these against the installed package, and describes its node in the environment."""
+
+import base64
+import json
+import tempfile
+import unittest
+from concurrent.futures import ThreadPoolExecutor
+from itertools import islice
+from os import environ
+from pathlib import Path
+from random import Random
+from unittest.mock import patch
+
+from autonet import AutonetError, Client, Key, Program, Project, Tab, ans104, atn, format_atn, verify_balance
+from autonet.v1 import gateway_pb2 as api
+
+CONNECTION_LOST = AutonetError("UNAVAILABLE", "connection lost", transient=True)
+
+
+def connect(**options):
+    return Client(environ["GATEWAY"], Key.load(environ["KEY_FILE"]), **options)
+
+
+class Vectors(unittest.TestCase):
+    def test_signed_items_equal_the_vectors(self):
+        vectors = json.loads(Path(environ["VECTORS"]).read_text())
+        self.assertTrue(vectors["generated_ed25519"])
+        for vector in vectors["generated_ed25519"]:
+            target, anchor, item_id = (
+                base64.urlsafe_b64decode(vector[name] + "=") for name in ("target", "anchor", "id")
+            )
+            key = Key(bytes.fromhex(vector["seed"]))
+            item = ans104.sign_item(key, bytes.fromhex(vector["data_hex"]), vector["tags"], target, anchor)
+            self.assertEqual((item.hex(), ans104.item_id(item)), (vector["raw_hex"], item_id))
+        for vector in vectors["avroTags"]:
+            self.assertEqual(ans104.encode_tags(vector["tags"]).hex(), vector["hex"])
+
+
+class Network(unittest.TestCase):
+    def setUp(self):
+        self.client = self.enterContext(connect())
+        self.other = "ab" * 32
+
+    def refused(self, code):
+        return self.assertRaisesRegex(AutonetError, f"^{code}: ")
+
+    def nonce(self):
+        request = api.GetNonceRequest(
+            process=self.client.account().head.process, sender=bytes.fromhex(self.client.address)
+        )
+        return self.client.gateway.call(request, api.GetNonceResponse).next_nonce
+
+    def test_amounts_are_exact(self):
+        for text in ("0", "100", "0.000000000000000001", "123456789.123456789123456789"):
+            self.assertEqual(format_atn(atn(text)), text)
+        with self.refused("AMOUNT_INVALID"):
+            atn("1,5")
+
+    def test_a_key_file_is_private_and_never_overwritten(self):
+        key, file = Key.generate(), Path(self.enterContext(tempfile.TemporaryDirectory()), "key.pem")
+        key.save(file)
+        self.assertRaises(FileExistsError, Key.generate().save, file)
+        file.write_bytes(b"\xef\xbb\xbf" + file.read_bytes().replace(b"\n", b"\r\n"))
+        self.assertEqual((Key.load(file).address, file.stat().st_mode & 0o777), (key.address, 0o600))
+        with self.refused("KEY_INVALID"):
+            Key.load(__file__)
+
+    def test_two_clients_share_a_key(self):
+        with connect() as second, ThreadPoolExecutor(4) as pool:
+            slots = set(pool.map(lambda client: client.transfer(self.other, atn(1)).slot, [self.client, second] * 4))
+        self.assertEqual(len(slots), 8)
+        with self.refused("INSUFFICIENT_FUNDS"):
+            self.client.transfer(self.other, atn(10**9))
+
+    def test_a_lost_receipt_does_not_pay_twice(self):
+        client = self.enterContext(connect(attempts=2))
+        before, call, losses = self.nonce(), client.gateway.call_once, [True, False, True, True]
+
+        def lossy(request, response_type):
+            response = call(request, response_type)
+            if response_type is api.SubmitResponse and losses.pop(0):
+                raise CONNECTION_LOST
+            return response
+
+        with patch.object(client.gateway, "call_once", lossy):
+            client.transfer(self.other, atn(1))
+            with self.refused("OUTCOME_UNKNOWN"):
+                client.transfer(self.other, atn(1))
+        self.assertEqual(self.nonce(), before + 2)
+
+    def test_a_watch_resumes(self):
+        stream = self.client.gateway.stream
+
+        def interrupted(*arguments):
+            yield from islice(stream(*arguments), 2)
+            raise CONNECTION_LOST
+
+        with patch.object(self.client.gateway, "stream", interrupted):
+            slots = [entry.raw.slot for entry in islice(self.client.gateway.watch(environ["PROJECT"]), 5)]
+        self.assertEqual(slots, [0, 1, 2, 3, 4])
+
+    def test_blobs(self):
+        for content in (b"", Random(1).randbytes(200_000)):
+            blob = self.client.put_blob(content)
+            self.assertEqual(self.client.get_blob(blob), content)
+        with self.refused("TOO_LARGE"):
+            self.client.get_blob(blob, max_bytes=10)
+
+    def test_a_balance_proof_holds_only_unchanged_and_for_its_owner(self):
+        owner = Key.generate().address
+        self.client.transfer(owner, atn(7))
+        next(self.client.gateway.watch(self.client.account_id(owner)))
+        known = {"state_root": self.client.account(owner).head.state_root.hex(), "network_id": self.client.network_id}
+        proof = self.client.balance_proof(owner)
+        self.assertEqual(verify_balance(proof, owner=owner, **known), atn(7))
+        for wrong, claimed in ((proof.replace(b"70000", b"90000"), owner), (proof[:-1], owner), (proof, self.other)):
+            with self.refused("DOES_NOT_HOLD"):
+                verify_balance(wrong, owner=claimed, **known)
+
+    def test_paid_inference_equals_free_inference_and_keeps_its_budget(self):
+        (project,) = Project.all(self.client)
+        self.assertIn(b"Adelie", project.download_model().files["preprocessing.json"])
+        sample, price = json.loads(environ["SAMPLE"]), atn(environ["PRICE"])
+        (free,) = project.infer([api.Sample(**sample)])
+        with Tab.open(self.client, environ["MARKET"], 3 * price) as tab:
+            with self.refused("INPUT_INVALID"):
+                tab.ask({"rows": [{"wings": 2}]})
+            with self.refused("NO_PROVIDER"):
+                tab.ask({"samples": [sample]}, max_price=price - 1)
+            paid = tab.ask({"samples": [sample] * 3})
+            with self.refused("INSUFFICIENT_FUNDS"):
+                tab.ask({"samples": [sample]})
+        prediction = paid.output["predictions"][0]
+        self.assertEqual(api.Prediction(label=prediction["class"], probabilities=prediction["probabilities"]), free)
+        self.assertEqual(paid.cost, 3 * price)
+
+
+class Programs(unittest.TestCase):
+    def test_a_message_changes_a_program_and_a_dry_run_does_not(self):
+        source = "n = 0 Handlers.add('add', 'Add', function(m) n = n + m.Data m.reply({Data = tostring(n | 0)}) end)"
+        with connect() as client:
+            program, add = Program.spawn(client, source), {"Action": "Add"}
+            replies = [program.send(add, "2"), program.dry_run(add, "5"), program.send(add, "2")]
+            self.assertEqual([reply["Messages"][0]["Data"] for reply in replies], ["2", "7", "4"])
+            self.assertRaisesRegex(AutonetError, "PROGRAM_FAILED", program.send, add, "two")
+
+
+if __name__ == "__main__":
+    unittest.main()

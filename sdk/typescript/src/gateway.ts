@@ -1,0 +1,141 @@
+import { setTimeout as sleep } from "node:timers/promises";
+import type { SecureContextOptions } from "node:tls";
+import { create, type DescMessage, fromBinary, type MessageShape } from "@bufbuild/protobuf";
+import { type Client, Code, ConnectError, createClient } from "@connectrpc/connect";
+import { createGrpcTransport, Http2SessionManager } from "@connectrpc/connect-node";
+import { AutonetError, isTransient, parseError } from "./errors.js";
+import { GatewayService, GetNetworkResponseSchema } from "./generated/autonet/v1/gateway_pb.js";
+import { type Entry, EntryEventsSchema, EntrySchema } from "./generated/autonet/v1/journal_pb.js";
+import { type ProcessId, ProcessIdSchema } from "./generated/autonet/v1/process_id_pb.js";
+import { parseHash } from "./ids.js";
+
+const MAX_RESPONSE_BYTES = 64 << 20;
+const TRANSIENT_STATUSES = [
+  Code.Unavailable,
+  Code.DeadlineExceeded,
+  Code.ResourceExhausted,
+  Code.Aborted,
+  Code.Internal,
+  Code.Unknown,
+  Code.Canceled,
+];
+
+export interface GatewayOptions {
+  /** Turns on TLS; `{}` trusts Node's certificate authorities. */
+  tls?: SecureContextOptions;
+  /** For one attempt of a call. Default: 60,000. */
+  timeoutMs?: number;
+  /** Default: 8. */
+  attempts?: number;
+}
+
+/** The signal ends the streams that the operation leaves unread. */
+type Operation<T> = (api: Client<typeof GatewayService>, signal: AbortSignal) => Promise<T>;
+
+/** An entry's events of one type, such as AccountEvent_SentSchema. */
+export function eventsOf<D extends DescMessage>(entry: Entry, schema: D): MessageShape<D>[] {
+  const { events } = fromBinary(EntryEventsSchema, entry.events);
+  return events.filter((event) => event.name === schema.name).map((event) => fromBinary(schema, event.body));
+}
+
+function converted(error: unknown): unknown {
+  if (!(error instanceof ConnectError)) return error;
+  const status = Code[error.code].replace(/\B[A-Z]/g, "_$&").toUpperCase();
+  // A provider without capacity is passed over, not waited for.
+  const transient = TRANSIENT_STATUSES.includes(error.code) && !error.rawMessage.startsWith("NO_CAPACITY");
+  return parseError(error.rawMessage, status, transient);
+}
+
+/** The connection to a node's gRPC gateway. */
+export class Gateway {
+  network = create(GetNetworkResponseSchema);
+  readonly timeoutMs: number;
+  readonly #attempts: number;
+  readonly #session: Http2SessionManager;
+  readonly #api: Client<typeof GatewayService>;
+  #clockOffset = 0n;
+  #closed = false;
+
+  constructor(address: string, { tls, timeoutMs = 60_000, attempts = 8 }: GatewayOptions) {
+    if (!/^[^/]+:\d+$/.test(address)) {
+      throw new AutonetError("ADDRESS_INVALID", `'${address}' is not a gateway's address; write HOST:PORT`);
+    }
+    const baseUrl = `${tls ? "https" : "http"}://${address}`;
+    this.timeoutMs = timeoutMs;
+    this.#attempts = attempts;
+    // Pings tell a quiet log from a dead connection.
+    this.#session = new Http2SessionManager(baseUrl, { pingIntervalMs: 30_000 }, tls);
+    const limits = { defaultTimeoutMs: timeoutMs, readMaxBytes: MAX_RESPONSE_BYTES, acceptCompression: [] };
+    this.#api = createClient(GatewayService, createGrpcTransport({ baseUrl, sessionManager: this.#session, ...limits }));
+  }
+
+  close(): void {
+    this.#closed = true;
+    this.#session.abort();
+  }
+
+  /** Reads the network's description and the node's clock. */
+  async synchronize(): Promise<void> {
+    this.network = await this.call((api) => api.getNetwork({}));
+    this.#clockOffset = this.network.nowMillis - BigInt(Date.now());
+  }
+
+  /** The time on the node's clock. */
+  nowMillis(): bigint {
+    return BigInt(Date.now()) + this.#clockOffset;
+  }
+
+  parseProcess(process: string): ProcessId {
+    const kind = this.network.kinds.find(({ label }) => process.startsWith(`${label}:`));
+    if (!kind) throw new AutonetError("ID_INVALID", `'${process}' is not a process id on this network; write kind:hex`);
+    return create(ProcessIdSchema, { kind: kind.number, hash: parseHash(process.slice(kind.label.length + 1)) });
+  }
+
+  /** Makes any call of gateway.proto, and repeats it after transient failures. */
+  async call<T>(operation: Operation<T>, onFailure?: (error: unknown) => void): Promise<T> {
+    for (let failures = 1; ; failures++) {
+      const attempt = new AbortController();
+      try {
+        return await operation(this.#api, attempt.signal);
+      } catch (error) {
+        attempt.abort();
+        onFailure?.(converted(error));
+        await this.#backOff(converted(error), failures);
+      }
+    }
+  }
+
+  /** Yields each entry once and in order, also across lost connections, until the signal aborts. */
+  async *watch(id: string, fromSlot = 0n, until?: AbortSignal): AsyncGenerator<Entry, void> {
+    const process = this.parseProcess(id);
+    const stream = new AbortController();
+    const stop = (): void => stream.abort();
+    until?.addEventListener("abort", stop);
+    try {
+      for (let failures = 0; !until?.aborted; ) {
+        const opened = Date.now();
+        try {
+          for await (const response of this.#api.watch({ process, fromSlot }, { signal: stream.signal, timeoutMs: 0 })) {
+            const entry = fromBinary(EntrySchema, response.entry);
+            fromSlot = entry.slot + 1n;
+            failures = 0;
+            yield entry;
+          }
+          throw new ConnectError("the node ended the stream; try another node", Code.Unavailable);
+        } catch (error) {
+          failures = Date.now() - opened > this.timeoutMs ? 1 : failures + 1;
+          if (!until?.aborted) await this.#backOff(converted(error), failures);
+        }
+      }
+    } finally {
+      until?.removeEventListener("abort", stop);
+      stop();
+    }
+  }
+
+  async #backOff(error: unknown, failures: number): Promise<void> {
+    if (!isTransient(error) || failures >= this.#attempts || this.#closed) throw error;
+    await sleep(Math.min(5_000, 100 * 2 ** failures) * (0.5 + Math.random() / 2));
+    if (this.#closed) throw error;
+  }
+}

@@ -1,0 +1,11 @@
+export { atn, formatAtn } from "./amounts.js";
+export { Client } from "./client.js";
+export { AutonetError } from "./errors.js";
+export { eventsOf, Gateway, type GatewayOptions } from "./gateway.js";
+export { toHex } from "./ids.js";
+export { Key } from "./keys.js";
+export * from "./market.js";
+export type { DownloadedModel } from "./models.js";
+export { Program, type Reply } from "./programs.js";
+export { Project } from "./projects.js";
+export { verifyBalance } from "./proofs.js";

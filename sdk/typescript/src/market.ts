@@ -1,0 +1,188 @@
+// Paid inference (docs/spec/market.md).
+import { fromBinary } from "@bufbuild/protobuf";
+import type { Client } from "./client.js";
+import { SealedRequest } from "./encryption.js";
+import { AutonetError, hasCode, parseError } from "./errors.js";
+import { eventsOf } from "./gateway.js";
+import { AccountCommand_LockSchema } from "./generated/autonet/v1/account_pb.js";
+import { EntryEventsSchema, EntryInputSchema } from "./generated/autonet/v1/journal_pb.js";
+import * as proto from "./generated/autonet/v1/market_pb.js";
+import { parseHash, sha256, toHex, withKind } from "./ids.js";
+import { Project } from "./projects.js";
+import { encodeCommand } from "./signer.js";
+
+const TAB_MILLIS = 30n * 24n * 3_600_000n;
+const GRACE_MS = 600_000;
+const MAX_PROVIDERS = 50;
+const DEFAULT_MAX_TOKENS = 128;
+const CHAT_TEMPLATE_TOKENS = 256;
+
+/** One list of inputs, or a prompt or chat with its settings. */
+export interface MarketRequest {
+  rows?: Record<string, string | number | boolean | null>[];
+  texts?: string[];
+  images?: string[];
+  samples?: { values?: number[]; codes?: number[] }[];
+  embed?: boolean;
+  prompt?: string;
+  messages?: { role: string; content: string }[];
+  max_tokens?: number;
+  temperature?: number;
+  top_p?: number;
+  seed?: number;
+  stop?: string[];
+  logprobs?: number;
+}
+
+export interface MarketOutput {
+  predictions?: { class?: number; label?: string; probabilities?: number[]; value?: number; embedding?: number[] }[];
+  text?: string;
+  finish?: "end" | "stop" | "length";
+  prompt_tokens?: number;
+  completion_tokens?: number;
+  tokens?: { id: number; text: string; logprob: number; top: { id: number; bytes: string; logprob: number }[] }[];
+}
+
+export interface PaidAnswer {
+  output: MarketOutput;
+  /** The number that `autonet market challenge` takes. */
+  request: bigint;
+  provider: string;
+  round: number;
+  cost: bigint;
+}
+
+type Offer = proto.MarketOffer & { provider: Uint8Array; convicted: boolean };
+
+/** A budget locked in a market. The constructor attaches to a tab that is already open. */
+export class Tab {
+  readonly market: string;
+  readonly number: bigint;
+  readonly #client: Client;
+
+  constructor(client: Client, market: string, number: bigint) {
+    this.market = withKind("market", market);
+    this.number = number;
+    this.#client = client;
+  }
+
+  static async open(client: Client, marketId: string, budget: bigint): Promise<Tab> {
+    const market = withKind("market", marketId);
+    const holder = client.gateway.parseProcess(market);
+    const { nextSlot } = await readMarket(client, market);
+    const open = encodeCommand(proto.MarketCommand_OpenTabSchema, { agent: parseHash(client.address) });
+    const receipt = await client.submit(client.accountId(), AccountCommand_LockSchema, {
+      holder,
+      purpose: "tab",
+      amount: String(budget),
+      untilMillis: client.gateway.nowMillis() + TAB_MILLIS,
+      act: { kind: holder.kind, ...open },
+    });
+    for await (const entry of client.gateway.watch(market, nextSlot, AbortSignal.timeout(GRACE_MS))) {
+      const { variant } = fromBinary(EntryInputSchema, entry.input);
+      if (variant.case === "fromProcess" && toHex(variant.value.entryHash) === toHex(receipt.entryHash)) {
+        const { bounced } = fromBinary(EntryEventsSchema, entry.events);
+        if (bounced) throw new AutonetError(bounced.code, `${bounced.detail}; ${bounced.remedy}`);
+        return new Tab(client, market, entry.slot);
+      }
+    }
+    throw outcomeUnknown();
+  }
+
+  /** Returns the unspent budget to the account. */
+  async close(): Promise<void> {
+    try {
+      await this.#client.submit(this.market, proto.MarketCommand_CloseTabSchema, { tab: this.number });
+    } catch (error) {
+      if (!hasCode(error, ["NO_SUCH_LOCK"])) throw error;
+    }
+  }
+
+  /** Tries the providers of the newest model on offer, cheapest first, and pays at most one, per input or token. */
+  async ask(request: MarketRequest, maxPrice?: bigint): Promise<PaidAnswer> {
+    const plaintext = Buffer.from(JSON.stringify(request));
+    const inputs = request.rows ?? request.texts ?? request.images ?? request.samples;
+    const units = inputs?.length ?? plaintext.length + CHAT_TEMPLATE_TOKENS + (request.max_tokens ?? DEFAULT_MAX_TOKENS);
+    const { state } = await readMarket(this.#client, this.market);
+    let failure: AutonetError | undefined;
+    for (const offer of await this.#ranked(state, maxPrice)) {
+      const outcome = await this.#attempt(offer, plaintext, units, Number(state.terms!.answerMillis));
+      if (!(outcome instanceof AutonetError)) return outcome;
+      failure ??= outcome;
+    }
+    throw failure ?? new AutonetError("NO_PROVIDER", "no offer fits; see autonet market show");
+  }
+
+  async #ranked(state: proto.MarketState, maxPrice?: bigint): Promise<Offer[]> {
+    const models = await new Project(this.#client, toHex(state.terms!.project!.hash)).models();
+    const offers = state.providers
+      .filter(({ value }) => value?.status === proto.ProviderStatus.ACTIVE)
+      .map(({ key, value }) => ({ ...value!.offer!, provider: key, convicted: Boolean(value!.history?.convicted) }))
+      .filter(({ round }) => models.some((model) => model.round === round && !model.withdrawnBy))
+      .filter(({ price }) => maxPrice === undefined || BigInt(price) <= maxPrice)
+      .sort((a, b) => Number(a.convicted) - Number(b.convicted) || Number(BigInt(a.price) - BigInt(b.price)));
+    const newest = Math.max(...offers.map(({ round }) => round));
+    return offers.filter(({ round }) => round === newest);
+  }
+
+  /** Returns the failures that cost nothing, and throws all others. */
+  async #attempt(offer: Offer, plaintext: Buffer, units: number, answerMs: number): Promise<PaidAnswer | AutonetError> {
+    const { gateway, signer } = this.#client;
+    const sealed = new SealedRequest(offer.key, this.number, plaintext);
+    const { provider, round, price } = offer;
+    const { envelope, input, salt } = sealed;
+    const saltHash = sha256(salt);
+    // The hint lets the holder of the key recover the salt from the log, to challenge the answer.
+    const hint = signer.key.salt(gateway.parseProcess(this.market), toHex(saltHash)).map((pad, i) => pad ^ salt[i]);
+    const ask = { tab: this.number, provider, round, price, units, envelope, hint, saltHash, input };
+    let request: bigint;
+    try {
+      request = (await this.#client.submit(this.market, proto.MarketCommand_AskSchema, ask)).slot;
+    } catch (error) {
+      if (hasCode(error, ["NO_CAPACITY", "INSUFFICIENT_FUNDS"])) return error;
+      throw error;
+    }
+    const isOurs = (event: { request: bigint }): boolean => event.request === request;
+    for await (const entry of gateway.watch(this.market, request, AbortSignal.timeout(answerMs + GRACE_MS))) {
+      const answer = eventsOf(entry, proto.MarketEvent_AnsweredSchema).find(isOurs);
+      if (answer) {
+        const cost = BigInt(answer.units) * BigInt(price);
+        return { output: outputOf(sealed, answer), request, provider: toHex(provider), round, cost };
+      }
+      const declined = eventsOf(entry, proto.MarketEvent_DeclinedSchema).find(isOurs);
+      if (declined) return reasonOf(sealed, declined);
+      if (eventsOf(entry, proto.MarketEvent_MissedSchema).some(isOurs)) {
+        return new AutonetError("TIMEOUT", "the provider did not answer in time; retry, nothing was charged");
+      }
+    }
+    throw outcomeUnknown();
+  }
+}
+
+async function readMarket({ gateway }: Client, market: string): Promise<{ state: proto.MarketState; nextSlot: bigint }> {
+  const process = gateway.parseProcess(market);
+  const response = await gateway.call((api) => api.getProcess({ process, maxRows: MAX_PROVIDERS }));
+  const state = fromBinary(proto.MarketStateSchema, response.state);
+  if (!state.terms) throw new AutonetError("NO_SUCH_PROCESS", `there is no ${market}; check the id`);
+  return { state, nextSlot: response.head!.nextSlot };
+}
+
+function outputOf(sealed: SealedRequest, answer: proto.MarketEvent_Answered): MarketOutput {
+  try {
+    return { ...JSON.parse(sealed.open("output", answer.output)) };
+  } catch {
+    throw new AutonetError("ANSWER_INVALID", `the answer is malformed; challenge request ${answer.request}`);
+  }
+}
+
+function reasonOf(sealed: SealedRequest, declined: proto.MarketEvent_Declined): AutonetError {
+  try {
+    return parseError(sealed.open("reason", declined.reason), "UNAVAILABLE");
+  } catch {
+    return new AutonetError("UNAVAILABLE", "the provider declined without a reason; retry, nothing was charged");
+  }
+}
+
+function outcomeUnknown(): AutonetError {
+  return new AutonetError("OUTCOME_UNKNOWN", "the market has logged no outcome yet; see autonet market show");
+}

@@ -1,0 +1,144 @@
+// SdkTest runs these against the installed package, and describes its node in the environment.
+import assert from "node:assert/strict";
+import { once } from "node:events";
+import { mkdtemp, readFile, rm, stat, writeFile } from "node:fs/promises";
+import net from "node:net";
+import { tmpdir } from "node:os";
+import { env } from "node:process";
+import { test } from "node:test";
+import { atn, AutonetError, Client, formatAtn, Key, Program, Project, Tab, toHex, verifyBalance } from "autonet-sdk";
+import { encodeTags, itemId, signItem } from "autonet-sdk/ans104";
+import { AccountCommand_TransferSchema } from "autonet-sdk/v1/account";
+
+const other = "ab".repeat(32);
+const hex = (text) => Buffer.from(text, "hex");
+
+async function connect(t, options = {}, address = env.GATEWAY) {
+  const client = await Client.connect(address, await Key.load(env.KEY_FILE), options);
+  t.after(() => client.close());
+  return client;
+}
+
+test("Vectors: signed items equal the vectors", async () => {
+  const vectors = JSON.parse(await readFile(env.VECTORS, "utf8"));
+  assert.ok(vectors.generated_ed25519.length);
+  for (const vector of vectors.generated_ed25519) {
+    const [target, anchor, id] = [vector.target, vector.anchor, vector.id].map((text) => Buffer.from(text, "base64url"));
+    const item = signItem(new Key(hex(vector.seed)), hex(vector.data_hex), vector.tags, target, anchor);
+    assert.deepEqual([toHex(item), itemId(item)], [vector.raw_hex, id]);
+  }
+  for (const vector of vectors.avroTags) assert.equal(toHex(encodeTags(vector.tags)), vector.hex);
+});
+
+test("Network: amounts are exact", () => {
+  for (const text of ["0", "100", "0.000000000000000001", "123456789.123456789123456789"]) {
+    assert.equal(formatAtn(atn(text)), text);
+  }
+  assert.throws(() => atn("1,5"), { code: "AMOUNT_INVALID" });
+});
+
+test("Network: a key file is private and never overwritten", async (t) => {
+  const folder = await mkdtemp(`${tmpdir()}/autonet-`);
+  t.after(() => rm(folder, { recursive: true }));
+  const [key, file] = [Key.generate(), `${folder}/key.pem`];
+  await key.save(file);
+  await assert.rejects(Key.generate().save(file), { code: "EEXIST" });
+  await writeFile(file, "\uFEFF" + (await readFile(file, "utf8")).replaceAll("\n", "\r\n"));
+  assert.deepEqual([(await Key.load(file)).address, (await stat(file)).mode & 0o777], [key.address, 0o600]);
+  await assert.rejects(Key.load(import.meta.filename), { code: "KEY_INVALID" });
+});
+
+test("Network: two clients share a key", async (t) => {
+  const [first, second] = [await connect(t), await connect(t)];
+  const receipts = await Promise.all([first, second, first, second].map((client) => client.transfer(other, atn("1"))));
+  assert.equal(new Set(receipts.map(({ slot }) => slot)).size, 4);
+  const tooMuch = { to: hex(other), amount: String(atn("1000000000")) };
+  await assert.rejects(first.submit(first.accountId(), AccountCommand_TransferSchema, tooMuch), /INSUFFICIENT_FUNDS/);
+});
+
+test("Network: a lost receipt does not pay twice", async (t) => {
+  const client = await connect(t, { attempts: 2 });
+  const call = client.gateway.call.bind(client.gateway);
+  const request = { process: (await client.account()).head.process, sender: hex(client.address) };
+  const nonce = async () => (await call((api) => api.getNonce(request))).nextNonce;
+  const [before, losses] = [await nonce(), [true, false, true, true]];
+  client.gateway.call = (operation, onFailure) =>
+    call(async (api) => {
+      const response = await operation(api);
+      if (response.receipt && losses.shift()) throw new AutonetError("UNAVAILABLE", "lost", { transient: true });
+      return response;
+    }, onFailure);
+  await client.transfer(other, atn("1"));
+  await assert.rejects(client.transfer(other, atn("1")), { code: "OUTCOME_UNKNOWN" });
+  assert.equal(await nonce(), before + 2n);
+});
+
+test("Network: a watch resumes after its connection is cut", async (t) => {
+  const sockets = [];
+  const cut = () => sockets.forEach((socket) => socket.destroy());
+  const proxy = net.createServer((near) => {
+    const far = net.connect(Number(env.GATEWAY.split(":")[1]), "127.0.0.1");
+    sockets.push(near.on("error", cut), far.on("error", cut));
+    near.pipe(far).pipe(near);
+  });
+  await once(proxy.listen(0, "127.0.0.1"), "listening");
+  t.after(() => proxy.close());
+  const [payer, watcher] = [await connect(t), await connect(t, {}, `127.0.0.1:${proxy.address().port}`)];
+  const owner = Key.generate().address;
+  const entries = watcher.gateway.watch(watcher.accountId(owner));
+  for (const slot of [0n, 1n, 2n]) {
+    await payer.transfer(owner, atn("1"));
+    assert.equal((await entries.next()).value.slot, slot);
+    cut();
+  }
+  await entries.return();
+});
+
+test("Network: blobs", async (t) => {
+  const client = await connect(t);
+  let blob;
+  for (const content of [Buffer.alloc(0), Buffer.alloc(200_000, "autonet")]) {
+    blob = await client.putBlob(content);
+    assert.deepEqual(await client.getBlob(blob), content);
+  }
+  await assert.rejects(client.getBlob(blob, 10), { code: "TOO_LARGE" });
+});
+
+test("Network: a balance proof holds only unchanged and for its owner", async (t) => {
+  const [client, owner] = [await connect(t), Key.generate().address];
+  await client.transfer(owner, atn("7"));
+  const entries = client.gateway.watch(client.accountId(owner));
+  await entries.next();
+  await entries.return();
+  const known = { stateRoot: toHex((await client.account(owner)).head.stateRoot), networkId: client.networkId, owner };
+  const proof = Buffer.from(await client.balanceProof(owner));
+  assert.equal(verifyBalance(proof, known), atn("7"));
+  assert.throws(() => verifyBalance(proof, { ...known, owner: other }), /another account/);
+  assert.throws(() => verifyBalance(proof.subarray(0, -1), known), /malformed/);
+  proof.write("9", proof.indexOf(String(atn("7"))));
+  assert.throws(() => verifyBalance(proof, known), /another state root/);
+});
+
+test("Network: paid inference equals free inference and keeps its budget", async (t) => {
+  const client = await connect(t);
+  const [project] = await Project.all(client);
+  assert.ok((await project.downloadModel()).files.get("preprocessing.json").includes("Adelie"));
+  const [sample, price] = [JSON.parse(env.SAMPLE), atn(env.PRICE)];
+  const [free] = await project.infer([sample]);
+  const tab = await Tab.open(client, env.MARKET, 3n * price);
+  await assert.rejects(tab.ask({ rows: [{ wings: 2 }] }), { code: "INPUT_INVALID" });
+  await assert.rejects(tab.ask({ samples: [sample] }, price - 1n), { code: "NO_PROVIDER" });
+  const paid = await tab.ask({ samples: Array(3).fill(sample) });
+  await assert.rejects(tab.ask({ samples: [sample] }), { code: "INSUFFICIENT_FUNDS" });
+  await tab.close();
+  assert.deepEqual(paid.output.predictions[0].probabilities.map(Math.fround), free.probabilities);
+  assert.equal(paid.cost, 3n * price);
+});
+
+test("Programs: a message changes a program and a dry run does not", async (t) => {
+  const source = "n = 0 Handlers.add('add', 'Add', function(m) n = n + m.Data m.reply({Data = tostring(n | 0)}) end)";
+  const [program, add] = [await Program.spawn(await connect(t), source), { Action: "Add" }];
+  const replies = [await program.send(add, "2"), await program.dryRun(add, "5"), await program.send(add, "2")];
+  assert.deepEqual(replies.map((reply) => reply.Messages[0].Data), ["2", "7", "4"]);
+  await assert.rejects(program.send(add, "two"), { code: "PROGRAM_FAILED" });
+});

@@ -1,0 +1,148 @@
+package computer.autonet.client;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import computer.autonet.adapter.data.dataset.ReadOptions;
+import computer.autonet.base.Bytes;
+import computer.autonet.base.Hash;
+import computer.autonet.base.Tables;
+import computer.autonet.client.market.LoggedRequest;
+import computer.autonet.client.market.MarketClient;
+import computer.autonet.port.training.ExampleSchema;
+import computer.autonet.port.training.SavedModel;
+import computer.autonet.testkit.LocalModels;
+import computer.autonet.testkit.Subprocess;
+import computer.autonet.testkit.TestMarket;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Runs the examples and tests of the installed SDK packages against a real node with a market. */
+class SdkTest {
+    private static final Path INSTALLED = Path.of(
+            System.getenv().getOrDefault("AUTONET_SDKS", System.getProperty("user.home") + "/.cache/autonet/sdks"));
+    private static final String PYTHON = INSTALLED.resolve("python/bin/python").toString();
+    private static final Path VECTORS = Path.of("../shared/vectors/ans104.json");
+    private static final Map<String, String> ENVIRONMENT = new HashMap<>();
+
+    private static TestMarket market;
+
+    @BeforeAll
+    static void start(@TempDir Path folder) throws Exception {
+        assumeTrue(Files.isDirectory(INSTALLED), "left out: the SDKs are not installed; run src/test/install-sdks");
+        Subprocess.output(List.of("src/test/install-sdks"));
+        SavedModel model = LocalModels.train(
+                LocalModels.PENGUINS,
+                ReadOptions.of(Optional.of("species"), Optional.empty(), Optional.empty()),
+                Optional.empty());
+        market = TestMarket.start(folder.resolve("node"), model);
+        var features = (ExampleSchema.Features) model.manifest().schema().input();
+        ENVIRONMENT.putAll(Map.of(
+                "GATEWAY", "127.0.0.1:" + market.node().gateway().orElseThrow().getPort(),
+                "KEY_FILE",
+                        Files.write(
+                                        folder.resolve("buyer.key"),
+                                        Hash.digest("autonet/local-market/buyer")
+                                                .toArray())
+                                .toString(),
+                "PROJECT", market.project().toString(),
+                "MARKET", market.market().toString(),
+                "PRICE", TestMarket.PRICE.toString(),
+                "VECTORS", VECTORS.toString(),
+                "SAMPLE",
+                        "{\"values\":%s,\"codes\":%s}"
+                                .formatted(
+                                        Collections.nCopies(features.numeric(), 0.5),
+                                        Collections.nCopies(
+                                                features.categories().size(), 1))));
+    }
+
+    @AfterAll
+    static void stop() {
+        Optional.ofNullable(market).ifPresent(TestMarket::close);
+    }
+
+    private static String run(String... command) throws IOException, InterruptedException {
+        List<String> line = new ArrayList<>(List.of("env", "-u", "PYTHONPATH"));
+        ENVIRONMENT.forEach((name, value) -> line.add(name + "=" + value));
+        line.addAll(List.of(command));
+        return Subprocess.output(line);
+    }
+
+    private static void runGroup(String group) throws IOException, InterruptedException {
+        run(PYTHON, "sdk/python/tests/test_sdk.py", group);
+        Path tests = Files.copy(
+                Path.of("sdk/typescript/tests/sdk.test.mjs"),
+                INSTALLED.resolve("typescript/sdk.test.mjs"),
+                StandardCopyOption.REPLACE_EXISTING);
+        assertThat(run(
+                        "node",
+                        "--test-name-pattern=^" + group,
+                        "--test-reporter=tap",
+                        "--test-reporter-destination=stdout",
+                        "--test-reporter=spec",
+                        "--test-reporter-destination=stderr",
+                        tests.toString()))
+                .containsPattern("# pass [1-9]");
+    }
+
+    @ParameterizedTest
+    @Tag("integration")
+    @ValueSource(booleans = {true, false})
+    void theExampleBuysAnAnswerThatTheCommandLineCanChallenge(boolean python) throws Exception {
+        String output = run(
+                python ? PYTHON : "node",
+                python
+                        ? "sdk/python/examples/quickstart.py"
+                        : INSTALLED.resolve("typescript/quickstart.js").toString(),
+                Objects.requireNonNull(ENVIRONMENT.get("GATEWAY")),
+                Objects.requireNonNull(ENVIRONMENT.get("KEY_FILE")),
+                market.project().toString(),
+                market.market().toString());
+        assertThat(output)
+                .containsPattern("round 1 \\p{XDigit}{64}\nparameters \\d+")
+                .contains("Adelie for " + TestMarket.PRICE + " ATN");
+
+        long request = Long.parseLong(output.substring(output.lastIndexOf(' ')).strip());
+        MarketClient client = market.local().market();
+        Bytes salt = LoggedRequest.read(client, request)
+                .challenge(client, market.buyer())
+                .salt();
+        assertThat(Tables.at(client.state().answered(), request).saltHash()).contains(Hash.digest(salt.toArray()));
+    }
+
+    @Test
+    @Tag("integration")
+    void bothSignTheBytesOfTheVectors() throws Exception {
+        assumeTrue(Files.exists(VECTORS), "left out: " + VECTORS + " is missing");
+        runGroup("Vectors");
+    }
+
+    @Test
+    @Tag("integration")
+    void bothPassTheirNetworkTests() throws Exception {
+        runGroup("Network");
+    }
+
+    @Test
+    @Tag("models")
+    void bothRunPrograms() throws Exception {
+        runGroup("Programs");
+    }
+}
