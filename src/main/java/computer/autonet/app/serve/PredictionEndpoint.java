@@ -13,13 +13,20 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
 /** Answers one request to {@code /v1/predict}. Inputs pass through private temporary files, because the data readers take files. */
-record PredictionEndpoint(String name, PredictionModel model, ApiResponder responder) {
+record PredictionEndpoint(String name, PredictionModel model, ApiResponder responder, List<String> warnings) {
+    private static final String NOTE = "note: ";
+
+    PredictionEndpoint(String name, PredictionModel model, ApiResponder responder) {
+        this(name, model, responder, new ArrayList<>());
+    }
+
     private interface InputWriter {
         void write(Path target) throws IOException;
     }
@@ -84,7 +91,11 @@ record PredictionEndpoint(String name, PredictionModel model, ApiResponder respo
             Path input = folder.path().resolve("input");
             writer.write(input);
             try {
-                return model.reader().apply(input);
+                return model.reader().apply(input, line -> {
+                    if (line.startsWith(NOTE)) {
+                        warnings.add(line.substring(NOTE.length()).replace(input.toString(), "input"));
+                    }
+                });
             } catch (DataFileException e) {
                 throw new ApiError(
                         400,
@@ -102,7 +113,8 @@ record PredictionEndpoint(String name, PredictionModel model, ApiResponder respo
                 .objectNode()
                 .put("object", "list")
                 .put("model", name)
-                .putPOJO("labels", model.labels());
+                .putPOJO("labels", model.labels())
+                .putPOJO("warnings", warnings);
         ArrayNode data = body.putArray("data");
         for (PredictionModel.Batch batch : batches) {
             responder.requireConnected();

@@ -10,7 +10,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
+import java.util.function.BiFunction;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
@@ -20,10 +21,13 @@ import java.util.stream.IntStream;
  *
  * @param labels the class names; empty unless it classifies
  * @param textColumn the column that a text model reads
- * @param reader checks and encodes all inputs, so that nothing is computed or paid for if one is wrong
+ * @param reader checks and encodes all inputs, so that nothing is computed or paid for if one is wrong; it reports notes
  */
 record PredictionModel(
-        ExampleSchema schema, List<String> labels, Optional<String> textColumn, Function<Path, List<Batch>> reader) {
+        ExampleSchema schema,
+        List<String> labels,
+        Optional<String> textColumn,
+        BiFunction<Path, Consumer<String>, List<Batch>> reader) {
     static final int MAX_INPUTS = InputBatch.MAX_INPUTS;
 
     /** Encoded inputs whose outputs are computed on demand. */
@@ -36,12 +40,15 @@ record PredictionModel(
                         ? Optional.of(text.column())
                         : Optional.empty();
         return new PredictionModel(
-                model.manifest().schema(), files.labels(model.manifest(), model.preprocessing()), textColumn, path -> {
+                model.manifest().schema(),
+                files.labels(model.manifest(), model.preprocessing()),
+                textColumn,
+                (path, notes) -> {
                     List<Batch> batches = new ArrayList<>();
                     files.readInputs(
                             new ModelFiles.InputFile(path, Optional.empty(), Optional.empty()),
                             model.preprocessing(),
-                            note -> {},
+                            notes,
                             batch -> {
                                 batches.add(new Batch(
                                         batch.inputs().count(),
@@ -57,7 +64,7 @@ record PredictionModel(
     static PredictionModel of(ModelSpec spec, UnaryOperator<float[][]> probabilities) {
         List<String> labels =
                 IntStream.range(0, spec.classes()).mapToObj(Integer::toString).toList();
-        return new PredictionModel(spec.schema(), labels, Optional.empty(), path -> {
+        return new PredictionModel(spec.schema(), labels, Optional.empty(), (path, notes) -> {
             List<float[]> rows = new ArrayList<>();
             ModelFiles.installed().readPixels(path, spec, row -> {
                 if (row.length != spec.pixels()

@@ -196,6 +196,17 @@ class ServeCommandTest {
     }
 
     @Test
+    void anUnknownCategoryIsReported() throws IOException {
+        byte[] table = Files.readString(LocalModels.PENGUINS)
+                .replace("Torgersen", "Atlantis")
+                .getBytes(UTF_8);
+        assertThat(ok(server.post("/predict?model=penguins", "text/csv", table))
+                        .get("warnings")
+                        .toString())
+                .contains("island");
+    }
+
+    @Test
     void imagesAndTextsAreClassifiedInOrder() throws IOException {
         byte[] red = Files.readAllBytes(folder.resolve("images/red/1.png"));
         byte[] blue = Files.readAllBytes(folder.resolve("images/blue/0.png"));
