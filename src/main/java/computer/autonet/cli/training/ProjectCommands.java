@@ -131,6 +131,7 @@ public final class ProjectCommands implements Runnable {
             Receipt receipt = session.submit(key, account, mandate.create(founding, funds));
             ProcessId project = founded(session, receipt);
             output.progress("founded " + project);
+            SafeguardOptions.stakeWarning(terms, law).ifPresent(warn);
             options.heldOutWarning(terms, law, equipment.images()).ifPresent(warn);
             BigInteger paid = funds.units().divide(terms.reward().units().max(BigInteger.ONE));
             if (paid.compareTo(BigInteger.valueOf(terms.rounds())) < 0) {

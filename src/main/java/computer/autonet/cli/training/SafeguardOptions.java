@@ -1,5 +1,6 @@
 package computer.autonet.cli.training;
 
+import computer.autonet.base.Amount;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
 import computer.autonet.cli.common.CliException;
@@ -8,8 +9,11 @@ import computer.autonet.cli.common.Session;
 import computer.autonet.cli.common.Topic;
 import computer.autonet.protocol.challenge.ChallengeTerms;
 import computer.autonet.protocol.court.CourtState;
+import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.law.Unit;
 import computer.autonet.protocol.learning.Aggregation;
+import computer.autonet.protocol.project.ProjectTerms;
+import computer.autonet.protocol.role.Role;
 import computer.autonet.protocol.trial.CourtTerms;
 import java.util.Arrays;
 import java.util.Objects;
@@ -68,6 +72,17 @@ public final class SafeguardOptions {
 
     public Aggregation aggregation() {
         return aggregation;
+    }
+
+    /** FORCE-05: at a high reward, coordinators with the law's minimum stake cannot join. */
+    static Optional<String> stakeWarning(ProjectTerms terms, Law law) {
+        Amount usual = law.minimumStake(Role.COORDINATOR);
+        Amount needed = terms.minimumStake(Role.COORDINATOR, law);
+        return usual.covers(needed)
+                ? Optional.empty()
+                : Optional.of("coordinators must stake about " + needed.toTokens(0) + " ATN instead of " + usual
+                        + ", to cover twice a seat's pay; to avoid that, lower --reward"
+                        + (terms.challenges().isEmpty() ? " or pass --no-forced-errors" : ""));
     }
 
     /** The challenge terms, after checking that the court can try challenges. */

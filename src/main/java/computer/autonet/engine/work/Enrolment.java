@@ -359,7 +359,7 @@ final class Enrolment {
         };
     }
 
-    /** OWNED-20: a late run costs the bond, so there must be time to upload it, and to compute it again after a restart. */
+    /** OWNED-20: a late run is unpaid and charged, so there must be time to upload it, and to compute it again after a restart. */
     private CompletionStage<Void> canShowRun(ProjectTerms terms, DatasetSize size) {
         if (terms.ownerData().isEmpty() || terms.escapeProbability() == 0) {
             return Duty.NOTHING;
@@ -371,8 +371,7 @@ final class Enrolment {
         long given = terms.phases().revealMillis();
         refuseUnless(
                 needed <= given,
-                "the project gives " + given + " ms to show sampled segments, and a solver needs " + needed
-                        + " ms to be safe from losing its bond");
+                "the project gives " + given + " ms to show sampled segments, and a solver needs " + needed + " ms");
         return fastEnough(terms, recipe.steps(), size, given, "show sampled segments");
     }
 
@@ -474,7 +473,17 @@ final class Enrolment {
                     "the project has " + project.roster().size() + " members",
                     "wait until one leaves, or join another"));
         }
-        Amount usual = stake.of(project.terms().minimumStake(context.role(), law));
+        Amount least = project.terms().minimumStake(context.role(), law);
+        Amount usual = stake.of(least);
+        // The account refuses less than the law's minimum. The project would only bounce the stake, unseen by the
+        // worker.
+        if (usual.covers(law.minimumStake(context.role())) && !usual.covers(least)) {
+            return CompletableFuture.failedFuture(new RefusedException(
+                    Code.STAKE_TOO_LOW.name(),
+                    "stake " + usual + " ATN, and this project needs " + least + " from a "
+                            + context.role().label(),
+                    "raise the stake, or leave it at its default"));
+        }
         Optional<Amount> amount = duty.stake(situation, usual);
         if (amount.isEmpty()) {
             return Duty.NOTHING;

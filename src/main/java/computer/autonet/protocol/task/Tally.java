@@ -163,15 +163,12 @@ sealed interface Tally {
                         && !agreed.forged().contains(solver))
                 .toList();
         List<MemberKey> unreadable = MemberKey.all(Role.SOLVER, agreed.unreadable());
-        boolean convicts = opening.seating().convictsUnreadable();
         List<MemberKey> silent = MemberKey.together(
                 evidence.silent(),
-                MemberKey.together(
-                        MemberKey.all(Role.PROPOSER, agreed.unreadableTruths()), convicts ? List.of() : unreadable));
+                MemberKey.together(MemberKey.all(Role.PROPOSER, agreed.unreadableTruths()), unreadable));
         // TASK-16, TASK-17.
         List<MemberKey> wrong = MemberKey.together(
-                MemberKey.all(Role.PROPOSER, agreed.oddTruths()),
-                MemberKey.together(MemberKey.all(Role.SOLVER, agreed.forged()), convicts ? unreadable : List.of()));
+                MemberKey.all(Role.PROPOSER, agreed.oddTruths()), MemberKey.all(Role.SOLVER, agreed.forged()));
         if (solvers.isEmpty()) {
             return new NothingReadable(silent, wrong);
         }

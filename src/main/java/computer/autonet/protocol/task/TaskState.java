@@ -333,14 +333,14 @@ public sealed interface TaskState {
             return new Seating(value, committee, silentCoordinators, contested);
         }
 
-        /** OWNED-20: a forger knows its sample before it shares, so showing nothing must cost as much as being exposed. */
-        boolean convictsUnreadable() {
+        /** OWNED-20: a forger knows its sample before it shares, so showing nothing must not spare it the replay. */
+        private boolean replaysUnshared() {
             return evidence.terms().hasOwnerData() && evidence.terms().isSampled() && contested.isEmpty();
         }
 
         /** What the committee votes on once the time for sharing is over. */
         Evidence afterSharing() {
-            return convictsUnreadable() ? evidence : evidence.checkable();
+            return replaysUnshared() ? evidence : evidence.checkable();
         }
 
         /** Everybody who was silent so far. */

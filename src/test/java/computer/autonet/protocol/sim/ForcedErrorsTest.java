@@ -191,6 +191,16 @@ class ForcedErrorsTest {
     }
 
     @Test
+    void force05ASeatWhoseStakeDoesNotCoverTwiceItsPayIsToldSo() {
+        OwnerDataWorkshop workshop = workshop(false, 0);
+        workshop.reward = Amount.ofTokens(4_500);
+        workshop.seatStake = Stake.fixed(Amount.ofTokens(500));
+        workshop.start().pass(10_000);
+        assertThat(workshop.troubles())
+                .anyMatch(trouble -> trouble.contains("STAKE_TOO_LOW") && trouble.contains("needs 833."));
+    }
+
+    @Test
     void force05ASeatStakesAndLosesAtLeastTwiceItsPayAndSolversGetHalf() {
         OwnerDataWorkshop workshop = workshop(false, 0);
         workshop.reward = Amount.ofTokens(4_500);

@@ -15,9 +15,11 @@ import computer.autonet.engine.work.training.Duties;
 import computer.autonet.engine.work.training.Duty;
 import computer.autonet.engine.work.training.ParticipantContext;
 import computer.autonet.engine.work.training.SolverDuty;
+import computer.autonet.protocol.learning.Aggregation;
 import computer.autonet.protocol.project.MemberKey;
 import computer.autonet.protocol.project.RoundSummary;
 import computer.autonet.protocol.role.Role;
+import computer.autonet.protocol.task.Safeguards;
 import computer.autonet.protocol.task.Sample;
 import computer.autonet.protocol.task.TaskState;
 import computer.autonet.protocol.task.Vote;
@@ -97,36 +99,71 @@ class OwnerDataCheatsTest {
                 .containsOnly(Role.COORDINATOR, Role.AGGREGATOR);
     }
 
-    @Test
-    void owned20ASolverThatMissedTheFirstCommitteeIsAcquittedOnAppealAndNoSeatIsSlashed() {
+    @ParameterizedTest
+    @CsvSource({"false, false", "true, false", "true, true"})
+    void owned20AnHonestSolverThatVanishesAfterItsRevealPaysOnlyForSilence(boolean forcedErrors, boolean updateIsLost) {
         workshop.duties.put(1, new Duties() {
             @Override
             public Duty solver(ParticipantContext context) {
                 return new SolverDuty(context, Optional.empty()) {
-                    private boolean appealed;
+                    @Override
+                    protected CompletionStage<Void> share(ProcessId task, TaskState.Sharing state) {
+                        if (updateIsLost) {
+                            workshop.blobs.remove(
+                                    Tables.at(state.seating().evidence().solutions(), context.me())
+                                            .ciphertext()
+                                            .hash());
+                        }
+                        return NOTHING;
+                    }
+                };
+            }
+        });
+        workshop.safeguards = new Safeguards(forcedErrors, Aggregation.FEDAVG, Optional.empty(), List.of());
+        workshop.samples = 2;
+        workshop.start().finish().assertChargedOnly(1);
 
+        assertThat(workshop.attempt(0).wrong()).isEmpty();
+        assertThat(SOLVERS).map(workshop::profit).containsExactly(-1.0, 7.0, 7.0);
+    }
+
+    @Test
+    void owned20AForgerThatShowsItsRunOnlyOnAppealCannotFrameTheFirstCommittee() {
+        // With this seed, the sample misses the forged segment.
+        var unsampled = new OwnerDataWorkshop(2);
+        unsampled.duties.put(1, new Duties() {
+            @Override
+            public Duty solver(ParticipantContext context) {
+                return new ShardCheat.SkipsASegment(context) {
                     @Override
                     protected boolean appeals() {
-                        appealed = true;
                         return true;
                     }
 
                     @Override
                     protected CompletionStage<Void> share(ProcessId task, TaskState.Sharing state) {
-                        TaskState.Evidence evidence = state.seating().evidence();
-                        return evidence.terms().round() == 1 || appealed ? super.share(task, state) : NOTHING;
+                        return state.seating().evidence().terms().round() == 1
+                                        || state.seating().contested().isPresent()
+                                ? super.share(task, state)
+                                : NOTHING;
                     }
                 };
             }
         });
-        workshop.rounds = 2;
-        workshop.samples = 2;
-        workshop.start();
-        OUTSIDERS.forEach(workshop::employ);
-        workshop.untilTaskIs(TaskState.Pleading.class);
+        unsampled.rounds = 2;
+        unsampled.samples = 1;
+        unsampled.start();
+        OUTSIDERS.forEach(unsampled::employ);
+        RoundSummary round = unsampled.finish().attempt(1);
 
-        assertThat(workshop.finish().attempt(1).wrong()).isEmpty();
-        assertThat(SOLVERS).map(workshop::profit).containsOnly(14.0);
+        TaskState.Decided task = unsampled
+                .world
+                .read(round.task().orElseThrow(), TaskState.Decided.class)
+                .orElseThrow();
+        assertThat(task.evidence().sample(identity(1)).orElseThrow().segments()).doesNotContain(1);
+        assertThat(task.evidence().data()).containsKey(identity(1));
+        assertThat(task.result().appellant()).contains(identity(1));
+        assertThat(round.wrong()).containsExactly(new MemberKey(Role.SOLVER, identity(1)));
     }
 
     @ParameterizedTest

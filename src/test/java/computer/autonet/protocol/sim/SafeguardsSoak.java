@@ -26,6 +26,9 @@ import org.junit.jupiter.api.Test;
 /** Honest projects with forced errors and false challenges, while machines crash and messages are lost. */
 @Tag("soak")
 class SafeguardsSoak {
+    /** Longer than a phase, so that deadlines are missed. */
+    private static final long LONGEST_OUTAGE_MILLIS = 450_000;
+
     private int tasks;
     private int crashes;
     private int charges;
@@ -44,9 +47,7 @@ class SafeguardsSoak {
         workshop.rounds = 10;
 
         court.start();
-        // OWNED-20 takes the bond of a solver that misses the deadline for its samples, so outages are shorter than a
-        // phase there.
-        crashSometimes(workshop, !workshop.solverData && workshop.samples > 0 ? 60_000 : 450_000);
+        crashSometimes(workshop);
         court.judgeUntil(
                 () -> !workshop.state().models().isEmpty() || workshop.state().stage() instanceof Stage.Paused);
         for (PendingRound round : workshop.state().nonFinal().pending()) {
@@ -87,13 +88,13 @@ class SafeguardsSoak {
                 + " charges for silence";
     }
 
-    private static void crashSometimes(OwnerDataWorkshop workshop, long longestMillis) {
+    private static void crashSometimes(OwnerDataWorkshop workshop) {
         World world = workshop.world;
         world.after(20_000 + world.random.nextLong(200_000), () -> {
             if (!(workshop.state().stage() instanceof Stage.Complete)) {
-                long away = world.random.nextLong(world.chance(30) ? longestMillis : 20_000);
+                long away = world.random.nextLong(world.chance(30) ? LONGEST_OUTAGE_MILLIS : 20_000);
                 workshop.machine(world.random.nextInt(3)).crash(away);
-                world.after(away, () -> crashSometimes(workshop, longestMillis));
+                world.after(away, () -> crashSometimes(workshop));
             }
         });
     }

@@ -84,7 +84,7 @@ enum ShardCheat implements Duties {
         }
     }
 
-    private static class SkipsASegment extends Conceding {
+    static class SkipsASegment extends Conceding {
         SkipsASegment(ParticipantContext context) {
             super(context);
         }

@@ -29,6 +29,9 @@ public class CoordinatorDuty implements Duty {
     private final Averages averages;
     private volatile @Nullable Measured measured;
 
+    /** The latest task in which it sat on an appeal committee. */
+    private volatile @Nullable ProcessId appealed;
+
     public CoordinatorDuty(ParticipantContext context) {
         this.context = context;
         this.measurement = new Measurement(context);
@@ -122,6 +125,9 @@ public class CoordinatorDuty implements Duty {
         if (known != null && known.task().equals(task) && known.committee() == seating.committee()) {
             return CompletableFuture.completedFuture(known.vote());
         }
+        if (seating.contested().isPresent()) {
+            appealed = task;
+        }
         String key = "vote-" + task.hash() + "-" + seating.committee() + "-" + context.me();
         return context.store()
                 .load(key)
@@ -142,6 +148,8 @@ public class CoordinatorDuty implements Duty {
 
     /** What this coordinator says about the evidence; the same whenever it is asked. */
     protected CompletionStage<Vote> vote(ProcessId task, TaskState.Evidence evidence) {
-        return evidence.terms().hasOwnerData() ? ownerDataVoter.vote(task, evidence) : measurement.vote(task, evidence);
+        return evidence.terms().hasOwnerData()
+                ? ownerDataVoter.vote(task, evidence, task.equals(appealed))
+                : measurement.vote(task, evidence);
     }
 }

@@ -31,13 +31,13 @@ final class OwnerDataVoter {
         this.dataset = new OwnerDataset(context);
     }
 
-    CompletionStage<Vote> vote(ProcessId task, TaskState.Evidence evidence) {
+    CompletionStage<Vote> vote(ProcessId task, TaskState.Evidence evidence, boolean onAppeal) {
         TaskTerms terms = evidence.terms();
         List<Identity> revealed = terms.solvers().stream()
                 .filter(solver -> evidence.solutions().containsKey(solver))
                 .toList();
         CompletionStage<Vote> vote = dataset.base(terms).thenCompose(base -> {
-            var replay = new ShardReplay(context, dataset, task, evidence, base);
+            var replay = new ShardReplay(context, dataset, task, evidence, base, onAppeal);
             return Sequentially.each(revealed, solver -> {
                         context.tell(
                                 new WorkEvent.Measuring(terms.round(), revealed.indexOf(solver) + 1, revealed.size()));

@@ -15,13 +15,18 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
-/** A seat's replay of the updates of one task on owner-supplied data (OWNED-14). */
+/**
+ * A seat's replay of the updates of one task on owner-supplied data (OWNED-14).
+ *
+ * @param onAppeal replays in full, since a sample could acquit a forger that a full replay convicted, and so slash honest seats
+ */
 record ShardReplay(
         ParticipantContext context,
         OwnerDataset dataset,
         ProcessId task,
         TaskState.Evidence evidence,
-        Parameters base) {
+        Parameters base,
+        boolean onAppeal) {
     enum Verdict {
         REPLAYS,
         DIVERGES,
@@ -46,10 +51,9 @@ record ShardReplay(
         var claim = new TrainingReplay.Claim(
                 task, Tables.at(evidence.solutions(), solver), Tables.at(evidence.commitments(), solver));
         return context.update(claim.update(), base.count())
-                .thenCompose(update -> (update.isEmpty()
-                                ? CompletableFuture.completedFuture(Replayed.UNREADABLE)
-                                : replay(claim))
+                .thenCompose(update -> (update.isEmpty() ? unreadable(claim) : replay(claim))
                         .thenApply(found -> found.verdict() == Verdict.FORGED
+                                        || found.verdict() == Verdict.UNREADABLE
                                         || LossDigest.fitsChecks(evidence, solver, found.witness())
                                 ? found
                                 : Replayed.UNREADABLE)
@@ -69,6 +73,18 @@ record ShardReplay(
                                 ? whole(claim, shard)
                                 : sampled(claim, shard, sample.get().segments()),
                         context.executor());
+    }
+
+    /** OWNED-20: only a full replay tells a solver that crashed from a forger that has seen its sample and hides. */
+    private CompletionStage<Replayed> unreadable(TrainingReplay.Claim claim) {
+        Identity solver = claim.update().solver();
+        if (evidence.sample(solver).isEmpty()) {
+            return CompletableFuture.completedFuture(Replayed.UNREADABLE);
+        }
+        return dataset.shard(evidence.terms(), evidence.terms().shardOf(solver))
+                .thenComposeAsync(shard -> whole(claim, shard), context.executor())
+                .thenApply(found ->
+                        found.verdict() == Verdict.FORGED ? found : new Replayed(Verdict.UNREADABLE, found.witness()));
     }
 
     private CompletionStage<Replayed> whole(TrainingReplay.Claim claim, Examples shard) {
@@ -91,7 +107,7 @@ record ShardReplay(
     private CompletionStage<Replayed> sampled(TrainingReplay.Claim claim, Examples shard, List<Integer> segments) {
         Identity solver = claim.update().solver();
         if (!evidence.data().containsKey(solver)) {
-            return CompletableFuture.completedFuture(Replayed.UNREADABLE);
+            return unreadable(claim);
         }
         TrainingPlan plan = Recipes.toTrainer(evidence.terms(), solver);
         BlobId shared = Tables.at(evidence.data(), solver).run().orElseThrow();
@@ -104,11 +120,11 @@ record ShardReplay(
                                 .flatMap(bytes -> TrainingReplay.committedRun(claim, plan, base, segments, bytes))))
                 .thenCompose(run -> {
                     if (run.isEmpty()) {
-                        return CompletableFuture.completedFuture(Replayed.UNREADABLE);
+                        return unreadable(claim);
                     }
                     // Huge moments come from a forger's shortcut (TRAIN-12) or from the owner's data. Only a full
                     // replay tells which.
-                    return run.get().hasOrdinaryMoments()
+                    return run.get().hasOrdinaryMoments() && !onAppeal
                             ? segments(plan, run.get(), shard, segments)
                             : whole(claim, shard);
                 });
