@@ -35,7 +35,7 @@ record DjlArrayOps(NDManager manager) implements ArrayOps<NDArray> {
 
     @Override
     public NDArray concat(List<NDArray> parts, int rows) {
-        return NDArrays.concat(
+        return DjlOps.concat(
                 new NDList(parts.stream().map(part -> part.reshape(rows, -1)).toList()), 1);
     }
 
@@ -149,7 +149,7 @@ record DjlArrayOps(NDManager manager) implements ArrayOps<NDArray> {
 
     private NDArray pad(NDArray x, int dimension, SlidingWindow.Axis axis, float fill) {
         int after = Math.max(0, axis.source(axis.output() - 1, axis.kernel() - 1) + 1 - axis.input());
-        return NDArrays.concat(
+        return DjlOps.concat(
                 new NDList(
                         manager.full(Shape.update(x.getShape(), dimension, axis.padding()), fill),
                         x,

@@ -1,7 +1,6 @@
 package computer.autonet.adapter.training;
 
 import ai.djl.ndarray.NDArray;
-import ai.djl.ndarray.NDArrays;
 import ai.djl.ndarray.NDList;
 import ai.djl.ndarray.types.Shape;
 import ai.djl.nn.Activation;
@@ -63,7 +62,7 @@ record DjlDecoderOps(DjlOps ops) implements DecoderOps<NDArray> {
                     .reshape(length, -1));
             start += length;
         }
-        return NDArrays.concat(results);
+        return DjlOps.concat(results, 0);
     }
 
     private NDArray mask(int length) {

@@ -135,7 +135,12 @@ public final class DjlOps implements Ops<NDArray>, AutoCloseable {
             results.add(ofRows.apply(start + ":" + (start + length)));
             start += length;
         }
-        return NDArrays.concat(results);
+        return concat(results, 0);
+    }
+
+    /** DJL's own method copies a single part, and no gradient flows through the copy. */
+    static NDArray concat(NDList parts, int axis) {
+        return parts.size() == 1 ? parts.head() : NDArrays.concat(parts, axis);
     }
 
     @Override
