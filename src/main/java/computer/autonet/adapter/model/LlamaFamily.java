@@ -26,6 +26,7 @@ public final class LlamaFamily extends ReproducibleFamily {
     private static final String TYPICAL_TOKENS = "typical_tokens";
     private static final int DEFAULT_RANK = 8;
     private static final int MAX_RANK = 256;
+    private static final int STEP_TOKENS = 128;
 
     @Override
     public String name() {
@@ -110,11 +111,11 @@ public final class LlamaFamily extends ReproducibleFamily {
                         .values()));
     }
 
-    /** A step has about one micro-batch of tokens. The run is short, so that it ends within minutes on a laptop. */
+    /** Steps are small, because averaging removes much of their noise. The run is short, so that it ends within minutes on a laptop. */
     @Override
     public Hyperparameters defaults(ModelManifest manifest, long exampleCount, int solvers) {
         int typical = new ModelSettings(manifest.settings()).integer(TYPICAL_TOKENS, 2, ExampleSchema.MAX_TOKENS);
-        return new Hyperparameters(2, 12, Math.max(1, Math.min(8, LlamaModel.MICRO_BATCH_TOKENS / typical)), 3_000, 1);
+        return new Hyperparameters(3, 24, Math.max(1, Math.min(8, STEP_TOKENS / typical)), 4_000, 1);
     }
 
     @Override

@@ -13,6 +13,7 @@ import computer.autonet.port.training.TrainingPoint;
 import computer.autonet.testkit.LanguageReference;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -29,7 +30,16 @@ class LoraAveragingSoak {
     void eachVariantLowersTheHeldOutLoss() {
         Path text = LanguageReference.shakespeare();
         PretrainedDecoder base = PretrainedDecoder.fetch(LanguageReference.SMOL_LM, note -> {});
-        try (var importer = new DataImporter(ReadOptions.DEFAULTS, note -> {})) {
+        var options = new ReadOptions(
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                List.of(),
+                List.of(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.of(128));
+        try (var importer = new DataImporter(options, note -> {})) {
             ImportedData data = importer.split(importer.analyzeCorpus(text, () -> base), Optional.empty(), 1, 3);
             var design = new LlamaFamily()
                     .design(new ModelFamily.Request(

@@ -76,7 +76,11 @@ class ForgedAdapterTest {
         var flags = new RecipeFlags();
         new CommandLine(flags)
                 .parseArgs(
-                        "--model=" + TinyLlama.write(folder.resolve("base")), "--rounds=1", "--batch=1", "--samples=0");
+                        "--model=" + TinyLlama.write(folder.resolve("base")),
+                        "--rounds=1",
+                        "--batch=1",
+                        "--steps=12",
+                        "--samples=0");
         Path text = Files.writeString(folder.resolve("text"), "To be, or not to be. ".repeat(100));
         var screen = new Screen(
                 new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8), false, () -> {});

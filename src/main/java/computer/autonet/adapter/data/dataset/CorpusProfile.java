@@ -9,7 +9,7 @@ import java.util.StringJoiner;
 
 /** Checks a whole corpus and counts its content, which needs no model. */
 final class CorpusProfile implements CorpusFile.Visitor {
-    private static final int TEXT_TOKENS = 128;
+    private static final int TEXT_TOKENS = 64;
     private static final int CHAT_TOKENS = 512;
 
     private long documents;
