@@ -2,6 +2,7 @@ export { atn, formatAtn } from "./amounts.js";
 export { Client } from "./client.js";
 export { AutonetError } from "./errors.js";
 export { eventsOf, Gateway, type GatewayOptions } from "./gateway.js";
+export { type VerifiedId, verifyChain } from "./identity.js";
 export { toHex } from "./ids.js";
 export { Key } from "./keys.js";
 export * from "./market.js";

@@ -4,6 +4,7 @@ from .amounts import atn, format_atn
 from .client import Client
 from .errors import AutonetError
 from .gateway import Gateway, LogEntry
+from .identity import VerifiedId, verify_chain
 from .keys import Key
 from .market import PaidAnswer, Tab
 from .models import DownloadedModel
@@ -22,7 +23,9 @@ __all__ = [
     "Program",
     "Project",
     "Tab",
+    "VerifiedId",
     "atn",
     "format_atn",
     "verify_balance",
+    "verify_chain",
 ]

@@ -29,6 +29,7 @@ import computer.autonet.app.command.WorkerCommand;
 import computer.autonet.app.data.DataCommand;
 import computer.autonet.app.data.PredictCommand;
 import computer.autonet.app.demo.DemoCommand;
+import computer.autonet.app.identity.IdCommands;
 import computer.autonet.app.market.MarketCommands;
 import computer.autonet.app.market.MarketInferOptions;
 import computer.autonet.app.migrate.MigrateCommand;
@@ -157,6 +158,7 @@ public final class Main implements Runnable {
                 InitialModel::design,
                 (endpoint, model, key, patience) -> new ChatWriter(new ChatEndpoint(endpoint, model, key, patience)),
                 new Zstandard());
+        commands.put("id", () -> new IdCommands(context));
         commands.put("bridge", () -> new BridgeCommands(context));
         commands.put("market", () -> new MarketCommands(context));
         commands.putAll(ClientCommands.commands(context));
@@ -170,6 +172,7 @@ public final class Main implements Runnable {
         Map<String, Supplier<Object>> commands = commands();
         commands.put("node", NodeCommand::line);
         commands.computeIfPresent("market", (group, topic) -> () -> ((MarketCommands) topic.get()).line(next));
+        commands.computeIfPresent("id", (group, topic) -> () -> ((IdCommands) topic.get()).line(next));
         commands.computeIfPresent("bridge", (group, topic) -> () -> ((BridgeCommands) topic.get()).line(next));
         commands.computeIfPresent(
                 "judge",

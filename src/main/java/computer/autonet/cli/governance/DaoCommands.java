@@ -13,6 +13,7 @@ import computer.autonet.cli.common.CliContext;
 import computer.autonet.cli.common.CliException;
 import computer.autonet.cli.common.EntryReport;
 import computer.autonet.cli.common.GatewayOptions;
+import computer.autonet.cli.common.IdLookup;
 import computer.autonet.cli.common.OutputOptions;
 import computer.autonet.cli.common.Parse;
 import computer.autonet.cli.common.Program;
@@ -45,6 +46,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -483,9 +485,19 @@ public final class DaoCommands implements Runnable {
 
     private int act(
             OutputOptions output, GatewayOptions gateway, SignerOptions signer, String dao, DaoCommand command) {
+        return act(output, gateway, signer, dao, (session, id) -> command);
+    }
+
+    private int act(
+            OutputOptions output,
+            GatewayOptions gateway,
+            SignerOptions signer,
+            String dao,
+            BiFunction<Session, ProcessId, DaoCommand> command) {
         SigningKey key = signer.key(equipment.keyFiles());
         try (Session session = gateway.open(equipment.connector())) {
-            output.print(Reports.applied(session.submit(key, session.process(DaoRules.KIND, dao), command)));
+            ProcessId id = session.process(DaoRules.KIND, dao);
+            output.print(Reports.applied(session.submit(key, id, command.apply(session, id))));
         }
         return 0;
     }
@@ -500,9 +512,14 @@ public final class DaoCommands implements Runnable {
             @Mixin GatewayOptions gateway,
             @Mixin SignerOptions signer,
             @Parameters(index = "0", paramLabel = "ID", description = "The organisation.") String dao,
-            @Parameters(index = "1", paramLabel = "PERSON", description = "An address or a name in the keystore.")
+            @Parameters(
+                            index = "1",
+                            paramLabel = "PERSON",
+                            description = "An address, an Auto ID or a name in the keystore.")
                     String person) {
-        return act(output, gateway, signer, dao, new DaoCommand.Register(identity(signer, person)));
+        return IdLookup.isId(person)
+                ? act(output, gateway, signer, dao, (session, id) -> new MemberIds(session).register(id, person))
+                : act(output, gateway, signer, dao, new DaoCommand.Register(identity(signer, person)));
     }
 
     @Command(
@@ -515,9 +532,14 @@ public final class DaoCommands implements Runnable {
             @Mixin GatewayOptions gateway,
             @Mixin SignerOptions signer,
             @Parameters(index = "0", paramLabel = "ID", description = "The organisation.") String dao,
-            @Parameters(index = "1", paramLabel = "PERSON", description = "An address or a name in the keystore.")
+            @Parameters(
+                            index = "1",
+                            paramLabel = "PERSON",
+                            description = "An address, an Auto ID or a name in the keystore.")
                     String person) {
-        return act(output, gateway, signer, dao, new DaoCommand.Strike(identity(signer, person)));
+        return IdLookup.isId(person)
+                ? act(output, gateway, signer, dao, (session, id) -> new MemberIds(session).strike(id, person))
+                : act(output, gateway, signer, dao, new DaoCommand.Strike(identity(signer, person)));
     }
 
     private Identity identity(SignerOptions signer, String person) {

@@ -192,7 +192,7 @@ public final class ProposalCommands implements Runnable {
         try (Session session = gateway.open(equipment.connector())) {
             ProcessId id = session.process(ProposalRules.KIND, proposal);
             ProposalState.Put put = read(session, id);
-            output.print(ProposalReport.of(id, put));
+            output.print(new MemberIds(session).withVoters(ProposalReport.of(id, put), id));
         }
         return 0;
     }

@@ -1,0 +1,100 @@
+package computer.autonet.cli.governance;
+
+import computer.autonet.base.Identity;
+import computer.autonet.base.ProcessId;
+import computer.autonet.cli.common.CliException;
+import computer.autonet.cli.common.IdLookup;
+import computer.autonet.cli.common.Report;
+import computer.autonet.cli.common.Session;
+import computer.autonet.protocol.autoid.AutoId;
+import computer.autonet.protocol.autoid.AutoidState;
+import computer.autonet.protocol.autoid.IdLineage;
+import computer.autonet.protocol.autoid.IdRow;
+import computer.autonet.protocol.dao.DaoCommand;
+import computer.autonet.protocol.dao.DaoState;
+import computer.autonet.protocol.proposal.ProposalEvent;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Relates the keys that organisations know to Auto IDs. */
+final class MemberIds {
+    /** Each voter is looked up in each tree. */
+    private static final int MAX_LOOKUPS = 2_000;
+
+    private final Session session;
+    private final IdLookup ids;
+
+    MemberIds(Session session) {
+        this.session = session;
+        this.ids = new IdLookup(session);
+    }
+
+    /** Registers the id's current key, unless a former key would give it a second vote. */
+    DaoCommand register(ProcessId dao, String text) {
+        AutoId id = ids.exact(text);
+        IdRow row = ids.active(id);
+        if (row.credential().certificate().isEmpty()) {
+            throw CliException.users(
+                    "KEY_UNCONFIRMED", "the key of " + id + " is not certified", "have its issuer run id renew");
+        }
+        if (registeredKey(dao, id).isPresent()) {
+            throw CliException.users(
+                    "ALREADY_JOINED", id + " is a member", "after a change of key, run dao strike first");
+        }
+        return new DaoCommand.Register(row.holder());
+    }
+
+    DaoCommand strike(ProcessId dao, String text) {
+        return new DaoCommand.Strike(registeredKey(dao, ids.exact(text))
+                .orElseThrow(() ->
+                        CliException.users("NOT_A_MEMBER", "no key of " + text + " is a member", "see dao show")));
+    }
+
+    private Optional<Identity> registeredKey(ProcessId dao, AutoId id) {
+        var unused = DaoCommands.founded(session, dao);
+        Map<Identity, String> paths =
+                ids.wholeState(id.tree(), AutoidState.class).keys();
+        return ids.wholeState(dao, DaoState.Founded.class).members().keySet().stream()
+                .filter(key -> id.path().equals(paths.get(key)))
+                .findFirst();
+    }
+
+    /** Adds the voters that have an Auto ID, and for whom they act. It reads the log, since a closed proposal keeps no ballots. */
+    Report withVoters(Report report, ProcessId proposal) {
+        List<ProcessId> trees = ids.trees();
+        if (trees.isEmpty()) {
+            return report;
+        }
+        List<Identity> voters = session.entries(proposal, 0).stream()
+                .flatMap(entry -> entry.draft().events().stream())
+                .filter(ProposalEvent.Voted.class::isInstance)
+                .map(event -> ((ProposalEvent.Voted) event).member())
+                .distinct()
+                .toList();
+        List<Identity> shown = voters.subList(0, Math.min(voters.size(), MAX_LOOKUPS / trees.size()));
+        long now = session.nowMillis();
+        List<Report> rows = new ArrayList<>();
+        for (Identity voter : shown) {
+            for (ProcessId tree : trees) {
+                ids.directory().byKey(tree, voter).ifPresent(id -> {
+                    IdLineage lineage = ids.lineage(id);
+                    rows.add(new Report()
+                            .with("voter", voter)
+                            .with("tree", tree)
+                            .with("holder", lineage.description())
+                            .with(
+                                    "status",
+                                    lineage.row().holder().equals(voter)
+                                            ? lineage.status(now).name()
+                                            : "FORMER_KEY"));
+                });
+            }
+        }
+        if (shown.size() < voters.size()) {
+            report.with("voters not looked up", voters.size() - shown.size());
+        }
+        return rows.isEmpty() ? report : report.with("voter ids", rows);
+    }
+}

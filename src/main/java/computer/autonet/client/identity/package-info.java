@@ -1,0 +1,5 @@
+/** Looks up Auto IDs and verifies their certificate chains (docs/identity.md). */
+@NullMarked
+package computer.autonet.client.identity;
+
+import org.jspecify.annotations.NullMarked;

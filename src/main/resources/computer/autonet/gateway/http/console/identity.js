@@ -1,0 +1,49 @@
+// The page of a tree of Auto IDs.
+
+import { get, time } from './api.js';
+import { el, facts, person, section, table } from './view.js';
+
+const PAGE = 1000;
+
+/** Rows come in hash order, so a part of a larger tree can lack ancestors. */
+const MAX_ROWS = 10000;
+
+async function read(id) {
+  const rows = new Map();
+  for (let from = 0; from < MAX_ROWS; from += PAGE) {
+    const { decoded } = await get('GetProcess', { process: id, from_row: from, max_rows: PAGE });
+    decoded.rows.forEach(({ value }) => rows.set(value.path, value));
+    if (decoded.rows.length < PAGE) break;
+  }
+  return rows;
+}
+
+function status(rows, path, now) {
+  const lineage = path.split('/').map((label, at, labels) => rows.get(labels.slice(0, at + 1).join('/')));
+  if (lineage.some(row => row?.revokedBy > 0)) return 'revoked';
+  if (lineage.includes(undefined)) return 'unknown';
+  let recovered = 0;
+  for (const row of lineage) {
+    if (Number(row.credential.slot) <= recovered) return 'suspended';
+    recovered = Math.max(recovered, Number(row.recoveredSlot));
+  }
+  return lineage.every(row => now < Number(row.credential.untilMillis)) ? 'active' : 'expired';
+}
+
+/** An issuer can record an expiry beyond the range of dates. */
+const expiry = millis => Number.isNaN(new Date(Number(millis)).getTime()) ? 'never' : time(millis);
+
+export async function identityTree(id, state) {
+  const rows = await read(id);
+  const now = Number((await get('GetNetwork')).nowMillis);
+  const order = row => row.path.replaceAll('/', ' ');
+  const sorted = [...rows.values()].sort((a, b) => order(a) < order(b) ? -1 : 1);
+  return [
+    facts([['ids', rows.size < MAX_ROWS ? String(rows.size) : `${MAX_ROWS} shown; autonet id show lists all`],
+      ['recovery key', state.recovery ? person(state.recovery) : 'none']]),
+    section('Auto IDs', table('Auto IDs', ['name', 'kind', 'status', 'until', 'allowance from'], sorted.map(row => [
+      `${rows.get('')?.label ?? ''}${row.path}`, row.kind.replace('HOLDER_KIND_', '').toLowerCase(), status(rows, row.path, now),
+      expiry(row.credential.untilMillis), row.allowance ? person(row.allowance.payer) : ''])),
+    el('p', {}, "Kinds and labels are only the issuer's word.")),
+  ];
+}
