@@ -1,5 +1,8 @@
 package computer.autonet.client;
 
+import computer.autonet.base.Bytes;
+import computer.autonet.base.Hash;
+import computer.autonet.protocol.account.KeyUse;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
@@ -35,11 +38,9 @@ public record ProjectReviews(NetworkClient client, ProcessId court) {
     /** Why the project does not count as approved. One rejection is final, so asking again cannot outweigh it. */
     public Optional<String> objection(ProcessId id, ProjectState.Founded project) {
         CourtCommand.Claim form = claim(id, project, "");
-        // Naming further parties would keep judges off the panel.
         List<TrialState.Opened> reviews = dockets().stream()
                 .filter(docket -> docket.question().equals(form.question())
-                        && docket.parties().get(0).equals(project.owner().address())
-                        && docket.parties().size() <= 2)
+                        && docket.parties().get(0).equals(project.owner().address()))
                 .flatMap(docket -> await(client.state(docket.trial(), TrialState.Opened.class)).stream())
                 .filter(trial -> trial.matter().rulings().equals(RULINGS)
                         && trial.matter().text().startsWith(form.text()))
@@ -53,10 +54,21 @@ public record ProjectReviews(NetworkClient client, ProcessId court) {
         if (reviews.stream().anyMatch(trial -> trial.ruling() == 2)) {
             return Optional.of(court.brief() + " rejected its description");
         }
-        return reviews.stream().anyMatch(trial -> trial.ruling() == 1)
+        List<TrialState.Opened> approvals = reviews.stream().filter(trial -> trial.ruling() == 1).toList();
+        if (!approvals.isEmpty() && approvals.stream().allMatch(this::excludesJudges)) {
+            return Optional.of("its owner kept judges off the panel by naming other parties");
+        }
+        return !approvals.isEmpty()
                 ? Optional.empty()
                 : Optional.of(court.brief()
                         + " had too few judges or no clear verdict; decide yourself, and join with --project");
+    }
+
+    /** No party is drawn as a judge, so only the claimant and its registered root may be parties. */
+    private boolean excludesJudges(TrialState.Opened trial) {
+        List<Hash> parties = trial.matter().parties();
+        Optional<Bytes> root = await(client.account(parties.get(0))).state().keys(KeyUse.OWNER).now();
+        return parties.stream().skip(1).anyMatch(party -> !root.equals(Optional.of(Bytes.of(party.toArray()))));
     }
 
     private List<Docket> dockets() {
