@@ -135,6 +135,28 @@ class Network(unittest.TestCase):
         self.assertEqual(paid.cost, 3 * price)
 
 
+class Failover(unittest.TestCase):
+    """The cheapest provider declines one input, and answers more with an empty object."""
+
+    def setUp(self):
+        self.client = self.enterContext(connect(attempts=3))
+        self.tab = self.enterContext(Tab.open(self.client, environ["MARKET"], atn(1)))
+
+    def cost(self, inputs):
+        return self.tab.ask({"samples": [json.loads(environ["SAMPLE"])] * inputs}).cost
+
+    def test_a_provider_that_declined_is_avoided(self):
+        self.assertEqual(self.cost(1) + self.cost(2), 3 * atn(environ["PRICE"]))
+
+    def test_a_malformed_answer_is_not_bought_again(self):
+        self.assertRaisesRegex(AutonetError, "^ANSWER_INVALID", self.cost, 2)
+        self.assertEqual(self.cost(2), 2 * atn(environ["PRICE"]))
+
+    def test_a_connection_lost_after_asking_is_not_safe_to_retry(self):
+        with patch.object(self.client.gateway, "stream", side_effect=CONNECTION_LOST):
+            self.assertRaisesRegex(AutonetError, "^OUTCOME_UNKNOWN", self.cost, 1)
+
+
 class Programs(unittest.TestCase):
     def test_a_message_changes_a_program_and_a_dry_run_does_not(self):
         source = "n = 0 Handlers.add('add', 'Add', function(m) n = n + m.Data m.reply({Data = tostring(n | 0)}) end)"

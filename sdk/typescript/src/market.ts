@@ -5,7 +5,7 @@ import { SealedRequest } from "./encryption.js";
 import { AutonetError, hasCode, parseError } from "./errors.js";
 import { eventsOf } from "./gateway.js";
 import { AccountCommand_LockSchema } from "./generated/autonet/v1/account_pb.js";
-import { EntryEventsSchema, EntryInputSchema } from "./generated/autonet/v1/journal_pb.js";
+import { type Entry, EntryEventsSchema, EntryInputSchema } from "./generated/autonet/v1/journal_pb.js";
 import * as proto from "./generated/autonet/v1/market_pb.js";
 import { parseHash, sha256, toHex, withKind } from "./ids.js";
 import { Project } from "./projects.js";
@@ -16,13 +16,27 @@ const GRACE_MS = 600_000;
 const MAX_PROVIDERS = 50;
 const DEFAULT_MAX_TOKENS = 128;
 const CHAT_TEMPLATE_TOKENS = 256;
+const AVOID_MS = 600_000;
+const MARKET_REFUSALS = ["NO_CAPACITY", "INSUFFICIENT_FUNDS"];
+// With other codes, a provider could pass its decline off as the market's refusal.
+const DECLINE_CODES = [
+  "INPUT_INVALID",
+  "PROMPT_INVALID",
+  "SETTINGS_INVALID",
+  "CONTEXT_EXCEEDED",
+  "MODEL_UNSUPPORTED",
+  "NO_SUCH_MODEL",
+  "TOO_LARGE",
+  "TIMEOUT",
+  "UNAVAILABLE",
+];
 
 /** One list of inputs, or a prompt or chat with its settings. */
 export interface MarketRequest {
   rows?: Record<string, string | number | boolean | null>[];
   texts?: string[];
   images?: string[];
-  samples?: { values?: number[]; codes?: number[] }[];
+  samples?: { values?: number[]; codes?: number[]; pixels?: string }[];
   embed?: boolean;
   prompt?: string;
   messages?: { role: string; content: string }[];
@@ -52,13 +66,14 @@ export interface PaidAnswer {
   cost: bigint;
 }
 
-type Offer = proto.MarketOffer & { provider: Uint8Array; convicted: boolean };
+type Offer = proto.MarketOffer & { provider: Uint8Array; unreliable: boolean };
 
 /** A budget locked in a market. The constructor attaches to a tab that is already open. */
 export class Tab {
   readonly market: string;
   readonly number: bigint;
   readonly #client: Client;
+  readonly #avoidedUntil = new Map<string, number>();
 
   constructor(client: Client, market: string, number: bigint) {
     this.market = withKind("market", market);
@@ -78,7 +93,7 @@ export class Tab {
       untilMillis: client.gateway.nowMillis() + TAB_MILLIS,
       act: { kind: holder.kind, ...open },
     });
-    for await (const entry of client.gateway.watch(market, nextSlot, AbortSignal.timeout(GRACE_MS))) {
+    for await (const entry of follow(client, market, nextSlot, GRACE_MS)) {
       const { variant } = fromBinary(EntryInputSchema, entry.input);
       if (variant.case === "fromProcess" && toHex(variant.value.entryHash) === toHex(receipt.entryHash)) {
         const { bounced } = fromBinary(EntryEventsSchema, entry.events);
@@ -104,23 +119,37 @@ export class Tab {
     const inputs = request.rows ?? request.texts ?? request.images ?? request.samples;
     const units = inputs?.length ?? plaintext.length + CHAT_TEMPLATE_TOKENS + (request.max_tokens ?? DEFAULT_MAX_TOKENS);
     const { state } = await readMarket(this.#client, this.market);
+    const failed: Uint8Array[] = [];
     let failure: AutonetError | undefined;
     for (const offer of await this.#ranked(state, maxPrice)) {
       const outcome = await this.#attempt(offer, plaintext, units, Number(state.terms!.answerMillis));
-      if (!(outcome instanceof AutonetError)) return outcome;
+      if (!(outcome instanceof AutonetError)) {
+        // The request was valid, so those that failed it are unreliable.
+        failed.forEach((provider) => this.#avoid(provider));
+        return outcome;
+      }
+      if (!MARKET_REFUSALS.includes(outcome.code)) failed.push(offer.provider);
       failure ??= outcome;
     }
     throw failure ?? new AutonetError("NO_PROVIDER", "no offer fits; see autonet market show");
+  }
+
+  #avoid(provider: Uint8Array): void {
+    this.#avoidedUntil.set(toHex(provider), Date.now() + AVOID_MS);
+  }
+
+  #isUnreliable(provider: Uint8Array, { history }: proto.MarketProvider): boolean {
+    return Boolean(history?.convicted) || (this.#avoidedUntil.get(toHex(provider)) ?? 0) > Date.now();
   }
 
   async #ranked(state: proto.MarketState, maxPrice?: bigint): Promise<Offer[]> {
     const models = await new Project(this.#client, toHex(state.terms!.project!.hash)).models();
     const offers = state.providers
       .filter(({ value }) => value?.status === proto.ProviderStatus.ACTIVE)
-      .map(({ key, value }) => ({ ...value!.offer!, provider: key, convicted: Boolean(value!.history?.convicted) }))
+      .map(({ key, value }) => ({ ...value!.offer!, provider: key, unreliable: this.#isUnreliable(key, value!) }))
       .filter(({ round }) => models.some((model) => model.round === round && !model.withdrawnBy))
       .filter(({ price }) => maxPrice === undefined || BigInt(price) <= maxPrice)
-      .sort((a, b) => Number(a.convicted) - Number(b.convicted) || Number(BigInt(a.price) - BigInt(b.price)));
+      .sort((a, b) => Number(a.unreliable) - Number(b.unreliable) || Number(BigInt(a.price) - BigInt(b.price)));
     const newest = Math.max(...offers.map(({ round }) => round));
     return offers.filter(({ round }) => round === newest);
   }
@@ -139,15 +168,22 @@ export class Tab {
     try {
       request = (await this.#client.submit(this.market, proto.MarketCommand_AskSchema, ask)).slot;
     } catch (error) {
-      if (hasCode(error, ["NO_CAPACITY", "INSUFFICIENT_FUNDS"])) return error;
+      if (hasCode(error, MARKET_REFUSALS)) return error;
       throw error;
     }
     const isOurs = (event: { request: bigint }): boolean => event.request === request;
-    for await (const entry of gateway.watch(this.market, request, AbortSignal.timeout(answerMs + GRACE_MS))) {
+    let charged = price;
+    for await (const entry of follow(this.#client, this.market, request, answerMs + GRACE_MS)) {
+      // The price may have fallen since the offer was read.
+      charged = eventsOf(entry, proto.MarketEvent_AskedSchema).find(isOurs)?.state?.price ?? charged;
       const answer = eventsOf(entry, proto.MarketEvent_AnsweredSchema).find(isOurs);
       if (answer) {
-        const cost = BigInt(answer.units) * BigInt(price);
-        return { output: outputOf(sealed, answer), request, provider: toHex(provider), round, cost };
+        const output = outputOf(sealed, answer);
+        if (!output) {
+          this.#avoid(provider);
+          throw new AutonetError("ANSWER_INVALID", `the answer is malformed; challenge request ${request}`);
+        }
+        return { output, request, provider: toHex(provider), round, cost: BigInt(answer.units) * BigInt(charged) };
       }
       const declined = eventsOf(entry, proto.MarketEvent_DeclinedSchema).find(isOurs);
       if (declined) return reasonOf(sealed, declined);
@@ -167,22 +203,34 @@ async function readMarket({ gateway }: Client, market: string): Promise<{ state:
   return { state, nextSlot: response.head!.nextSlot };
 }
 
-function outputOf(sealed: SealedRequest, answer: proto.MarketEvent_Answered): MarketOutput {
+/** The log after money was committed, when a lost connection must not look safe to retry. */
+async function* follow({ gateway }: Client, market: string, fromSlot: bigint, ms: number): AsyncGenerator<Entry, void> {
   try {
-    return { ...JSON.parse(sealed.open("output", answer.output)) };
+    yield* gateway.watch(market, fromSlot, AbortSignal.timeout(ms));
+  } catch (cause) {
+    throw outcomeUnknown(cause);
+  }
+}
+
+function outputOf(sealed: SealedRequest, answer: proto.MarketEvent_Answered): MarketOutput | undefined {
+  try {
+    const output: MarketOutput = JSON.parse(sealed.open("output", answer.output));
+    return Array.isArray(output.predictions) || typeof output.text === "string" ? output : undefined;
   } catch {
-    throw new AutonetError("ANSWER_INVALID", `the answer is malformed; challenge request ${answer.request}`);
+    return undefined;
   }
 }
 
 function reasonOf(sealed: SealedRequest, declined: proto.MarketEvent_Declined): AutonetError {
+  const unexplained = new AutonetError("UNAVAILABLE", "the provider declined without a reason; retry, nothing was charged");
   try {
-    return parseError(sealed.open("reason", declined.reason), "UNAVAILABLE");
+    const error = parseError(sealed.open("reason", declined.reason), "UNAVAILABLE");
+    return DECLINE_CODES.includes(error.code) ? error : unexplained;
   } catch {
-    return new AutonetError("UNAVAILABLE", "the provider declined without a reason; retry, nothing was charged");
+    return unexplained;
   }
 }
 
-function outcomeUnknown(): AutonetError {
-  return new AutonetError("OUTCOME_UNKNOWN", "the market has logged no outcome yet; see autonet market show");
+function outcomeUnknown(cause?: unknown): AutonetError {
+  return new AutonetError("OUTCOME_UNKNOWN", "money may have been locked or spent; see autonet market show", { cause });
 }

@@ -135,6 +135,32 @@ test("Network: paid inference equals free inference and keeps its budget", async
   assert.equal(paid.cost, 3n * price);
 });
 
+// In this group, the cheapest provider declines one input, and answers more with an empty object.
+async function buyer(client) {
+  const tab = await Tab.open(client, env.MARKET, atn("1"));
+  return async (inputs) => (await tab.ask({ samples: Array(inputs).fill(JSON.parse(env.SAMPLE)) })).cost;
+}
+
+test("Failover: a provider that declined is avoided", async (t) => {
+  const cost = await buyer(await connect(t));
+  assert.equal((await cost(1)) + (await cost(2)), 3n * atn(env.PRICE));
+});
+
+test("Failover: a malformed answer is not bought again", async (t) => {
+  const cost = await buyer(await connect(t));
+  await assert.rejects(cost(2), { code: "ANSWER_INVALID" });
+  assert.equal(await cost(2), 2n * atn(env.PRICE));
+});
+
+test("Failover: a connection lost after asking is not safe to retry", async (t) => {
+  const client = await connect(t);
+  const cost = await buyer(client);
+  t.mock.method(client.gateway, "watch", () => {
+    throw new AutonetError("UNAVAILABLE", "connection lost", { transient: true });
+  });
+  await assert.rejects(cost(1), { code: "OUTCOME_UNKNOWN", transient: false });
+});
+
 test("Programs: a message changes a program and a dry run does not", async (t) => {
   const source = "n = 0 Handlers.add('add', 'Add', function(m) n = n + m.Data m.reply({Data = tostring(n | 0)}) end)";
   const [program, add] = [await Program.spawn(await connect(t), source), { Action: "Add" }];

@@ -1,7 +1,9 @@
 """Paid inference (docs/spec/market.md)."""
 
 import json
-from collections.abc import Mapping
+import time
+from collections.abc import Iterator, Mapping
+from contextlib import suppress
 from dataclasses import dataclass
 from typing import Any, Self
 
@@ -10,6 +12,7 @@ from cryptography.exceptions import InvalidTag
 from .client import Client
 from .encryption import Part, SealedRequest
 from .errors import AutonetError, parse_error
+from .gateway import LogEntry
 from .ids import parse_hash, sha256, with_kind
 from .projects import Project
 from .v1 import gateway_pb2 as api
@@ -23,6 +26,20 @@ GRACE_SECONDS = 600
 MAX_PROVIDERS = 50
 DEFAULT_MAX_TOKENS = 128
 CHAT_TEMPLATE_TOKENS = 256
+AVOID_SECONDS = 600
+MARKET_REFUSALS = {"NO_CAPACITY", "INSUFFICIENT_FUNDS"}
+# With other codes, a provider could pass its decline off as the market's refusal.
+DECLINE_CODES = {
+    "INPUT_INVALID",
+    "PROMPT_INVALID",
+    "SETTINGS_INVALID",
+    "CONTEXT_EXCEEDED",
+    "MODEL_UNSUPPORTED",
+    "NO_SUCH_MODEL",
+    "TOO_LARGE",
+    "TIMEOUT",
+    "UNAVAILABLE",
+}
 
 
 @dataclass(frozen=True)
@@ -43,6 +60,7 @@ class Tab:
         self.market = with_kind("market", market)
         self.number = number
         self._client = client
+        self._avoided_until: dict[bytes, float] = {}
 
     @classmethod
     def open(cls, client: Client, market: str, budget: int) -> Self:
@@ -57,7 +75,7 @@ class Tab:
             act=AnyCommand(kind=head.process.kind, action="OpenTab", body=body),
         )
         receipt = client.submit(client.account_id(), lock)
-        for entry in client.gateway.watch(market, head.next_slot, GRACE_SECONDS):
+        for entry in _follow(client, market, head.next_slot, GRACE_SECONDS):
             if EntryInput.FromString(entry.raw.input).from_process.entry_hash == receipt.entry_hash:
                 if (refusal := EntryEvents.FromString(entry.raw.events).bounced).code:
                     raise AutonetError(refusal.code, f"{refusal.detail}; {refusal.remedy}")
@@ -87,15 +105,25 @@ class Tab:
         inputs = [request[name] for name in ("rows", "texts", "images", "samples") if name in request]
         tokens = len(plaintext) + CHAT_TEMPLATE_TOKENS + request.get("max_tokens", DEFAULT_MAX_TOKENS)
         _, state = _read_market(self._client, self.market)
-        failures = []
+        failures: dict[bytes, AutonetError] = {}
         for provider in self._ranked(state, max_price):
             outcome = self._attempt(
                 provider, plaintext, len(inputs[0]) if inputs else tokens, state.terms.answer_millis
             )
             if isinstance(outcome, PaidAnswer):
+                # The request was valid, so those that failed it are unreliable.
+                for failed, error in failures.items():
+                    if error.code not in MARKET_REFUSALS:
+                        self._avoid(failed)
                 return outcome
-            failures.append(outcome)
-        raise failures[0] if failures else AutonetError("NO_PROVIDER", "no offer fits; see autonet market show")
+            failures[provider.key] = outcome
+        raise next(iter(failures.values()), AutonetError("NO_PROVIDER", "no offer fits; see autonet market show"))
+
+    def _avoid(self, provider: bytes) -> None:
+        self._avoided_until[provider] = time.time() + AVOID_SECONDS
+
+    def _is_unreliable(self, provider: MarketState.ProvidersPair) -> bool:
+        return provider.value.history.convicted > 0 or self._avoided_until.get(provider.key, 0) > time.time()
 
     def _ranked(self, state: MarketState, max_price: int | None) -> list[MarketState.ProvidersPair]:
         models = Project(self._client, state.terms.project.hash.hex()).models()
@@ -108,7 +136,7 @@ class Tab:
             and (max_price is None or int(row.value.offer.price) <= max_price)
         ]
         newest = max((row.value.offer.round for row in usable), default=0)
-        usable.sort(key=lambda row: (row.value.history.convicted > 0, int(row.value.offer.price)))
+        usable.sort(key=lambda row: (self._is_unreliable(row), int(row.value.offer.price)))
         return [row for row in usable if row.value.offer.round == newest]
 
     def _attempt(
@@ -131,20 +159,32 @@ class Tab:
         try:
             number = self._client.submit(self.market, ask).slot
         except AutonetError as error:
-            if error.code not in ("NO_CAPACITY", "INSUFFICIENT_FUNDS"):
+            if error.code not in MARKET_REFUSALS:
                 raise
             return error
-        for entry in self._client.gateway.watch(self.market, number, answer_millis / 1000 + GRACE_SECONDS):
+        price = offer.price
+        for entry in _follow(self._client, self.market, number, answer_millis / 1000 + GRACE_SECONDS):
+            for asked in entry.events(MarketEvent.Asked):
+                if asked.request == number:
+                    price = asked.state.price  # It may have fallen since the offer was read.
             for answer in entry.events(MarketEvent.Answered):
                 if answer.request == number:
-                    cost = answer.units * int(offer.price)
-                    return PaidAnswer(_output(sealed, answer), number, provider.key.hex(), offer.round, cost)
+                    output = self._output(provider.key, sealed, answer)
+                    return PaidAnswer(output, number, provider.key.hex(), offer.round, answer.units * int(price))
             for declined in entry.events(MarketEvent.Declined):
                 if declined.request == number:
                     return _reason(sealed, declined)
             if any(missed.request == number for missed in entry.events(MarketEvent.Missed)):
                 return AutonetError("TIMEOUT", "the provider did not answer in time; retry, nothing was charged")
         raise _outcome_unknown()
+
+    def _output(self, provider: bytes, sealed: SealedRequest, answer: MarketEvent.Answered) -> dict[str, Any]:
+        with suppress(InvalidTag, ValueError, TypeError, RecursionError):
+            output = {**json.loads(sealed.open(Part.OUTPUT, answer.output))}
+            if isinstance(output.get("predictions"), list) or isinstance(output.get("text"), str):
+                return output
+        self._avoid(provider)
+        raise AutonetError("ANSWER_INVALID", f"the answer is malformed; challenge request {answer.request}")
 
     def _hint(self, salt: bytes) -> bytes:
         """Lets the holder of the key recover the salt from the log, to challenge the answer."""
@@ -161,19 +201,21 @@ def _read_market(client: Client, market: str) -> tuple[api.Head, MarketState]:
     return response.head, state
 
 
-def _output(sealed: SealedRequest, answer: MarketEvent.Answered) -> dict[str, Any]:
+def _follow(client: Client, market: str, from_slot: int, seconds: float) -> Iterator[LogEntry]:
+    """The log after money was committed, when a lost connection must not look safe to retry."""
     try:
-        return {**json.loads(sealed.open(Part.OUTPUT, answer.output))}
-    except (InvalidTag, ValueError, TypeError):
-        raise AutonetError("ANSWER_INVALID", f"the answer is malformed; challenge request {answer.request}") from None
+        yield from client.gateway.watch(market, from_slot, seconds)
+    except AutonetError as error:
+        raise _outcome_unknown() from error
 
 
 def _reason(sealed: SealedRequest, declined: MarketEvent.Declined) -> AutonetError:
-    try:
-        return parse_error(sealed.open(Part.REASON, declined.reason).decode(errors="replace"), "UNAVAILABLE")
-    except InvalidTag:
-        return AutonetError("UNAVAILABLE", "the provider declined without a reason; retry, nothing was charged")
+    with suppress(InvalidTag):
+        error = parse_error(sealed.open(Part.REASON, declined.reason).decode(errors="replace"), "UNAVAILABLE")
+        if error.code in DECLINE_CODES:
+            return error
+    return AutonetError("UNAVAILABLE", "the provider declined without a reason; retry, nothing was charged")
 
 
 def _outcome_unknown() -> AutonetError:
-    return AutonetError("OUTCOME_UNKNOWN", "the market has logged no outcome yet; see autonet market show")
+    return AutonetError("OUTCOME_UNKNOWN", "money may have been locked or spent; see autonet market show")

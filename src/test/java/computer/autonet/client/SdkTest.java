@@ -3,6 +3,13 @@ package computer.autonet.client;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import computer.autonet.port.market.MarketModel;
+import computer.autonet.adapter.market.MarketJson;
+import computer.autonet.engine.market.InferenceProvider;
+import computer.autonet.engine.market.PublishedModels;
+import computer.autonet.app.market.LocalMarket;
+import computer.autonet.base.Amount;
+import java.util.concurrent.ForkJoinPool;
 import computer.autonet.adapter.data.dataset.ReadOptions;
 import computer.autonet.base.Bytes;
 import computer.autonet.base.Hash;
@@ -138,6 +145,25 @@ class SdkTest {
     @Tag("integration")
     void bothPassTheirNetworkTests() throws Exception {
         runGroup("Network");
+    }
+
+    @Test
+    @Tag("integration")
+    void market11BothAvoidAnUnreliableProvider() throws Exception {
+        MarketModel unreliable = (request, units, cancelled) -> {
+            if (units == 1) {
+                throw new MarketModel.InvalidRequestException("NO_CAPACITY", "busy", "retry");
+            }
+            return new MarketModel.Output(MarketJson.write(MarketJson.object()), units);
+        };
+        var rival = new InferenceProvider(market.local().market(), LocalMarket.key("rival"),
+                new InferenceProvider.Listing(TestMarket.PRICE.share(1, 2), Amount.ofTokens(1_000), 20, 0),
+                new PublishedModels((definition, parameters, blobs) -> unreliable), ForkJoinPool.commonPool(), line -> {}).start();
+        try (rival) {
+            runGroup("Failover");
+        } finally {
+            rival.leave();
+        }
     }
 
     @Test

@@ -38,7 +38,10 @@ import java.util.regex.Pattern;
 public final class MarketBuyer implements AutoCloseable {
     private static final long REFRESH_MILLIS = 5_000;
     private static final long AVOID_MILLIS = 600_000;
-    private static final Pattern REASON = Pattern.compile("([A-Z_]{1,40}): (.*); (.*)");
+
+    /** Only these codes, or a provider could pass its decline off as the market's refusal and never be avoided. */
+    private static final Pattern REASON = Pattern.compile("(INPUT_INVALID|PROMPT_INVALID|SETTINGS_INVALID|CONTEXT_EXCEEDED"
+ + "|MODEL_UNSUPPORTED|NO_SUCH_MODEL|TOO_LARGE|TIMEOUT|UNAVAILABLE): (.*); (.*)", Pattern.DOTALL);
 
     private final MarketClient market;
     private final SigningKey key;

@@ -95,6 +95,19 @@ class MarketSimulationTest {
     }
 
     @Test
+    void market11AProviderCannotBlameItsDeclineOnTheBudget() {
+        sim.serve(CHEAP, "0.002", (request, units, cancelled) -> {
+            throw new MarketModel.InvalidRequestException("INSUFFICIENT_FUNDS", "the budget is spent", "lock more");
+        });
+        MarketBuyer buyer = sim.buyer("1");
+        refused("UNAVAILABLE", () -> buyer.ask(QUESTION, 10));
+        sim.serve(DEAR, "0.003", HONEST);
+        buyer.ask(QUESTION, 10);
+        buyer.ask(QUESTION, 10);
+        assertThat(sim.provider(CHEAP).history().declined()).isEqualTo(2);
+    }
+
+    @Test
     void market13ASlowProviderDeclinesInTimeAndIsThenPassedOver() {
         sim.serve(CHEAP, "0.002", HONEST, 100_000);
         MarketBuyer buyer = sim.buyer("1");
