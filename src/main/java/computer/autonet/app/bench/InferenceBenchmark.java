@@ -147,14 +147,14 @@ final class InferenceBenchmark implements Benchmark {
         }
     }
 
-    /** A fast machine reaches the provider's limit of unsettled answers, and waits for the next settlement. */
+    /** A fast machine reaches the provider's limit of unsettled answers, and on a busy one the provider declines. Both pass. */
     private static void buy(PaidPredictions paid, EncodedExamples row) {
         while (true) {
             try {
                 var unused = paid.predict(row);
                 return;
             } catch (RefusedException e) {
-                if (!e.is(Code.NO_CAPACITY)) {
+                if (!e.is(Code.NO_CAPACITY) && !e.code().equals("TIMEOUT")) {
                     throw e;
                 }
                 CompletableFuture.runAsync(() -> {}, Timer.MACHINE.after(250)).join();
