@@ -1,12 +1,12 @@
 package computer.autonet.client;
 
+import computer.autonet.base.Amount;
 import computer.autonet.base.Bytes;
 import computer.autonet.base.Hash;
-import computer.autonet.protocol.account.KeyUse;
-import computer.autonet.base.Amount;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
 import computer.autonet.codec.KindCodec;
+import computer.autonet.protocol.account.KeyUse;
 import computer.autonet.protocol.court.CourtCommand;
 import computer.autonet.protocol.court.CourtState;
 import computer.autonet.protocol.court.Docket;
@@ -54,7 +54,8 @@ public record ProjectReviews(NetworkClient client, ProcessId court) {
         if (reviews.stream().anyMatch(trial -> trial.ruling() == 2)) {
             return Optional.of(court.brief() + " rejected its description");
         }
-        List<TrialState.Opened> approvals = reviews.stream().filter(trial -> trial.ruling() == 1).toList();
+        List<TrialState.Opened> approvals =
+                reviews.stream().filter(trial -> trial.ruling() == 1).toList();
         if (!approvals.isEmpty() && approvals.stream().allMatch(this::excludesJudges)) {
             return Optional.of("its owner kept judges off the panel by naming other parties");
         }
@@ -67,7 +68,8 @@ public record ProjectReviews(NetworkClient client, ProcessId court) {
     /** No party is drawn as a judge, so only the claimant and its registered root may be parties. */
     private boolean excludesJudges(TrialState.Opened trial) {
         List<Hash> parties = trial.matter().parties();
-        Optional<Bytes> root = await(client.account(parties.get(0))).state().keys(KeyUse.OWNER).now();
+        Optional<Bytes> root =
+                await(client.account(parties.get(0))).state().keys(KeyUse.OWNER).now();
         return parties.stream().skip(1).anyMatch(party -> !root.equals(Optional.of(Bytes.of(party.toArray()))));
     }
 

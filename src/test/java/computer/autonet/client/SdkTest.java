@@ -3,19 +3,18 @@ package computer.autonet.client;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import computer.autonet.port.market.MarketModel;
+import computer.autonet.adapter.data.dataset.ReadOptions;
 import computer.autonet.adapter.market.MarketJson;
-import computer.autonet.engine.market.InferenceProvider;
-import computer.autonet.engine.market.PublishedModels;
 import computer.autonet.app.market.LocalMarket;
 import computer.autonet.base.Amount;
-import java.util.concurrent.ForkJoinPool;
-import computer.autonet.adapter.data.dataset.ReadOptions;
 import computer.autonet.base.Bytes;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Tables;
 import computer.autonet.client.market.LoggedRequest;
 import computer.autonet.client.market.MarketClient;
+import computer.autonet.engine.market.InferenceProvider;
+import computer.autonet.engine.market.PublishedModels;
+import computer.autonet.port.market.MarketModel;
 import computer.autonet.port.training.ExampleSchema;
 import computer.autonet.port.training.SavedModel;
 import computer.autonet.testkit.LocalModels;
@@ -32,6 +31,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.ForkJoinPool;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -156,9 +156,14 @@ class SdkTest {
             }
             return new MarketModel.Output(MarketJson.write(MarketJson.object()), units);
         };
-        var rival = new InferenceProvider(market.local().market(), LocalMarket.key("rival"),
-                new InferenceProvider.Listing(TestMarket.PRICE.share(1, 2), Amount.ofTokens(1_000), 20, 0),
-                new PublishedModels((definition, parameters, blobs) -> unreliable), ForkJoinPool.commonPool(), line -> {}).start();
+        var rival = new InferenceProvider(
+                        market.local().market(),
+                        LocalMarket.key("rival"),
+                        new InferenceProvider.Listing(TestMarket.PRICE.share(1, 2), Amount.ofTokens(1_000), 20, 0),
+                        new PublishedModels((definition, parameters, blobs) -> unreliable),
+                        ForkJoinPool.commonPool(),
+                        line -> {})
+                .start();
         try (rival) {
             runGroup("Failover");
         } finally {

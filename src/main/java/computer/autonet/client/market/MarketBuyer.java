@@ -40,8 +40,10 @@ public final class MarketBuyer implements AutoCloseable {
     private static final long AVOID_MILLIS = 600_000;
 
     /** Only these codes, or a provider could pass its decline off as the market's refusal and never be avoided. */
-    private static final Pattern REASON = Pattern.compile("(INPUT_INVALID|PROMPT_INVALID|SETTINGS_INVALID|CONTEXT_EXCEEDED"
- + "|MODEL_UNSUPPORTED|NO_SUCH_MODEL|TOO_LARGE|TIMEOUT|UNAVAILABLE): (.*); (.*)", Pattern.DOTALL);
+    private static final Pattern REASON = Pattern.compile(
+            "(INPUT_INVALID|PROMPT_INVALID|SETTINGS_INVALID|CONTEXT_EXCEEDED"
+                    + "|MODEL_UNSUPPORTED|NO_SUCH_MODEL|TOO_LARGE|TIMEOUT|UNAVAILABLE): (.*); (.*)",
+            Pattern.DOTALL);
 
     private final MarketClient market;
     private final SigningKey key;

@@ -10,6 +10,8 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,12 +19,12 @@ import java.util.stream.Stream;
 import picocli.CommandLine;
 
 /** A running model server, and requests to it. In request bodies, single quotes stand for double quotes. */
-record ServerUnderTest(ModelServer server) implements AutoCloseable {
+public record ServerUnderTest(ModelServer server) implements AutoCloseable {
     static final ObjectMapper JSON = new ObjectMapper();
     private static final HttpClient HTTP =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
-    static ServerUnderTest start(Object... arguments) {
+    public static ServerUnderTest start(Object... arguments) {
         var command = new ServeCommand();
         new CommandLine(command)
                 .setOverwrittenOptionsAllowed(true)
@@ -32,7 +34,15 @@ record ServerUnderTest(ModelServer server) implements AutoCloseable {
         return new ServerUnderTest(command.start());
     }
 
-    URI url() {
+    /** What a model folder answers to one PNG file. */
+    public static JsonNode predict(Path model, Path image) throws IOException {
+        try (var served = start(model)) {
+            return ok(served.post("/predict", "image/png", Files.readAllBytes(image)))
+                    .at("/data/0");
+        }
+    }
+
+    public URI url() {
         return URI.create(server.url());
     }
 

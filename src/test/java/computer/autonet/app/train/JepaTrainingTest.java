@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import computer.autonet.adapter.data.image.ImageFolder;
+import computer.autonet.app.serve.ServerUnderTest;
 import computer.autonet.testkit.FloatAssertions;
 import computer.autonet.testkit.LocalModels;
 import computer.autonet.testkit.Printed;
@@ -53,6 +54,9 @@ class JepaTrainingTest {
             assertThat(result.at("/rounds/0/" + figure).asDouble()).as(figure).isPositive();
         }
         FloatAssertions.assertClose("an embedding", embedding(flat, "djl"), embedding(flat, "cpu"));
+        JsonNode served = ServerUnderTest.predict(folder.resolve("encoder"), flat.resolve("0.png"));
+        assertThat(new ObjectMapper().treeToValue(served.get("embedding"), float[].class))
+                .containsExactly(embedding(flat, "cpu"));
         Path csv = folder.resolve("embeddings.csv");
         Printed.by(TrainRuns.words("predict", folder.resolve("encoder"), labelled, "--out", csv));
         assertThat(Files.readAllLines(csv))

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import computer.autonet.adapter.weights.OnnxGraphBuilder;
 import computer.autonet.app.Main;
+import computer.autonet.app.serve.ServerUnderTest;
 import computer.autonet.testkit.Printed;
 import java.awt.image.BufferedImage;
 import java.io.IOException;
@@ -61,6 +62,10 @@ class TrainOnnxTest {
         assertThat(Printed.by(TrainRuns.words("predict", folder.resolve("model"), photo)))
                 .contains("top")
                 .doesNotContain("bottom");
+        assertThat(ServerUnderTest.predict(folder.resolve("model"), photo)
+                        .get("class")
+                        .asText())
+                .isEqualTo("top");
         assertThat(Files.readAllBytes(folder.resolve("model/model.onnx")))
                 .hasSameSizeAs(Files.readAllBytes(file))
                 .isNotEqualTo(Files.readAllBytes(file));

@@ -222,7 +222,10 @@ class JudgedProposalsTest {
         assertThat(status.get()).contains("has not asked");
         tryAtCourt(0, claim.apply("Vague"));
         assertThat(status.get()).contains("no clear verdict");
-        tryAtCourt(0, new CourtCommand.Claim(fine.question(), fine.text(), List.of(identity(1).address()), fine.rulings(), Amount.ZERO));
+        tryAtCourt(
+                0,
+                new CourtCommand.Claim(
+                        fine.question(), fine.text(), List.of(identity(1).address()), fine.rulings(), Amount.ZERO));
         assertThat(status.get()).contains("naming other parties");
         tryAtCourt(0, fine);
         assertThat(status.get()).isEqualTo("approved");
