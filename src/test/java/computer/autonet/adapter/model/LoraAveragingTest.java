@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -24,7 +25,8 @@ import org.junit.jupiter.api.Timeout;
  * Compares averaging both LoRA factors with freezing the first, for which the average is exact: one round of three solvers
  * with SmolLM2 on Shakespeare. {@code -Druns=both:3000,frozen:10000} lists variants with learning rates in millionths.
  */
-class LoraAveragingSoak {
+@Tag("models")
+class LoraAveragingTest {
     @Test
     @Timeout(7_200)
     void eachVariantLowersTheHeldOutLoss() {
