@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 pragma solidity 0.8.37;
 
+import {Ownable} from "@openzeppelin/contracts/access/Ownable.sol";
 import {Governor} from "@openzeppelin/contracts/governance/Governor.sol";
 import {GovernorCountingSimple} from "@openzeppelin/contracts/governance/extensions/GovernorCountingSimple.sol";
 import {GovernorPreventLateQuorum} from "@openzeppelin/contracts/governance/extensions/GovernorPreventLateQuorum.sol";
@@ -149,6 +150,11 @@ contract AutonetDAO is
         string memory description,
         address proposer
     ) internal override returns (uint256 proposalId) {
+        // Another account took this id first, and can cancel it. The suffix gives an id that only this proposer can take.
+        proposalId = getProposalId(targets, values, calldatas, keccak256(bytes(description)));
+        if (proposalSnapshot(proposalId) != 0 && proposalProposer(proposalId) != proposer) {
+            description = string.concat(description, "#proposer=", Strings.toHexString(proposer));
+        }
         proposalId = super._propose(targets, values, calldatas, description, proposer);
         // `amendConstitution` accepts only calls that a proposal makes directly, so that none hides in another call.
         for (uint256 i = 0; i < targets.length; ++i) {
@@ -159,11 +165,14 @@ contract AutonetDAO is
         }
     }
 
-    /// @dev A call that could replace the governor replaces its constitution too: any call of the timelock, and a relay,
-    /// which acts with the governor's roles in the timelock.
+    /// @dev A call that could replace the governor replaces its constitution too: any call of the timelock, a relay,
+    /// which acts with the governor's roles in the timelock, and a change of a contract's owner.
     function _amends(address target, bytes memory data) private view returns (bool) {
-        if (target != address(this)) return target == timelock();
         bytes4 selector = bytes4(data);
+        if (target != address(this)) {
+            return target == timelock() || selector == Ownable.transferOwnership.selector
+                || selector == Ownable.renounceOwnership.selector;
+        }
         return selector == this.amendConstitution.selector || selector == this.updateTimelock.selector
             || selector == this.relay.selector;
     }

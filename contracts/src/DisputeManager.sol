@@ -29,6 +29,9 @@ contract DisputeManager is IDisputeManager, ICommittee, Ownable, ReentrancyGuard
     /// @notice What the winner gets of a lost bond, and a challenger of a slash, in ten-thousandths. The rest is the
     /// treasury's, so that nobody gains by disputing with itself.
     uint256 public constant WINNER_BPS = 5000;
+    /// @notice What a signer loses of its stake if the referees cannot get its checkpoint's logs, in ten-thousandths.
+    /// Otherwise a fraud would cost nothing as long as its logs are withheld.
+    uint256 public constant WITHHOLDING_BPS = 1000;
 
     uint256 private constant ROLES = 4;
 
@@ -177,7 +180,9 @@ contract DisputeManager is IDisputeManager, ICommittee, Ownable, ReentrancyGuard
             _requireNotMoot(dispute);
         }
         certificate.requireQuorum(referees, rulingDigest(id, verdict));
+        bool withheld = verdict == Verdict.Undecided && !_isMoot(dispute);
         _decide(id, dispute, verdict);
+        if (withheld) _chargeWithholding(id, dispute);
     }
 
     /// @inheritdoc IDisputeManager
@@ -489,8 +494,19 @@ contract DisputeManager is IDisputeManager, ICommittee, Ownable, ReentrancyGuard
     function _punish(uint256 id, Dispute storage dispute, address account, Role role) private {
         if (punished[dispute.target][dispute.subject][account]) return;
         punished[dispute.target][dispute.subject][account] = true;
+        _slash(id, dispute, account, role, Math.min(dispute.terms.slashWei, staking.slashableStake(account, role)));
+    }
+
+    function _chargeWithholding(uint256 id, Dispute storage dispute) private {
+        (address[] memory accounts, Role role) = _answerable(dispute, "");
+        for (uint256 i = 0; i < accounts.length; ++i) {
+            uint256 amountWei = staking.slashableStake(accounts[i], role) * WITHHOLDING_BPS / 10_000;
+            _slash(id, dispute, accounts[i], role, amountWei);
+        }
+    }
+
+    function _slash(uint256 id, Dispute storage dispute, address account, Role role, uint256 amountWei) private {
         bool own = account == dispute.challenger;
-        uint256 amountWei = Math.min(dispute.terms.slashWei, staking.slashableStake(account, role));
         uint256 takenWei = amountWei == 0 || staking.slasher(SlashReason.Verdict) != address(this)
             ? 0
             : staking.slash(

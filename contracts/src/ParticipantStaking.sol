@@ -5,6 +5,7 @@ import {Ownable} from "@openzeppelin/contracts/access/Ownable.sol";
 import {IERC20} from "@openzeppelin/contracts/token/ERC20/IERC20.sol";
 import {SafeERC20} from "@openzeppelin/contracts/token/ERC20/utils/SafeERC20.sol";
 import {ReentrancyGuardTransient} from "@openzeppelin/contracts/utils/ReentrancyGuardTransient.sol";
+import {Math} from "@openzeppelin/contracts/utils/math/Math.sol";
 import {SafeCast} from "@openzeppelin/contracts/utils/math/SafeCast.sol";
 import {Checkpoints} from "@openzeppelin/contracts/utils/structs/Checkpoints.sol";
 import {Time} from "@openzeppelin/contracts/utils/types/Time.sol";
@@ -23,6 +24,8 @@ contract ParticipantStaking is IParticipantStaking, Ownable, ReentrancyGuardTran
     uint256 public constant MAX_BENEFICIARY_BPS = 5_000;
     /// @notice The largest part of a stake that one silence costs.
     uint256 public constant MAX_SILENCE_BPS = 100;
+    /// @notice The largest part of a drawn member's stake that abandonment costs: it did not choose the round's budget.
+    uint256 public constant MAX_ABANDONMENT_BPS = 1_000;
     /// @notice A stake stays eligible down to this part of the role's minimum, so that one silence evicts nobody.
     uint256 public constant ELIGIBLE_BPS = 9_000;
     uint256 private constant BPS = 10_000;
@@ -143,7 +146,9 @@ contract ParticipantStaking is IParticipantStaking, Ownable, ReentrancyGuardTran
         address beneficiary,
         uint256 beneficiaryBps
     ) external nonReentrant returns (uint256 takenWei) {
-        if (msg.sender != slasher[reason]) revert NotSlasher(msg.sender, reason);
+        if (msg.sender != slasher[reason == SlashReason.Abandonment ? SlashReason.Silence : reason]) {
+            revert NotSlasher(msg.sender, reason);
+        }
         if (beneficiaryBps > MAX_BENEFICIARY_BPS) revert BeneficiaryShareTooHigh(beneficiaryBps);
         if (beneficiaryBps != 0 && (beneficiary == address(0) || beneficiary == account)) {
             revert BeneficiaryInvalid(beneficiary);
@@ -204,6 +209,10 @@ contract ParticipantStaking is IParticipantStaking, Ownable, ReentrancyGuardTran
         uint256 activeWei = p.activeWei;
         uint256 reachableWei = activeWei + p.unbondingWei;
         uint256 limitWei = reason == SlashReason.Silence ? reachableWei * MAX_SILENCE_BPS / BPS : reachableWei;
+        if (reason == SlashReason.Abandonment) {
+            amountWei = Math.max(amountWei, reachableWei * MAX_SILENCE_BPS / BPS);
+            if (role != Role.Proposer) limitWei = reachableWei * MAX_ABANDONMENT_BPS / BPS;
+        }
         takenWei = amountWei < limitWei ? amountWei : limitWei;
         uint256 fromActiveWei = takenWei < activeWei ? takenWei : activeWei;
         p.unbondingWei -= (takenWei - fromActiveWei).toUint128();

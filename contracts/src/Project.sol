@@ -6,6 +6,7 @@ import {IERC20} from "@openzeppelin/contracts/token/ERC20/IERC20.sol";
 import {SafeERC20} from "@openzeppelin/contracts/token/ERC20/utils/SafeERC20.sol";
 import {ReentrancyGuardTransient} from "@openzeppelin/contracts/utils/ReentrancyGuardTransient.sol";
 import {SignatureChecker} from "@openzeppelin/contracts/utils/cryptography/SignatureChecker.sol";
+import {Math} from "@openzeppelin/contracts/utils/math/Math.sol";
 import {SafeCast} from "@openzeppelin/contracts/utils/math/SafeCast.sol";
 import {Vesting} from "./libraries/Vesting.sol";
 import {ProjectToken} from "./ProjectToken.sol";
@@ -92,6 +93,7 @@ contract Project is IProject, Ownable, ReentrancyGuardTransient {
     Vesting.Schedule private _investments;
     bytes32 private _lastTask;
     mapping(bytes32 taskId => bytes32 next) private _nextTask;
+    mapping(address investor => Vesting.Schedule) private _investmentOf;
 
     constructor(ProjectTerms memory terms) Ownable(terms.owner) {
         if (address(terms.atn) == address(0) || terms.tasks == address(0) || address(terms.rewards) == address(0)) {
@@ -123,6 +125,19 @@ contract Project is IProject, Ownable, ReentrancyGuardTransient {
         emit Invested(msg.sender, amountWei, tokens);
         atn.safeTransferFrom(msg.sender, address(this), amountWei);
         token.mint(msg.sender, tokens);
+    }
+
+    /// @inheritdoc IProject
+    function divest() external nonReentrant returns (uint256 amountWei) {
+        // The total is rounded down more often than an investor's own part.
+        amountWei = Math.min(_investmentOf[msg.sender].locked(), unvestedWei());
+        amountWei = Math.min(amountWei, token.balanceOf(msg.sender) / tokensPerAtn);
+        if (amountWei == 0) revert NothingOwed(msg.sender);
+        _investmentOf[msg.sender].remove(amountWei);
+        _investments.remove(amountWei);
+        emit Divested(msg.sender, amountWei);
+        token.burn(msg.sender, amountWei * tokensPerAtn);
+        atn.safeTransfer(msg.sender, amountWei);
     }
 
     /// @inheritdoc IProject
@@ -265,7 +280,9 @@ contract Project is IProject, Ownable, ReentrancyGuardTransient {
     /// @dev An owner that fills every seat can pay itself a round's budget, so investments become spendable slowly.
     function _acceptInvestment(uint256 amountWei) internal virtual {
         uint64 windowSeconds = Roster(tasks).staking().challengeWindowSeconds();
-        _investments.add(amountWei * VESTING_WINDOWS / (VESTING_WINDOWS + 1), VESTING_WINDOWS * windowSeconds);
+        uint256 lockedWei = amountWei * VESTING_WINDOWS / (VESTING_WINDOWS + 1);
+        _investments.add(lockedWei, VESTING_WINDOWS * windowSeconds);
+        _investmentOf[msg.sender].add(lockedWei, VESTING_WINDOWS * windowSeconds);
     }
 
     function _requireMature(uint64 version, bytes32 blobId, bytes32 taskId, ModelCertificate calldata certificate)

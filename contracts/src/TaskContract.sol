@@ -39,6 +39,8 @@ contract TaskContract is ITaskContract, Roster, Ownable, ReentrancyGuardTransien
     uint256 public constant MAX_AGGREGATORS = 3;
     /// @notice What goes to the solvers of what a silent proposer is charged: half, the most there can be.
     uint256 public constant COMPENSATION_BPS = 5_000;
+    /// @dev Abandoning a round costs its budget divided by this.
+    uint256 private constant ABANDONMENT_DIVISOR = 10;
 
     /// @notice What budgets are paid in.
     IERC20 public immutable token;
@@ -55,6 +57,7 @@ contract TaskContract is ITaskContract, Roster, Ownable, ReentrancyGuardTransien
         uint32 rounds;
         uint32 tasks;
         address defaulter;
+        uint256 abandonmentWei;
     }
 
     mapping(address project => Progress) private _progress;
@@ -64,6 +67,8 @@ contract TaskContract is ITaskContract, Roster, Ownable, ReentrancyGuardTransien
     mapping(bytes32 taskId => address[]) private _silentCoordinators;
     /// @dev The block whose hash enters the draw of coordinators. Every other input is fixed before that hash exists.
     mapping(bytes32 taskId => uint256) private _entropyBlock;
+    /// @notice Whether a commitment to a truth was opened.
+    mapping(bytes32 truthCommitment => bool) public isRevealed;
 
     constructor(IParticipantStaking staking_, address owner_, PhaseSeconds memory phases)
         Roster(staking_)
@@ -94,6 +99,7 @@ contract TaskContract is ITaskContract, Roster, Ownable, ReentrancyGuardTransien
         if (truthCommitment == bytes32(0)) revert CommitmentZero();
         Progress storage progress = _progress[project];
         _requireMayPropose(project, progress);
+        if (isRevealed[truthCommitment]) revert TruthAlreadyRevealed();
         uint32 number = progress.tasks;
         taskId = Commitments.task(address(this), project, number);
         progress.tasks = number + 1;
@@ -110,6 +116,7 @@ contract TaskContract is ITaskContract, Roster, Ownable, ReentrancyGuardTransien
         emit TaskProposed(taskId, project, msg.sender, task.round, recipeId, truthCommitment);
         uint8 solverSeats = _takeBudget(taskId, task);
         _seatSolvers(taskId, task, progress.seed, solverSeats);
+        _drawCommittee(taskId, task, MIN_COORDINATORS); // a trial: solvers must not train for a round nobody can judge
         _enter(taskId, task, TaskPhase.Committing, task.phases.commit);
     }
 
@@ -135,6 +142,7 @@ contract TaskContract is ITaskContract, Roster, Ownable, ReentrancyGuardTransien
         bytes32 computed =
             Commitments.truth(task.project, task.round, msg.sender, ciphertextId, plaintextId, salt);
         if (computed != task.truthCommitment) revert CommitmentMismatch(computed, task.truthCommitment);
+        isRevealed[computed] = true;
         task.truthSalt = salt;
         task.seed = _committeeSeed(taskId, task);
         emit TruthRevealed(taskId, ciphertextId, plaintextId, salt, task.seed);
@@ -166,9 +174,7 @@ contract TaskContract is ITaskContract, Roster, Ownable, ReentrancyGuardTransien
             return;
         }
         task.seed ^= entropy;
-        (address[] memory accounts, uint96[] memory stakesWei) =
-            _draw(task.project, Role.Coordinator, task.seed, task.coordinatorSeats, _barredCoordinators(taskId, task));
-        if (accounts.length < MIN_COORDINATORS) revert TooFewCoordinators(accounts.length, MIN_COORDINATORS);
+        (address[] memory accounts, uint96[] memory stakesWei) = _drawCommittee(taskId, task, task.coordinatorSeats);
         _capBelowHalf(stakesWei);
         _enter(taskId, task, TaskPhase.Voting, uint256(task.phases.seal) + task.phases.open);
         rewards.seat(taskId, accounts, stakesWei, (block.timestamp + task.phases.seal).toUint64(), task.deadline);
@@ -186,7 +192,7 @@ contract TaskContract is ITaskContract, Roster, Ownable, ReentrancyGuardTransien
         if (phase == TaskPhase.Committing) {
             _closeCommitments(taskId, task);
         } else if (phase == TaskPhase.TruthDue) {
-            _defaultProposer(taskId, task);
+            _defaultProposer(taskId, task, SlashReason.Abandonment, _progress[task.project].abandonmentWei);
         } else if (phase == TaskPhase.SolutionsDue) {
             _closeSolutions(taskId, task);
         } else if (phase == TaskPhase.DrawDue) {
@@ -207,7 +213,13 @@ contract TaskContract is ITaskContract, Roster, Ownable, ReentrancyGuardTransien
         Task storage task = _tasks[taskId];
         if (task.phase != TaskPhase.Voting) revert WrongPhase(task.phase, TaskPhase.Voting);
         for (uint256 i = 0; i < silent.length; ++i) {
-            _charge(silent[i], Role.Coordinator);
+            address account = silent[i];
+            if (outcome == Outcome.Failed) {
+                uint256 eachWei = _progress[task.project].abandonmentWei / silent.length;
+                _slash(account, Role.Coordinator, SlashReason.Abandonment, eachWei, address(0));
+            } else {
+                _charge(account, Role.Coordinator);
+            }
         }
         SolverSeat[] storage seats = _solvers[taskId];
         for (uint256 i = 0; i < seats.length; ++i) {
@@ -225,7 +237,8 @@ contract TaskContract is ITaskContract, Roster, Ownable, ReentrancyGuardTransien
             );
             _callAggregator(taskId, task);
         } else if (outcome == Outcome.NoTruth) {
-            _defaultProposer(taskId, task);
+            // A committee's word cannot be disputed, so it takes no more than silence does.
+            _defaultProposer(taskId, task, SlashReason.Silence, type(uint256).max);
         } else if (outcome == Outcome.NoSolution) {
             _void(taskId, task, VoidReason.NoSolution);
         } else if (task.committee == 0) {
@@ -301,6 +314,7 @@ contract TaskContract is ITaskContract, Roster, Ownable, ReentrancyGuardTransien
                 || coordinatorSeats > MAX_SEATS
         ) revert SeatsInvalid(solverSeats, coordinatorSeats);
         task.coordinatorSeats = coordinatorSeats;
+        _progress[task.project].abandonmentWei = budgetWei / ABANDONMENT_DIVISOR;
         rewards.open(taskId, task.project, msg.sender, budgetWei.toUint96());
         return solverSeats;
     }
@@ -317,6 +331,15 @@ contract TaskContract is ITaskContract, Roster, Ownable, ReentrancyGuardTransien
             _solvers[taskId].push(SolverSeat(accounts[i], place, false, bytes32(0)));
             emit SolverSeated(taskId, i, accounts[i]);
         }
+    }
+
+    function _drawCommittee(bytes32 taskId, Task storage task, uint256 most)
+        private
+        returns (address[] memory accounts, uint96[] memory stakesWei)
+    {
+        address[] memory barred = _barredCoordinators(taskId, task);
+        (accounts, stakesWei) = _draw(task.project, Role.Coordinator, task.seed, most, barred);
+        if (accounts.length < MIN_COORDINATORS) revert TooFewCoordinators(accounts.length, MIN_COORDINATORS);
     }
 
     /// @dev Seats ascend by address, so that lists over solvers are in the order in which they are hashed.
@@ -382,13 +405,13 @@ contract TaskContract is ITaskContract, Roster, Ownable, ReentrancyGuardTransien
         SolverSeat[] storage seats = _solvers[taskId];
         uint256 eachWei = _charge(task.proposer, Role.Proposer) / seats.length;
         for (uint256 i = 0; i < seats.length; ++i) {
-            _slash(seats[i].solver, Role.Solver, eachWei, address(0));
+            _slash(seats[i].solver, Role.Solver, SlashReason.Silence, eachWei, address(0));
         }
         _void(taskId, task, VoidReason.NoCommitment);
     }
 
     /// @dev The solvers that committed worked for nothing: they share half of what the proposer is charged.
-    function _defaultProposer(bytes32 taskId, Task storage task) private {
+    function _defaultProposer(bytes32 taskId, Task storage task, SlashReason reason, uint256 amountWei) private {
         _progress[task.project].defaulter = task.proposer;
         SolverSeat[] storage seats = _solvers[taskId];
         address[] memory committed = new address[](task.committed);
@@ -396,7 +419,7 @@ contract TaskContract is ITaskContract, Roster, Ownable, ReentrancyGuardTransien
         for (uint256 i = 0; i < seats.length; ++i) {
             if (seats[i].commitment != bytes32(0)) committed[count++] = seats[i].solver;
         }
-        uint256 takenWei = _slash(task.proposer, Role.Proposer, type(uint256).max, address(rewards));
+        uint256 takenWei = _slash(task.proposer, Role.Proposer, reason, amountWei, address(rewards));
         rewards.compensate(taskId, takenWei * COMPENSATION_BPS / 10_000, committed);
         _void(taskId, task, VoidReason.NoTruth);
     }
@@ -444,14 +467,17 @@ contract TaskContract is ITaskContract, Roster, Ownable, ReentrancyGuardTransien
 
     /// @dev Silence costs what the staking contract allows: 1 % of the stake.
     function _charge(address account, Role role) private returns (uint256) {
-        return _slash(account, role, type(uint256).max, address(0));
+        return _slash(account, role, SlashReason.Silence, type(uint256).max, address(0));
     }
 
     /// @dev Once the timelock has named another slasher, tasks still end, without charges.
-    function _slash(address account, Role role, uint256 amountWei, address beneficiary) private returns (uint256) {
+    function _slash(address account, Role role, SlashReason reason, uint256 amountWei, address beneficiary)
+        private
+        returns (uint256)
+    {
         if (staking.slasher(SlashReason.Silence) != address(this)) return 0;
         uint256 shareBps = beneficiary == address(0) ? 0 : COMPENSATION_BPS;
-        return staking.slash(account, role, SlashReason.Silence, amountWei, beneficiary, shareBps);
+        return staking.slash(account, role, reason, amountWei, beneficiary, shareBps);
     }
 
     function _setPhaseSeconds(PhaseSeconds memory p) private {

@@ -35,7 +35,8 @@ interface IAutonetDAO {
     error CannotConnect(address caller);
 
     /// @notice Proposes calls, with the hash of the judges' verdict on them. The verdict becomes part of the description
-    /// and so of the proposal's id.
+    /// and so of the proposal's id. If another account has proposed the same, `#proposer=` and the caller's address are
+    /// appended to the description, as `ProposalCreated` shows.
     function proposeWithVerdict(
         address[] calldata targets,
         uint256[] calldata values,

@@ -6,7 +6,7 @@ import {Role, SlashReason} from "../types/Staking.sol";
 
 /// @title IParticipantStaking
 /// @notice The stakes of proposers, solvers, coordinators and aggregators. Stake is locked, then unbonds for longer than
-/// any challenge can last, and can be taken only for one of four reasons, each given by one contract.
+/// any challenge can last, and can be taken only for one of five reasons, each given by one contract.
 interface IParticipantStaking {
     /// @notice Everything known about one account in one role. It is never deleted, so that nobody returns with a clean
     /// record.
@@ -103,6 +103,7 @@ interface IParticipantStaking {
     function unfreeze(address account, Role role) external;
 
     /// @notice Takes stake, the active part first. What is above the stake, or for Silence above 1 % of it, is not taken.
+    /// Abandonment costs at least that 1 %, and any role but the proposer at most 10 %.
     /// @param amountWei how much to take at most
     /// @param beneficiary who gets `beneficiaryBps` of it; the rest goes to the treasury
     /// @param beneficiaryBps ten-thousandths, at most 5,000

@@ -38,6 +38,8 @@ interface IProject {
     event Funded(address indexed from, uint256 amountWei);
     /// @notice `investor` added to the escrow and got project tokens.
     event Invested(address indexed investor, uint256 amountWei, uint256 tokens);
+    /// @notice `investor` took back `amountWei` that had not vested.
+    event Divested(address indexed investor, uint256 amountWei);
     /// @notice From now on a round costs `budgetWei` and seats so many.
     event BudgetSet(uint256 budgetWei, uint8 solverSeats, uint8 coordinatorSeats);
     /// @notice The budget of a task left the escrow.
@@ -110,6 +112,10 @@ interface IProject {
     /// @notice Adds to the escrow and gets project tokens at the fixed rate.
     /// @param minimumTokens less is refused
     function invest(uint256 amountWei, uint256 minimumTokens) external returns (uint256 tokens);
+
+    /// @notice Returns the unvested part of the caller's own investments in a standalone project, as far as it still
+    /// holds the tokens for it, and burns those.
+    function divest() external returns (uint256 amountWei);
 
     /// @notice Sets what a round costs and seats. Only the owner; rounds under way keep theirs.
     function setBudget(uint256 budgetWei, uint8 solverSeats_, uint8 coordinatorSeats_) external;

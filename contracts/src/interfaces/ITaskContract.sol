@@ -15,7 +15,8 @@ import {
 /// @title ITaskContract
 /// @notice The life of a task, which is one round of a project: propose, commit, reveal the truth, reveal the solutions,
 /// draw coordinators, vote (in the rewards contract), aggregate, publish. Every phase has a deadline after which anybody
-/// can move the task on, and whoever was silent is charged at most 1 % of its stake.
+/// can move the task on, and whoever was silent is charged 1 % of its stake. A proposer that withholds the truth, and
+/// the silent coordinators of a failed vote together, are charged a tenth of the budget.
 interface ITaskContract {
     /// @notice A round began; its solvers are drawn.
     event TaskProposed(
@@ -60,6 +61,8 @@ interface ITaskContract {
     error ProposerDefaulted(address proposer);
     /// @notice A commitment is not zero.
     error CommitmentZero();
+    /// @notice This commitment was opened in an earlier task, so its truth is public: commit to a new one.
+    error TruthAlreadyRevealed();
     /// @notice The project did not pay the budget that it named.
     error BudgetNotPaid(uint256 paidWei, uint256 budgetWei);
     /// @notice A round seats 1 to 16 solvers and 3 to 16 coordinators.
@@ -93,7 +96,8 @@ interface ITaskContract {
     /// @notice It is the turn of `expected`.
     error NotYourTurn(address caller, address expected);
 
-    /// @notice Begins the next round of a project and draws its solvers. The caller must be enrolled as a proposer.
+    /// @notice Begins the next round of a project and draws its solvers. The caller must be enrolled as a proposer,
+    /// and three coordinators must be eligible to judge the round.
     /// @param recipeId the training recipe's blob
     /// @param truthCommitment `Commitments.truth` of this round
     function propose(address project, bytes32 recipeId, bytes32 truthCommitment) external returns (bytes32 taskId);

@@ -19,6 +19,12 @@ library Vesting {
         self.periodSeconds = periodSeconds;
     }
 
+    /// @notice Takes `amountWei`, which is not zero, out of what is locked. The rest keeps its end.
+    function remove(Schedule storage self, uint256 amountWei) internal {
+        self.amountWei = SafeCast.toUint128(locked(self) - amountWei);
+        self.periodSeconds = self.endsAt - uint64(block.timestamp);
+    }
+
     /// @notice What is not released yet.
     function locked(Schedule storage self) internal view returns (uint256) {
         if (block.timestamp >= self.endsAt) return 0;

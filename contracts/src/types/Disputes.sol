@@ -13,7 +13,7 @@ struct Claim {
 
 /// @notice How a dispute can be judged.
 enum Verdict {
-    /// a checkpoint's logs are unavailable, or only a vote rejected it: it falls, and nobody is punished
+    /// a checkpoint's logs are unavailable (its signers lose a tenth), or only a vote rejected it (they lose nothing): it falls
     Undecided,
     /// the challenger is right: the claim is false
     Upheld,

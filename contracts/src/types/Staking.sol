@@ -14,7 +14,9 @@ enum SlashReason {
     Silence,
     MissedTrap,
     Equivocation,
-    Verdict
+    Verdict,
+    /// silence that made a round or a vote fail; given by the slasher of `Silence`
+    Abandonment
 }
 
 /// @notice What a role asks of its holder.

@@ -37,10 +37,13 @@ contract BridgeAttacksTest is DisputeFixture {
         bridge.deposit(address(atn), 1 ether, "victim");
     }
 
-    function test_withheldLogsSlashNobodyButEndTheCommittee() public {
-        rule(open(submitNext(0)), Verdict.Undecided);
-        vm.assertEq(_stake(0), 500 ether);
-        vm.assertEq(disputes.owed(CHALLENGER), BOND);
+    function test_withheldLogsCostATenthOfEachBondAndEndTheCommittee() public {
+        uint256 parent = open(submitNext(0));
+        uint256 child = open(submitNext(0));
+        rule(parent, Verdict.Undecided);
+        rule(child, Verdict.Undecided);
+        vm.assertEq(_stake(0), 450 ether, "a child that fell with its parent costs no more");
+        vm.assertEq(atn.balanceOf(CHALLENGER) + disputes.owed(CHALLENGER), 10_000 ether + 7 * 25 ether);
         _submitIsRefused(IAnchorBridge.CommitteeIsDiscredited.selector);
     }
 

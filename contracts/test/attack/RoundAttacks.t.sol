@@ -45,14 +45,43 @@ contract RoundAttacksTest is World {
         vm.assertLt(captured, 16);
     }
 
-    function test_aTruthThatIsWithheldOrUsedAgainTellsNothingAboutTheCommittee() public {
+    function test_aRevealedTruthIsRefusedAndANewOneTellsNothingAboutTheCommittee() public {
         bytes32 taskId = _toDraw();
         _expire(taskId);
-        taskId = _toDraw(); // the same round, with the truth and salt that everybody has seen
+        bytes32 revealed = tasks.taskOf(taskId).truthCommitment;
+        vm.prank(proposers[0]);
+        vm.expectRevert(ITaskContract.TruthAlreadyRevealed.selector);
+        tasks.propose(address(project), "recipe", revealed);
+        taskId = _toDraw();
         bytes32 foreseen = tasks.taskOf(taskId).seed;
         mine("later");
         tasks.drawCoordinators(taskId);
         vm.assertEq(tasks.taskOf(taskId).seed, foreseen ^ "later");
+    }
+
+    function test_withholdingTheTruthCostsATenthOfTheBudgetUnderEveryName() public {
+        for (uint256 i = 0; i < 2; ++i) {
+            bytes32 taskId = propose(proposers[i]);
+            commitAll(taskId);
+            _expire(taskId);
+            vm.assertEq(staking.position(proposers[i], Role.Proposer).slashedWei, BUDGET / 10);
+        }
+        vm.assertEq(rewards.compensationWei(solvers[0]), 25 * ATN);
+    }
+
+    function test_makingAVoteFailCostsATenthOfTheBudgetWithinOneAndTenPercentOfEachStake() public {
+        uint256[3] memory budgets = [ATN, 900 * ATN, 9_000 * ATN];
+        uint256 start = vm.snapshotState();
+        for (uint256 i = 0; i < 3; ++i) {
+            vm.prank(builder);
+            project.setBudget(budgets[i], 4, 3);
+            bytes32 taskId = toVote(proposers[0]);
+            vm.warp(rewards.ballotOf(taskId).opensClose);
+            rewards.finalise(taskId);
+            uint256[3] memory costs = [_seatedWei(taskId) / 100, 90 * ATN, _seatedWei(taskId) / 10];
+            vm.assertEq(atn.balanceOf(treasury), costs[i]);
+            vm.revertToState(start);
+        }
     }
 
     function test_waitingForTheBlockHashToExpireGivesNoPredictableDraw() public {
@@ -139,11 +168,17 @@ contract RoundAttacksTest is World {
 
     function test_capitalThatMovedOnWinsNoSeatsWithItsOldWeight() public {
         for (uint256 i = 0; i < 5; ++i) {
-            address puppet = join(vm.toString(i), Role.Coordinator, 50_000 * ATN);
-            vm.warp(block.timestamp + 14 days);
-            _unbondTo(puppet, 500 * ATN);
+            coordinators.push(join(vm.toString(i), Role.Coordinator, 50_000 * ATN));
         }
-        bytes32 taskId = toVote(proposers[0]);
+        vm.warp(block.timestamp + 14 days);
+        bytes32 taskId = propose(proposers[0]); // its trial draw would correct weights that are stale already
+        for (uint256 i = 5; i < 10; ++i) {
+            _unbondTo(coordinators[i], 500 * ATN);
+        }
+        commitAll(taskId);
+        revealTruth(taskId);
+        revealAll(taskId);
+        draw(taskId);
         for (uint256 i = 0; i < 3; ++i) {
             address seated = rewards.seatOf(taskId, i).coordinator;
             vm.assertLe(tasks.member(address(project), Role.Coordinator, seated).place, 5);
@@ -180,6 +215,32 @@ contract RoundAttacksTest is World {
             vm.warp(next);
         }
         vm.assertGe(project.escrowWei(), 7_000 * ATN);
+    }
+
+    function test_investorsLeaveAnOwnerThatPaysItselfWithTheirOwnUnvestedPartOnly() public {
+        project = newProject(0);
+        populate(1, 3, 1);
+        atn.approve(address(project), 10_000 * ATN);
+        project.invest(10_000 * ATN, 0);
+        uint256 next = block.timestamp + CHALLENGE_WINDOW;
+        wholeRound(proposers[0]);
+        vm.warp(next);
+        atn.transfer(stranger, 1_000 * ATN);
+        vm.startPrank(stranger);
+        atn.approve(address(project), 1_000 * ATN);
+        project.invest(1_000 * ATN, 0);
+        project.token().transfer(builder, 5_000 * ATN);
+        project.divest();
+        vm.stopPrank();
+        vm.assertEq(atn.balanceOf(stranger), 500 * ATN, "sold tokens are not refunded");
+        vm.assertEq(project.divest(), 8_000 * ATN);
+        vm.assertEq(project.token().balanceOf(address(this)), 20_000 * ATN);
+        vm.assertEq(project.unvestedWei(), 400 * ATN);
+        vm.expectPartialRevert(IProject.NothingOwed.selector);
+        project.divest();
+        vm.prank(builder);
+        vm.expectPartialRevert(IProject.NothingOwed.selector);
+        project.divest();
     }
 
     function test_anOldOrUnstakedCommitteeCertifiesOnlyItsOwnModel() public {

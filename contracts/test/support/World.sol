@@ -52,6 +52,7 @@ abstract contract World is T {
     address[] internal solvers;
     address[] internal coordinators;
     address[] internal aggregators;
+    mapping(address proposer => mapping(uint256 round => uint256)) private _spentTruths;
 
     function deploy() internal {
         vm.warp(1_700_000_000);
@@ -139,16 +140,17 @@ abstract contract World is T {
 
     // --- one round, step by step
 
-    function truthSalt(address proposer, uint256 round) internal pure returns (bytes32) {
-        return keccak256(abi.encode("truth", proposer, round));
+    function truthSalt(address proposer, uint256 round) internal view returns (bytes32) {
+        return keccak256(abi.encode("truth", proposer, round)) ^ bytes32(_spentTruths[proposer][round]);
     }
 
-    function truthCommitment(address p, uint256 round, address proposer) internal pure returns (bytes32) {
+    function truthCommitment(address p, uint256 round, address proposer) internal view returns (bytes32) {
         return Commitments.truth(p, round, proposer, "truth-cipher", "truth-plain", truthSalt(proposer, round));
     }
 
     function propose(address proposer) internal returns (bytes32 taskId) {
         (, uint32 rounds,) = tasks.progressOf(address(project));
+        if (tasks.isRevealed(truthCommitment(address(project), rounds, proposer))) ++_spentTruths[proposer][rounds];
         bytes32 commitment = truthCommitment(address(project), rounds, proposer);
         vm.prank(proposer);
         taskId = tasks.propose(address(project), "recipe", commitment);

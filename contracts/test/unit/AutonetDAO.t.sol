@@ -75,6 +75,23 @@ contract AutonetDAOTest is DaoFixture {
         dao.proposeWithVerdict(p.targets, p.values, p.calldatas, p.description, VERDICT);
     }
 
+    function test_aProposalThatIsFrontRunAndCancelledStillPasses() public {
+        Proposal memory p = proposal(address(emission), abi.encodeCall(emission.setRate, (5)), "rate 5");
+        vm.startPrank(CID);
+        dao.proposeWithVerdict(p.targets, p.values, p.calldatas, p.description, VERDICT);
+        dao.cancel(p.targets, p.values, p.calldatas, hashOf(p));
+        vm.stopPrank();
+        uint256 id = propose(p);
+        p.description = "rate 5#proposer=0x000000000000000000000000000000000000000a";
+        toVote(id);
+        vote(id, ANN, 1);
+        close(id);
+        queue(p);
+        vm.warp(block.timestamp + 3 days);
+        execute(p);
+        vm.assertEq(emission.ratePerSecondWei(), 5);
+    }
+
     function test_aProposalNamedForOneProposerCannotBeTakenByAnother() public {
         Proposal memory p = proposal(
             address(emission),
@@ -265,7 +282,9 @@ contract AutonetDAOTest is DaoFixture {
     function test_anOrdinaryMajorityCannotReplaceTheGovernor() public {
         bytes memory grant = abi.encodeCall(timelock.grantRole, (timelock.PROPOSER_ROLE(), ANN));
         bytes memory schedule = abi.encodeCall(timelock.schedule, (address(timelock), 0, grant, 0, 0, 3 days));
-        Proposal[3] memory coups = [
+        Proposal[5] memory coups = [
+            proposal(address(emission), abi.encodeCall(emission.transferOwnership, (ANN)), "take"),
+            proposal(address(emission), abi.encodeCall(emission.renounceOwnership, ()), "orphan"),
             proposal(address(timelock), grant, "grant"),
             proposal(address(dao), abi.encodeCall(dao.relay, (address(timelock), 0, schedule)), "relay"),
             proposal(address(dao), abi.encodeCall(dao.updateTimelock, (TimelockController(payable(ANN)))), "move")

@@ -334,11 +334,11 @@ contract TaskContractTest is World {
     }
 
     function test_fewerThanThreeCoordinatorsJudgeNothing() public {
+        bytes32 taskId = propose(proposers[0]);
         for (uint256 i = 2; i < 14; ++i) {
             vm.prank(coordinators[i]);
             tasks.resign(address(project), Role.Coordinator);
         }
-        bytes32 taskId = propose(proposers[0]);
         commitAll(taskId);
         revealTruth(taskId);
         revealAll(taskId);
@@ -349,6 +349,9 @@ contract TaskContractTest is World {
         _expectVoid(taskId, VoidReason.NoCommittee);
         tasks.advance(taskId);
         vm.assertEq(project.escrowWei(), escrow + BUDGET);
+        vm.prank(proposers[0]);
+        vm.expectRevert(abi.encodeWithSelector(ITaskContract.TooFewCoordinators.selector, 2, 3));
+        tasks.propose(address(project), "recipe", "truth");
     }
 
     // --- silence
@@ -382,14 +385,14 @@ contract TaskContractTest is World {
         uint256 treasuryBefore = atn.balanceOf(treasury);
         _expectVoid(taskId, VoidReason.NoTruth);
         tasks.advance(taskId);
-        vm.assertEq(atn.balanceOf(treasury) - treasuryBefore, ATN);
+        vm.assertEq(atn.balanceOf(treasury) - treasuryBefore, BUDGET / 20);
         SolverSeat[] memory seats = tasks.solversOf(taskId);
         uint256 all = 0;
         for (uint256 i = 0; i < 3; ++i) {
             vm.prank(seats[i].solver);
             all += rewards.withdrawCompensation();
         }
-        vm.assertEq(all, ATN); // half of 1 % of 200 ATN
+        vm.assertEq(all, BUDGET / 20); // half of a tenth
         vm.assertEq(rewards.compensationWei(seats[5].solver), 0);
         vm.prank(proposers[0]);
         vm.expectRevert(abi.encodeWithSelector(ITaskContract.ProposerDefaulted.selector, proposers[0]));
