@@ -59,7 +59,7 @@ final class Overhead implements Benchmark {
 
     @Override
     public SortedMap<String, Object> measure(Path scratch, int seconds) throws IOException, InterruptedException {
-        int stretch = phase.isZero() ? 1 : stretch(scratch.resolve("pace"));
+        int stretch = phase.isZero() ? 1 : stretch(scratch.resolve("pace"), phase);
         Duration before = processorTime();
         var trainer = new TimedTrainer(new PyTorchTrainer(PyTorchTrainer.defaultCache()));
         DemoRun run = DemoRun.of(scratch.resolve("demo"), phase.isZero() ? Rounds.ALL : LONG_ROUNDS, stretch, trainer);
@@ -73,7 +73,7 @@ final class Overhead implements Benchmark {
     }
 
     /** By how much training has to be longer so that a round has a phase of it, on this machine as busy as it is now. */
-    private int stretch(Path scratch) throws IOException, InterruptedException {
+    static int stretch(Path scratch, Duration phase) throws IOException, InterruptedException {
         var trainer = new TimedTrainer(new PyTorchTrainer(PyTorchTrainer.defaultCache()));
         Rounds.Measured pace = Rounds.Measured.of(DemoRun.of(scratch, Rounds.WARM_UP + 1, PACE_STRETCH, trainer));
         long millis = trainer.busyMillis(Work.TRAINING, pace.fromMillis(), pace.toMillis());

@@ -16,16 +16,22 @@ import computer.autonet.protocol.bridge.BridgeContracts;
 import computer.autonet.protocol.bridge.FinalRound;
 import java.io.IOException;
 import java.nio.file.Path;
+import computer.autonet.adapter.training.PyTorchTrainer;
+import computer.autonet.port.training.Trainer;
+import java.time.Duration;
+import java.util.function.Supplier;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 
-/** Measures a bridge's gas per round on a local chain, and the rate of rounds with and without a bridge. A run can be
- * shorter than the pause between certificates, so the rate may leave out most of the signers' replay. */
+/** Measures a bridge's gas per round on a local chain, and the rate of rounds with and without a bridge. */
 final class SettlementBenchmark implements Benchmark {
     /** The gas of a round that the contracts play by themselves, as their test suite measures it. */
     private static final String STANDALONE = "contracts/snapshots/StandaloneRound.json";
+
+    /** Eight rounds with this much training span three pauses between certificates, so the signers replay and anchor meanwhile. */
+    private static final Duration TRAINING = Duration.ofSeconds(4);
 
     @Override
     public String name() {
@@ -35,24 +41,31 @@ final class SettlementBenchmark implements Benchmark {
     @Override
     public SortedMap<String, Object> measure(Path scratch, int seconds) throws IOException, InterruptedException {
         SortedMap<String, Object> figures = gas(scratch.resolve("gas"));
-        var unused = DemoRun.of(scratch.resolve("warm-up"), Rounds.ALL, 1, new NoTraining());
+        var unused = DemoRun.bridged(scratch.resolve("warm-up"), Rounds.ALL, 1, new NoTraining());
+        compare(figures, "rounds", scratch.resolve("untrained"), seconds, 1, NoTraining::new);
+        int stretch = Overhead.stretch(scratch.resolve("pace"), TRAINING);
+        compare(figures, "trainedRounds", scratch.resolve("trained"), seconds, stretch, () -> new PyTorchTrainer(PyTorchTrainer.defaultCache()));
+        return figures;
+    }
+
+    private static void compare(SortedMap<String, Object> figures, String name, Path scratch, int seconds, int stretch, Supplier<Trainer> trainer)
+            throws IOException, InterruptedException {
         int rounds = 0;
         long plainMillis = 0;
         long bridgedMillis = 0;
         // Alternating runs share a drift of the JVM or the machine.
         while (bridgedMillis < seconds * 1_000L) {
             var bridged = Rounds.Measured.of(
-                    DemoRun.bridged(scratch.resolve("bridged-" + rounds), Rounds.ALL, new NoTraining()));
+                    DemoRun.bridged(scratch.resolve("bridged-" + rounds), Rounds.ALL, stretch, trainer.get()));
             plainMillis += Rounds.Measured.of(
-                            DemoRun.of(scratch.resolve("plain-" + rounds), Rounds.ALL, 1, new NoTraining()))
+                            DemoRun.of(scratch.resolve("plain-" + rounds), Rounds.ALL, stretch, trainer.get()))
                     .millis();
             bridgedMillis += bridged.millis();
             rounds += bridged.rounds();
         }
-        figures.put("roundsPerMinute", new Rounds.Measured(rounds, 0, plainMillis).perMinute());
-        figures.put("roundsPerMinuteWithBridge", new Rounds.Measured(rounds, 0, bridgedMillis).perMinute());
-        figures.put("roundsRatio", (double) plainMillis / bridgedMillis);
-        return figures;
+        figures.put(name + "PerMinute", new Rounds.Measured(rounds, 0, plainMillis).perMinute());
+        figures.put(name + "PerMinuteWithBridge", new Rounds.Measured(rounds, 0, bridgedMillis).perMinute());
+        figures.put(name + "Ratio", (double) plainMillis / bridgedMillis);
     }
 
     static SortedMap<String, Object> gas(Path folder) throws IOException {

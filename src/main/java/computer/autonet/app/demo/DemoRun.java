@@ -55,10 +55,11 @@ public record DemoRun(List<DemoResult.Round> rounds, Map<Part, Long> millis, lon
     }
 
     /** Runs the demo with a local chain and a bridge. */
-    public static DemoRun bridged(Path dataDir, int rounds, Trainer trainer) throws IOException, InterruptedException {
+    public static DemoRun bridged(Path dataDir, int rounds, int stretch, Trainer trainer) throws IOException, InterruptedException {
         var options = new DemoOptions();
         options.rounds = rounds;
         options.dataDir = dataDir;
+        options.stretch = stretch;
         options.chain = true;
         return run(options, trainer);
     }
