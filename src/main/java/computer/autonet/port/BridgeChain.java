@@ -63,7 +63,7 @@ public interface BridgeChain extends AutoCloseable {
 
     void rule(long dispute, RefereeVerdict verdict, Map<Bytes, Bytes> signatures);
 
-    /** Collects the bonds that the dispute contract owes the wallet, and returns their sum. */
+    /** Ends overdue disputes about checkpoints that fell with an ancestor, collects the bonds that the wallet is owed, and returns their sum. */
     Amount collectBonds();
 
     @Override

@@ -14,12 +14,17 @@ import computer.autonet.protocol.bridge.EvmWords;
 import computer.autonet.protocol.bridge.RefereeVerdict;
 import computer.autonet.protocol.bridge.SignerSet;
 import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
 /** Checkpoints, seats and disputes on an EVM chain. Closing it closes its connection. */
 public final class AnchorClient implements BridgeChain {
+    /** {@code Phase.Closed} of the contracts. */
+    private static final int DISPUTE_CLOSED = 6;
+
     private final BridgeConnection link;
     private final AnchorBridge anchor;
     private final AnchorEvents events;
@@ -218,11 +223,38 @@ public final class AnchorClient implements BridgeChain {
     @Override
     public Amount collectBonds() {
         DisputeManager disputes = disputes();
+        if (openChallenges() > 0) {
+            rejectedCheckpoints().forEach(id -> settleMoot(disputes, id));
+        }
         var owed = new Amount(link.call(disputes.owed(EvmWords.hex(link.address()))));
         if (!owed.isZero()) {
             link.call(disputes.claim());
         }
         return owed;
+    }
+
+    private List<Hash> rejectedCheckpoints() {
+        Map<Long, Hash> ids = new HashMap<>();
+        List<Hash> rejected = new ArrayList<>();
+        for (ChainEvent event : events()) {
+            if (event instanceof ChainEvent.Anchored anchored) {
+                ids.put(anchored.epoch(), anchored.id());
+            } else if (event instanceof ChainEvent.StatusChanged changed && changed.status() == AnchorStatus.REJECTED) {
+                Optional.ofNullable(ids.get(changed.epoch())).ifPresent(rejected::add);
+            }
+        }
+        return rejected;
+    }
+
+    /** Until then the challenger's bond is held and the signers' bonds are frozen. */
+    private void settleMoot(DisputeManager disputes, Hash rejected) {
+        var about = link.call(disputes.disputeAbout(anchor.getContractAddress(), rejected.toArray()));
+        if (about.component1()) {
+            var dispute = link.call(disputes.disputeOf(about.component2()));
+            if (dispute.phase.intValue() != DISPUTE_CLOSED && nowSeconds() > dispute.deadline.longValueExact()) {
+                link.call(disputes.settleMoot(about.component2()));
+            }
+        }
     }
 
     @Override

@@ -5,24 +5,24 @@ import computer.autonet.adapter.chain.AnchorClient;
 import computer.autonet.adapter.chain.AnvilInstaller;
 import computer.autonet.adapter.chain.BridgeConnection;
 import computer.autonet.adapter.chain.ProjectContracts;
+import computer.autonet.adapter.training.PyTorchTrainer;
 import computer.autonet.app.bridge.LocalBridge;
 import computer.autonet.app.demo.DemoRun;
 import computer.autonet.base.Amount;
 import computer.autonet.base.BlobId;
 import computer.autonet.base.Hash;
 import computer.autonet.base.MerkleTree;
+import computer.autonet.port.training.Trainer;
 import computer.autonet.protocol.bridge.AnchorRoots;
 import computer.autonet.protocol.bridge.BridgeContracts;
 import computer.autonet.protocol.bridge.FinalRound;
 import java.io.IOException;
 import java.nio.file.Path;
-import computer.autonet.adapter.training.PyTorchTrainer;
-import computer.autonet.port.training.Trainer;
 import java.time.Duration;
-import java.util.function.Supplier;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /** Measures a bridge's gas per round on a local chain, and the rate of rounds with and without a bridge. */
@@ -44,11 +44,23 @@ final class SettlementBenchmark implements Benchmark {
         var unused = DemoRun.bridged(scratch.resolve("warm-up"), Rounds.ALL, 1, new NoTraining());
         compare(figures, "rounds", scratch.resolve("untrained"), seconds, 1, NoTraining::new);
         int stretch = Overhead.stretch(scratch.resolve("pace"), TRAINING);
-        compare(figures, "trainedRounds", scratch.resolve("trained"), seconds, stretch, () -> new PyTorchTrainer(PyTorchTrainer.defaultCache()));
+        compare(
+                figures,
+                "trainedRounds",
+                scratch.resolve("trained"),
+                seconds,
+                stretch,
+                () -> new PyTorchTrainer(PyTorchTrainer.defaultCache()));
         return figures;
     }
 
-    private static void compare(SortedMap<String, Object> figures, String name, Path scratch, int seconds, int stretch, Supplier<Trainer> trainer)
+    private static void compare(
+            SortedMap<String, Object> figures,
+            String name,
+            Path scratch,
+            int seconds,
+            int stretch,
+            Supplier<Trainer> trainer)
             throws IOException, InterruptedException {
         int rounds = 0;
         long plainMillis = 0;

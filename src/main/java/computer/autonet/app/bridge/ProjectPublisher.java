@@ -139,7 +139,7 @@ public final class ProjectPublisher {
                 forward(contract));
     }
 
-    /** A complete project's escrow pays nobody any more. */
+    /** A complete project's escrow pays no more rounds: investors' ATN would go to its owner. */
     private Amount forward(Bytes contract) {
         return isComplete() || !log.last().isActive() ? Amount.ZERO : chain.forward(contract);
     }

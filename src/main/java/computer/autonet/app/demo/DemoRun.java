@@ -55,7 +55,8 @@ public record DemoRun(List<DemoResult.Round> rounds, Map<Part, Long> millis, lon
     }
 
     /** Runs the demo with a local chain and a bridge. */
-    public static DemoRun bridged(Path dataDir, int rounds, int stretch, Trainer trainer) throws IOException, InterruptedException {
+    public static DemoRun bridged(Path dataDir, int rounds, int stretch, Trainer trainer)
+            throws IOException, InterruptedException {
         var options = new DemoOptions();
         options.rounds = rounds;
         options.dataDir = dataDir;

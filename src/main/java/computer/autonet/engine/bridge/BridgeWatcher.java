@@ -38,19 +38,24 @@ public final class BridgeWatcher {
         this.news = news;
     }
 
-    /** Returns the pending checkpoints up to the first that is challenged as not true, with which its descendants fall. */
+    /** Returns the pending checkpoints up to the first that is challenged as false, with which its descendants fall. */
     public List<Assessment> turn() {
-        List<Assessment> results = new ArrayList<>();
-        for (ChainEvent.Anchored anchored : pending()) {
-            Assessment result = assess(anchored);
-            results.add(result);
-            if (result.verdict() != RefereeVerdict.TRUE && challenge(anchored, result)) {
-                break;
-            }
-        }
+        // First, because the next challenge may need the money.
         Amount returned = challenges ? chain.collectBonds() : Amount.ZERO;
         if (!returned.isZero()) {
             news.accept("collected " + returned + " ATN of challenge bonds");
+        }
+        List<Assessment> results = new ArrayList<>();
+        boolean ancestorChallenged = false;
+        for (ChainEvent.Anchored anchored : pending()) {
+            Assessment result = assess(anchored);
+            results.add(result);
+            if (result.verdict() != RefereeVerdict.TRUE && challenge(anchored, result, ancestorChallenged)) {
+                if (result.verdict() == RefereeVerdict.FALSE) {
+                    break;
+                }
+                ancestorChallenged = true;
+            }
         }
         return results;
     }
@@ -98,10 +103,15 @@ public final class BridgeWatcher {
         }
     }
 
-    /** Returns whether the checkpoint is under challenge afterwards. Missing logs get half of the window to appear. */
-    private boolean challenge(ChainEvent.Anchored anchored, Assessment result) {
+    /**
+     * Returns whether the checkpoint is under challenge afterwards. Missing logs get half of the window to appear. Behind a challenged
+     * ancestor they get seven eighths: it will probably fall, but if its logs appear late, it must not have shielded this checkpoint.
+     */
+    private boolean challenge(ChainEvent.Anchored anchored, Assessment result, boolean ancestorChallenged) {
         long left = anchored.untilSeconds() - chain.nowSeconds();
-        boolean due = left > 0 && (result.verdict() == RefereeVerdict.FALSE || left <= chain.challengeSeconds() / 2);
+        boolean due = left > 0
+                && (result.verdict() == RefereeVerdict.FALSE
+                        || left <= chain.challengeSeconds() / (ancestorChallenged ? 8 : 2));
         if (challenges && due && !chain.wasDisputed(anchored.id())) {
             chain.challenge(anchored.id());
             news.accept("challenged checkpoint " + anchored.epoch());

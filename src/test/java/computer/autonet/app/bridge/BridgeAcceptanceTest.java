@@ -13,7 +13,6 @@ import computer.autonet.audit.ExportSource;
 import computer.autonet.audit.bridge.BridgeLog;
 import computer.autonet.audit.bridge.CheckpointAuditor;
 import computer.autonet.base.Amount;
-import computer.autonet.base.BlobId;
 import computer.autonet.base.Hash;
 import computer.autonet.base.MerkleTree;
 import computer.autonet.base.ProcessId;
@@ -37,6 +36,7 @@ import computer.autonet.protocol.project.Recipe;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -215,7 +215,7 @@ class BridgeAcceptanceTest {
     }
 
     @Test
-    void bridge13ACheckpointWithoutLogsFallsUnslashedAndRefereesNeedNoNode() {
+    void bridge13ACheckpointWithoutLogsCostsATenthOfTheBondsAndRefereesNeedNoNode() {
         String offline = " --export " + network.export("export");
         Hash id = network.forge(new AnchorRoots(1, network.chain.checkpointAt(0), FORGED, FORGED, FORGED, FORGED));
         assertThat(watch(LocalBridge.FOUNDER, offline))
@@ -229,7 +229,35 @@ class BridgeAcceptanceTest {
         watch("referee-2", " --referee" + offline + ruling);
 
         assertThat(network.chain.status(id)).contains(AnchorStatus.REJECTED);
-        assertThat(LocalBridge.SIGNERS.stream().map(this::bond)).containsOnly(BridgeSetup.BOND);
+        assertThat(LocalBridge.SIGNERS.stream().map(this::bond))
+                .containsExactly(Amount.ofTokens(450), Amount.ofTokens(450), Amount.ofTokens(450), BridgeSetup.BOND);
+    }
+
+    @Test
+    void bridge13AChallengedParentDoesNotShieldItsChildAndBothBondsReturn() {
+        Hash parent = network.forge(new AnchorRoots(1, network.chain.checkpointAt(0), FORGED, FORGED, FORGED, FORGED));
+        network.forge(new AnchorRoots(2, parent, FORGED, FORGED, FORGED, FORGED));
+        terminal.passDays(4);
+        assertThat(watch(LocalBridge.FOUNDER, ""))
+                .contains("challenged checkpoint 1")
+                .doesNotContain("challenged checkpoint 2");
+        terminal.local.anvil().passTime(Duration.ofHours(60).toSeconds());
+        assertThat(watch(LocalBridge.FOUNDER, "")).contains("challenged checkpoint 2");
+
+        watch("referee-1", " --referee");
+        assertThat(watch("referee-2", " --referee")).contains("rejected checkpoint 1");
+        assertThat(watch(LocalBridge.FOUNDER, "")).contains("collected 200 ATN");
+        terminal.passDays(4);
+        assertThat(watch(LocalBridge.FOUNDER, "")).contains("collected 200 ATN");
+        assertThat(network.chain.openChallenges()).isZero();
+    }
+
+    @Test
+    void createWarnsWhenTooLittleIsOutsideForTheQuorumOfTheDao() {
+        String create = "bridge create --as alice --time-scale 1 --signer " + address("signer-1") + " --referee "
+                + address("referee-1") + " --outside ";
+        assertThat(terminal.run(LocalBridge.FOUNDER, create + 3_999).err()).contains("warning", "quorum of 4000 ATN");
+        assertThat(terminal.run(LocalBridge.FOUNDER, create + 4_000).err()).doesNotContain("quorum");
     }
 
     @Test
@@ -332,7 +360,7 @@ class BridgeAcceptanceTest {
         var terms = new ProjectTerms(
                 "funded",
                 new Recipe("mlp", 8, 8, 10, 1, 100, 32, 10_000, 32),
-                new BlobId(FORGED),
+                network.session.await(network.session.client().putBlob(BOB, new byte[5_000])),
                 10,
                 Amount.ofTokens(50),
                 2,
@@ -365,5 +393,15 @@ class BridgeAcceptanceTest {
         LocalBridge.SIGNERS.forEach(name -> network.voter(name).vote(network.log.read(), invented));
         network.certify();
         assertThatThrownBy(network::turn).hasMessage("leaf 0 is not a final round");
+
+        // Unchallenged, the invented round stands in for a trained one.
+        Hash leaves = MerkleTree.of(network.log.read().leaves()).root();
+        network.forge(new AnchorRoots(1, network.chain.checkpointAt(0), FORGED, FORGED, leaves, FORGED));
+        terminal.passDays(8);
+        String record = "bridge record --project " + project;
+        assertThat(terminal.ok("carol", record).toString())
+                .contains("\"roundsRecorded\":1", "\"mature\":true", "\"forwarded\":\"50\"");
+        assertThat(terminal.ok("carol", record).toString())
+                .contains("\"roundsRecorded\":0", "\"mature\":true", "\"forwarded\":\"0\"");
     }
 }
