@@ -43,7 +43,7 @@ public final class JepaFamily extends ReproducibleFamily {
                 "heads",
                 "4",
                 "momentum",
-                Float.toHexString(0.99f),
+                Float.toHexString(0.95f),
                 "stop_gradient",
                 stopGradient ? "1" : "0");
         ExampleSchema schema = request.sample().schema();
@@ -62,7 +62,7 @@ public final class JepaFamily extends ReproducibleFamily {
 
     @Override
     public Hyperparameters defaults(ModelManifest manifest, long exampleCount, int solvers) {
-        return CpuFamily.schedule(8, exampleCount / solvers, 16, 240, 960, 3_000);
+        return CpuFamily.schedule(8, exampleCount / solvers, 16, 240, 960, 1_000);
     }
 
     @Override
@@ -72,7 +72,7 @@ public final class JepaFamily extends ReproducibleFamily {
         return new KnownAnswer(
                 design(RandomExamples.request(examples, 0), 24, true),
                 examples,
-                "a6dedf4231b8720b60f8d7b5a58c45c195723bed1f8b41001d6cbc0c115d92d7");
+                "04d0f1e994719f49eb8d652c3d375953c5bd236e5854f29ffa7d5d34c1e2c2fa");
     }
 
     @Override
@@ -112,8 +112,8 @@ public final class JepaFamily extends ReproducibleFamily {
         }
         var encoder = new PreNormTransformer(
                 settings.integer("layers", 1, 8), settings.integer("width", 8, 256), settings.integer("heads", 1, 8));
-        if (encoder.width() % 8 != 0 || encoder.width() / 2 % encoder.heads() != 0) {
-            throw ModelSettings.invalid("width is not a multiple of 8 and of twice the heads");
+        if (encoder.width() % 8 != 0 || encoder.width() % encoder.heads() != 0) {
+            throw ModelSettings.invalid("width is not a multiple of 8 and of the heads");
         }
         return new JepaNetwork(grid, encoder);
     }

@@ -16,31 +16,35 @@ final class JepaNetwork {
 
     private static final String PREDICTOR = "predictor.";
 
+    /** That of PyTorch's linear layers. */
+    private static final double LINEAR_GAIN = 1.0 / 3;
+
+    /** A vision transformer's usual standard deviation of 0.02, at width 64. Larger weights train to worse embeddings. */
+    private static final double ENCODER_BLOCK_GAIN = 0.026;
+
     private final PatchGrid grid;
     private final PreNormTransformer encoder;
     private final PreNormTransformer predictor;
-    private final FloatMatrix encoderPositions;
-    private final FloatMatrix predictorPositions;
+    private final FloatMatrix positions;
     private final ParameterLayout layout = new ParameterLayout();
     private final int encoderSize;
 
     JepaNetwork(PatchGrid grid, PreNormTransformer encoder) {
         this.grid = grid;
         this.encoder = encoder;
-        this.predictor = new PreNormTransformer(1, encoder.width() / 2, encoder.heads());
-        this.encoderPositions = grid.positions(encoder.width());
-        this.predictorPositions = grid.positions(predictor.width());
+        this.predictor = new PreNormTransformer(1, encoder.width(), encoder.heads());
+        this.positions = grid.positions(encoder.width());
         declareEncoder(CONTEXT);
         this.encoderSize = layout.size();
         declareEncoder(TARGET);
-        layout.addLayer(PREDICTOR + "input", PreNormTransformer.INITIAL_GAIN, predictor.width(), encoder.width());
-        predictor.declare(layout, PREDICTOR);
-        layout.addLayer(PREDICTOR + "output", PreNormTransformer.INITIAL_GAIN, encoder.width(), predictor.width());
+        layout.addLayer(PREDICTOR + "input", LINEAR_GAIN, predictor.width(), encoder.width());
+        predictor.declare(layout, PREDICTOR, LINEAR_GAIN);
+        layout.addLayer(PREDICTOR + "output", LINEAR_GAIN, encoder.width(), predictor.width());
     }
 
     private void declareEncoder(String prefix) {
-        layout.addLayer(prefix + "patches", PreNormTransformer.INITIAL_GAIN, encoder.width(), grid.valuesPerPatch());
-        encoder.declare(layout, prefix);
+        layout.addLayer(prefix + "patches", LINEAR_GAIN, encoder.width(), grid.valuesPerPatch());
+        encoder.declare(layout, prefix, ENCODER_BLOCK_GAIN);
     }
 
     ParameterLayout layout() {
@@ -56,10 +60,13 @@ final class JepaNetwork {
         return encoderSize;
     }
 
-    /** The context is about half of the patches. */
+    /** The context is about two thirds of the patches. */
     long costPerExample() {
         long projections = (long) grid.count() * encoder.width() * (2 * grid.valuesPerPatch() + predictor.width());
-        return projections + encoder.cost(grid.count()) + encoder.cost(grid.count() / 2) + predictor.cost(grid.count());
+        return projections
+                + encoder.cost(grid.count())
+                + encoder.cost(2 * grid.count() / 3)
+                + predictor.cost(grid.count());
     }
 
     /** One embedding per image: the mean over the target encoder's patches. */
@@ -96,7 +103,7 @@ final class JepaNetwork {
         int[] sources = contextRows.build().toArray();
         T tokens = ops.add(
                 ops.selectRows(NeuralNetwork.linear(ops, weights, PREDICTOR + "input", context), sources),
-                ops.selectRows(ops.constant(predictorPositions), concat(sequences)),
+                ops.selectRows(ops.constant(positions), concat(sequences)),
                 1);
         T outputs = predictor.apply(ops, weights, PREDICTOR, tokens, lengths(sequences));
         int[] targetRows = IntStream.range(0, sources.length)
@@ -110,7 +117,7 @@ final class JepaNetwork {
         T tokens = ops.add(
                 NeuralNetwork.linear(
                         ops, weights, prefix + "patches", ops.selectRows(ops.constant(patches), rows(visible))),
-                ops.selectRows(ops.constant(encoderPositions), concat(visible)),
+                ops.selectRows(ops.constant(positions), concat(visible)),
                 1);
         return encoder.apply(ops, weights, prefix, tokens, lengths(visible));
     }

@@ -18,8 +18,9 @@ record PatchMask(int[] context, int[] targets) {
         BitSet context = block(rows, columns, 0.85 + 0.15 * random.nextDouble(), 1, random);
         var targets = new BitSet();
         for (int i = 0; i < TARGET_BLOCKS; i++) {
+            // I-JEPA's blocks of 15% to 20% would nearly always hide the centre of so small a grid.
             BitSet block =
-                    block(rows, columns, 0.15 + 0.05 * random.nextDouble(), 0.75 + 0.75 * random.nextDouble(), random);
+                    block(rows, columns, 0.06 + 0.05 * random.nextDouble(), 0.75 + 0.75 * random.nextDouble(), random);
             var rest = (BitSet) context.clone();
             rest.andNot(block);
             // On a small grid, four blocks can cover the whole context.

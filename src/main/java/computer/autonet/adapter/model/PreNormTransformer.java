@@ -12,17 +12,14 @@ record PreNormTransformer(int layers, int width, int heads) {
     private static final int EXPANSION = 2;
     private static final float EPSILON = 1e-6f;
 
-    /** That of PyTorch's linear layers. */
-    static final double INITIAL_GAIN = 1.0 / 3;
-
-    void declare(ParameterLayout layout, String prefix) {
+    void declare(ParameterLayout layout, String prefix, double gain) {
         for (int i = 0; i < layers; i++) {
             String block = prefix + "blocks." + i + ".";
             for (String projection : List.of("query", "key", "value", "output")) {
-                layout.addLayer(block + projection, INITIAL_GAIN, width, width);
+                layout.addLayer(block + projection, gain, width, width);
             }
-            layout.addLayer(block + "up", INITIAL_GAIN, EXPANSION * width, width);
-            layout.addLayer(block + "down", INITIAL_GAIN, width, EXPANSION * width);
+            layout.addLayer(block + "up", gain, EXPANSION * width, width);
+            layout.addLayer(block + "down", gain, width, EXPANSION * width);
         }
     }
 

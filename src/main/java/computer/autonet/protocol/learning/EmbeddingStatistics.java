@@ -37,7 +37,10 @@ public record EmbeddingStatistics(double spread, double effectiveRank) {
 
     /** Compares with an untrained encoder on the same inputs, so that uniform data does not count as a collapse. */
     public boolean isCollapsed(EmbeddingStatistics untrained) {
-        return spread < COLLAPSED_SHARE * untrained.spread || effectiveRank < COLLAPSED_SHARE * untrained.effectiveRank;
+        // Ranks count from 1, that of a line. If the data itself is nearly a line, the rank says nothing.
+        return spread < COLLAPSED_SHARE * untrained.spread
+                || (untrained.effectiveRank >= 2
+                        && effectiveRank - 1 < COLLAPSED_SHARE * (untrained.effectiveRank - 1));
     }
 
     public static double[] mean(float[][] rows) {

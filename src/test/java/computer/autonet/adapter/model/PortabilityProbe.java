@@ -15,7 +15,7 @@ final class PortabilityProbe {
     static final String HASHES = """
             LLAMA bf23b72c06da220add61c4012d63c095
             GENERATION 580721a7e56aa6bc145df2b6c25c984d
-            JEPA 2a006d46c45bfc853a7f835a0ddb960c
+            JEPA 92adef09ca953b82c7329bebc3d7bf45
             TABLE 9d1e22b1b67549537e79160507f4a411
             REGRESSION 85ac652b95065117d0085758ccf8225d
             IMAGE f5a6e502b81bb7190c1eedd7adce2eb1

@@ -34,13 +34,17 @@ class JepaAccuracyTest {
     Path folder;
 
     @Test
-    void theRankDoublesAndTheProbeReachesSeventyPercent() throws IOException {
+    void theRankDoublesAndTheProbeGainsThreePoints() throws IOException {
         JsonNode metrics = new TrainRuns(folder)
                 .train("encoder", "fashion", "--model=jepa", "--probe=fashion", "--threads=1")
                 .get("metrics");
 
         System.out.println(metrics);
-        assertThat(metrics.get("accuracy").asDouble()).isGreaterThanOrEqualTo(0.70);
+        // The floor keeps a weak untrained encoder from passing for a gain: one with larger random weights scores
+        // 72.1%.
+        assertThat(metrics.get("accuracy").asDouble())
+                .isGreaterThanOrEqualTo(metrics.get("baselineAccuracy").asDouble() + 0.03)
+                .isGreaterThanOrEqualTo(0.751);
         assertThat(metrics.get("effectiveRank").asDouble())
                 .isGreaterThanOrEqualTo(2 * metrics.get("baselineEffectiveRank").asDouble());
         assertThat(metrics.get("collapsed").asBoolean()).isFalse();

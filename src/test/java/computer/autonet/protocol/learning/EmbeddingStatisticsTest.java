@@ -30,7 +30,9 @@ class EmbeddingStatisticsTest {
     @Test
     void aWideSpreadAlongOneLineIsACollapseToo() {
         assertThat(EmbeddingStatistics.of(new float[][] {{0, 0}, {9, 9}, {20, 20}})
-                        .isCollapsed(new EmbeddingStatistics(0.1, 7)))
+                        .isCollapsed(new EmbeddingStatistics(0.1, 3.8)))
                 .isTrue();
+        assertThat(new EmbeddingStatistics(1, 1).isCollapsed(new EmbeddingStatistics(1, 1.1)))
+                .isFalse();
     }
 }
