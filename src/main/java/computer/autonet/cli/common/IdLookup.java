@@ -1,19 +1,28 @@
 package computer.autonet.cli.common;
 
+import computer.autonet.client.RefusedException;
+import computer.autonet.protocol.process.Code;
 import computer.autonet.base.Identity;
 import computer.autonet.base.ProcessId;
 import computer.autonet.client.Replica;
 import computer.autonet.client.identity.IdDirectory;
+import computer.autonet.codec.KindCodec;
 import computer.autonet.protocol.autoid.AutoId;
+import computer.autonet.protocol.autoid.AutoidState;
 import computer.autonet.protocol.autoid.AutoidRules;
 import computer.autonet.protocol.autoid.IdLineage;
 import computer.autonet.protocol.autoid.IdRow;
 import computer.autonet.protocol.autoid.IdStatus;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Predicate;
 
 /** Resolves Auto IDs as users type them: a tree's id or short id, then the labels below its root. */
 public final class IdLookup {
+    /** Keeps an answer small, even if every row has all its authorisations. */
+    private static final int MAX_PAGE_ROWS = 100;
+
     private final Session session;
     private final IdDirectory directory;
 
@@ -35,6 +44,34 @@ public final class IdLookup {
         return session.await(session.client().processes()).stream()
                 .filter(id -> id.kind() == AutoidRules.KIND)
                 .toList();
+    }
+
+    /** The ids in a tree that have or had these keys. A small tree costs one request, and a large one at most one more per key. */
+    public Map<Identity, AutoId> byKeys(ProcessId tree, List<Identity> keys) {
+        int rows = Math.min(keys.size() + 1, MAX_PAGE_ROWS);
+        Map<Identity, String> page = firstKeys(tree, rows);
+        Map<Identity, AutoId> found = new LinkedHashMap<>();
+        for (Identity key : keys) {
+            String path = page.get(key);
+            if (path != null) {
+                found.put(key, new AutoId(tree, path));
+            } else if (page.size() == rows) {
+                directory.byKey(tree, key).ifPresent(id -> found.put(key, id));
+            }
+        }
+        return found;
+    }
+
+    private Map<Identity, String> firstKeys(ProcessId tree, int rows) {
+        try {
+            var page = session.await(session.client().process(tree, 0, rows));
+            return ((AutoidState) KindCodec.of(AutoidRules.KIND).stateFromProto(page.state())).keys();
+        } catch (RefusedException e) {
+            if (e.is(Code.NO_SUCH_PROCESS)) {
+                return Map.of();
+            }
+            throw e;
+        }
     }
 
     /** Somebody else's id. A root's label is not enough, because anybody can take it. */

@@ -20,9 +20,6 @@ import java.util.Optional;
 
 /** Relates the keys that organisations know to Auto IDs. */
 final class MemberIds {
-    /** Each voter is looked up in each tree. */
-    private static final int MAX_LOOKUPS = 2_000;
-
     private final Session session;
     private final IdLookup ids;
 
@@ -73,12 +70,14 @@ final class MemberIds {
                 .map(event -> ((ProposalEvent.Voted) event).member())
                 .distinct()
                 .toList();
-        List<Identity> shown = voters.subList(0, Math.min(voters.size(), MAX_LOOKUPS / trees.size()));
+        if (voters.isEmpty()) {
+return report;
+}
         long now = session.nowMillis();
         List<Report> rows = new ArrayList<>();
-        for (Identity voter : shown) {
+        // Anybody can create trees, so a limit on their number would let strangers hide voters.
             for (ProcessId tree : trees) {
-                ids.directory().byKey(tree, voter).ifPresent(id -> {
+                ids.byKeys(tree, voters).forEach((voter, id) -> {
                     IdLineage lineage = ids.lineage(id);
                     rows.add(new Report()
                             .with("voter", voter)
@@ -91,10 +90,6 @@ final class MemberIds {
                                             : "FORMER_KEY"));
                 });
             }
-        }
-        if (shown.size() < voters.size()) {
-            report.with("voters not looked up", voters.size() - shown.size());
-        }
-        return rows.isEmpty() ? report : report.with("voter ids", rows);
+        return rows.isEmpty() ? report : report.with("voter ids", rows).with("voter ids note", "kinds and labels are only the issuer's word; check the tree");
     }
 }

@@ -58,6 +58,20 @@ class BenchCommandTest {
     }
 
     @Test
+    void autoIdsAreMeasuredInASmallAndALargeTree() throws IOException {
+        JsonNode identity = figures("identity", 1);
+        for (String operation : List.of("check", "revoke")) {
+            double small = identity.get(operation + "Micros100Rows").doubleValue();
+            double large = identity.get(operation + "Micros100000Rows").doubleValue();
+            assertThat(small).isPositive();
+            // A ratio of one thread's CPU times in alternating passes, so it does not depend on the load.
+            assertThat(identity.get(operation + "Ratio").doubleValue())
+                    .isCloseTo(large / small, within(0.1))
+                    .isLessThanOrEqualTo(2);
+        }
+    }
+
+    @Test
     void nothingMoreIsMeasuredWhenNobodyReadsTheFigures() {
         PrintStream out = System.out;
         PrintStream err = System.err;

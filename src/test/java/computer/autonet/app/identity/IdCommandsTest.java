@@ -22,6 +22,7 @@ import computer.autonet.base.Tables;
 import computer.autonet.cli.ClientCommands;
 import computer.autonet.cli.Shell;
 import computer.autonet.cli.common.CliContext;
+import computer.autonet.cli.common.IdLookup;
 import computer.autonet.cli.common.Session;
 import computer.autonet.codec.KnownVersions;
 import computer.autonet.gateway.http.ConsoleTest;
@@ -35,6 +36,7 @@ import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -316,6 +318,25 @@ class IdCommandsTest {
                 .asText();
         ok("proposal vote " + proposal + " yes --as fresh");
         assertThat(ok("proposal show " + proposal).get("voterIds").toString()).contains("agent voter, for human shop");
+    }
+
+    @Test
+    void keysAreFoundInTreesLargerAndSmallerThanTheirNumber() {
+        var ids = new IdLookup(new Session(node.api(), Shell.NOWHERE, Duration.ofMinutes(1), () -> {}));
+        ProcessId tree = ProcessId.parse(acme);
+        Map<Identity, AutoId> expected = Map.of(
+                key("alice").identity(), new AutoId(tree, ""),
+                key("ann").identity(), new AutoId(tree, "/ann"),
+                key("bot").identity(), new AutoId(tree, "/ann/buyer"),
+                key("thief").identity(), new AutoId(tree, "/gone"));
+        expected.forEach((key, id) -> assertThat(ids.byKeys(tree, List.of(key))).isEqualTo(Map.of(key, id)));
+        List<Identity> voters = new ArrayList<>();
+        for (int index = 0; index < 3_000; index++) {
+            voters.add(new Identity(Hash.digest("voter " + index)));
+        }
+        voters.addAll(expected.keySet());
+        assertThat(ids.byKeys(tree, voters)).isEqualTo(expected);
+        assertThat(ids.byKeys(new ProcessId(tree.kind(), network), voters)).isEmpty();
     }
 
     @Test
