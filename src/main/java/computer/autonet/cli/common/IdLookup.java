@@ -1,18 +1,18 @@
 package computer.autonet.cli.common;
 
-import computer.autonet.client.RefusedException;
-import computer.autonet.protocol.process.Code;
 import computer.autonet.base.Identity;
 import computer.autonet.base.ProcessId;
+import computer.autonet.client.RefusedException;
 import computer.autonet.client.Replica;
 import computer.autonet.client.identity.IdDirectory;
 import computer.autonet.codec.KindCodec;
 import computer.autonet.protocol.autoid.AutoId;
-import computer.autonet.protocol.autoid.AutoidState;
 import computer.autonet.protocol.autoid.AutoidRules;
+import computer.autonet.protocol.autoid.AutoidState;
 import computer.autonet.protocol.autoid.IdLineage;
 import computer.autonet.protocol.autoid.IdRow;
 import computer.autonet.protocol.autoid.IdStatus;
+import computer.autonet.protocol.process.Code;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

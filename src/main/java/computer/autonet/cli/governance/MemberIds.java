@@ -71,25 +71,28 @@ final class MemberIds {
                 .distinct()
                 .toList();
         if (voters.isEmpty()) {
-return report;
-}
+            return report;
+        }
         long now = session.nowMillis();
         List<Report> rows = new ArrayList<>();
         // Anybody can create trees, so a limit on their number would let strangers hide voters.
-            for (ProcessId tree : trees) {
-                ids.byKeys(tree, voters).forEach((voter, id) -> {
-                    IdLineage lineage = ids.lineage(id);
-                    rows.add(new Report()
-                            .with("voter", voter)
-                            .with("tree", tree)
-                            .with("holder", lineage.description())
-                            .with(
-                                    "status",
-                                    lineage.row().holder().equals(voter)
-                                            ? lineage.status(now).name()
-                                            : "FORMER_KEY"));
-                });
-            }
-        return rows.isEmpty() ? report : report.with("voter ids", rows).with("voter ids note", "kinds and labels are only the issuer's word; check the tree");
+        for (ProcessId tree : trees) {
+            ids.byKeys(tree, voters).forEach((voter, id) -> {
+                IdLineage lineage = ids.lineage(id);
+                rows.add(new Report()
+                        .with("voter", voter)
+                        .with("tree", tree)
+                        .with("holder", lineage.description())
+                        .with(
+                                "status",
+                                lineage.row().holder().equals(voter)
+                                        ? lineage.status(now).name()
+                                        : "FORMER_KEY"));
+            });
+        }
+        return rows.isEmpty()
+                ? report
+                : report.with("voter ids", rows)
+                        .with("voter ids note", "kinds and labels are only the issuer's word; check the tree");
     }
 }
