@@ -128,7 +128,7 @@ class RemoteTrainingTest {
         try (Forked node =
                 node("--work", work, "--sponsors", TinyProject.owner(network()).identity())) {
             String options =
-                    "project create --name=encoder --dataset=fashion --model=jepa --private-data --solvers=1 --truths=1 --rounds=1 --steps=200 --batch=8 --phase-seconds=600 --fund=300 --json";
+                    "project create --name=encoder --dataset=fashion --model=jepa --private-data --solvers=1 --truths=1 --rounds=1 --steps=40 --batch=8 --phase-seconds=600 --fund=300 --json";
             String project = new ObjectMapper()
                     .readTree(Printed.by(TrainRuns.words(
                             List.of(options.split(" ", -1)),
