@@ -34,6 +34,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -58,6 +59,8 @@ public final class InferenceProvider implements AutoCloseable {
 
     /** Completing one sends the reply, so a request gets either its answer or the decline for lack of time. */
     private final Map<Long, CompletableFuture<MarketCommand>> replies = new ConcurrentHashMap<>();
+
+    private final AtomicReference<CompletableFuture<?>> lastWork = new AtomicReference<>(CompletableFuture.allOf());
 
     private @Nullable Subscription watch;
 
@@ -185,7 +188,7 @@ public final class InferenceProvider implements AutoCloseable {
                 .within(Math.max(1, leftMillis - answerMillis / 5), reply)
                 .exceptionally(failure -> decline(number, secret, failure))
                 .thenAccept(command -> send(number, command));
-        executor.execute(() -> {
+        enqueue(() -> {
             try {
                 if (!reply.isDone()) {
                     reply.complete(answer(request, input.get(), secret, reply::isDone));
@@ -194,6 +197,14 @@ public final class InferenceProvider implements AutoCloseable {
                 reply.completeExceptionally(e);
             }
         });
+    }
+
+    /** Models answer one request at a time, so the others wait here and do not block threads that the model may need. */
+    private void enqueue(Runnable work) {
+        var done = new CompletableFuture<@Nullable Void>();
+        var unused = lastWork.getAndSet(done)
+                .thenRunAsync(work, executor)
+                .whenComplete((nothing, failure) -> done.complete(null));
     }
 
     private MarketCommand answer(

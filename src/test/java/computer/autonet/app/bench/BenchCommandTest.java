@@ -65,8 +65,7 @@ class BenchCommandTest {
             double small = identity.get(operation + "Micros100Rows").doubleValue();
             double large = identity.get(operation + "Micros100000Rows").doubleValue();
             assertThat(small).isPositive();
-            assertThat(identity.get(operation + "Ratio").doubleValue())
-                    .isCloseTo(large / small, within(0.1));
+            assertThat(identity.get(operation + "Ratio").doubleValue()).isCloseTo(large / small, within(0.1));
         }
     }
 
