@@ -428,6 +428,13 @@ class ArchitectureTest {
             "com.fasterxml.jackson");
 
     @ArchTest
+    static final ArchRule sandbox = only("adapter.sandbox", "port");
+
+    @ArchTest
+    static final ArchRule workload =
+            only("adapter.workload", "port", "base", ROOT + "protocol.deployment", "com.fasterxml.jackson");
+
+    @ArchTest
     static final ArchRule llm = only("adapter.llm", "port", "base", "com.fasterxml.jackson");
 
     @ArchTest
@@ -504,6 +511,8 @@ class ArchitectureTest {
                             "wasm",
                             "language",
                             "market",
+                            "sandbox",
+                            "workload",
                             "llm",
                             "kubernetes",
                             "metrics",
@@ -631,6 +640,8 @@ class ArchitectureTest {
                     "DaoRules.MAX_NAMED",
                     "DaoRules.MAX_OPEN",
                     "DaoRules.MAX_TEXT",
+                    "DeploymentRules.MAX_REASON",
+                    "ApprovedTerms.MAX_REPLICAS",
                     "Goal.MAX_LIMITS",
                     "MarketRules.MAX_CAPACITY",
                     "MarketRules.MAX_OPEN",
@@ -679,6 +690,9 @@ class ArchitectureTest {
                     "AgreementTerms.CHUNK",
                     "AgreementTerms.GIBIBYTE_DAY",
                     "CommitteeState$Member.NEVER",
+                    "DeploymentRules.MAX_LIFE_MILLIS",
+                    "ApprovedTerms.MAX_MILLIS",
+                    "ApprovedTerms.MIN_MILLIS",
                     "EvidenceDigest.MAX_CLASS",
                     "Fixed.FRACTION_BITS",
                     "Fixed.ONE",
@@ -716,6 +730,9 @@ class ArchitectureTest {
                     "CourtTerms.MOST_MILLIS",
                     "DaoRules.ASK_AGAIN_MILLIS",
                     "DaoRules.ASSEMBLED_MILLIS",
+                    "DeploymentRules.BARRED_PERIODS",
+                    "DeploymentRules.MARGIN_MILLIS",
+                    "DeploymentRules.SILENT_PERIODS",
                     "MarketTerms.MARGIN_MILLIS",
                     "Plan.MOST_MILLIS",
                     "ProblemRules.AGAIN_MILLIS",

@@ -9,6 +9,7 @@ import computer.autonet.adapter.llm.ChatWriter;
 import computer.autonet.adapter.training.DispatchingTrainer;
 import computer.autonet.app.bench.BenchCommand;
 import computer.autonet.app.bridge.BridgeCommands;
+import computer.autonet.app.cloud.CloudCommands;
 import computer.autonet.app.command.CassandraCommand;
 import computer.autonet.app.command.ChainCommand;
 import computer.autonet.app.command.ChallengeCommand;
@@ -159,6 +160,7 @@ public final class Main implements Runnable {
                 (endpoint, model, key, patience) -> new ChatWriter(new ChatEndpoint(endpoint, model, key, patience)),
                 new Zstandard());
         commands.put("id", () -> new IdCommands(context));
+        commands.put("cloud", () -> new CloudCommands(context));
         commands.put("bridge", () -> new BridgeCommands(context));
         commands.put("market", () -> new MarketCommands(context));
         commands.putAll(ClientCommands.commands(context));
@@ -173,6 +175,7 @@ public final class Main implements Runnable {
         commands.put("node", NodeCommand::line);
         commands.computeIfPresent("market", (group, topic) -> () -> ((MarketCommands) topic.get()).line(next));
         commands.computeIfPresent("id", (group, topic) -> () -> ((IdCommands) topic.get()).line(next));
+        commands.computeIfPresent("cloud", (group, topic) -> () -> ((CloudCommands) topic.get()).line(next));
         commands.computeIfPresent("bridge", (group, topic) -> () -> ((BridgeCommands) topic.get()).line(next));
         commands.computeIfPresent(
                 "judge",

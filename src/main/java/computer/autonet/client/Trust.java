@@ -43,7 +43,7 @@ public final class Trust {
      * @param own a folder with {@code tls.crt} and {@code tls.key} to show them
      */
     public static SSLContext in(Path authorities, Optional<Path> own) throws IOException {
-        KeyManager[] shown = own.isPresent() ? shown(own.get()) : new KeyManager[0];
+        KeyManager[] shown = own.isPresent() ? keyManagers(own.get()) : new KeyManager[0];
         try (InputStream file = Files.newInputStream(authorities)) {
             KeyStore known = KeyStore.getInstance("PKCS12");
             known.load(null, null);
@@ -63,7 +63,8 @@ public final class Trust {
         }
     }
 
-    private static KeyManager[] shown(Path folder) throws IOException {
+    /** The key and chain in a folder with {@code tls.crt} and {@code tls.key}. */
+    public static KeyManager[] keyManagers(Path folder) throws IOException {
         String key = Files.readString(folder.resolve("tls.key"));
         Matcher written = KEY.matcher(key);
         if (!written.find()) {

@@ -44,6 +44,7 @@ import picocli.CommandLine.Parameters;
             "train        matrix products, training steps and generation beside PyTorch; verification cost",
             "inference    CPU time of paid and free inference; heap over 10,000 requests per --seconds",
             "identity     checking and revoking an Auto ID in trees of 100 and 100,000",
+            "cloud        lazy start from up to 1 GiB; heap over 10,000 requests per --seconds; only if named",
             "erasure      parity of 10 shards of 1 MiB",
             "blobs        upload and download of a file of up to 1 GiB, compared with a disk copy",
             "programs     messages to user programs: accepted, answered, cold start, under contention",
@@ -67,6 +68,7 @@ public final class BenchCommand implements Callable<Integer> {
                 new Replaying(),
                 new InferenceBenchmark(),
                 new IdentityBenchmark(),
+                new CloudBenchmark(),
                 new Erasure(),
                 new Spreading(),
                 new ProgramMessages(),
@@ -168,7 +170,8 @@ public final class BenchCommand implements Callable<Integer> {
         List<Benchmark> all = all();
         if (names.isEmpty()) {
             return all.stream()
-                    .filter(benchmark -> !(benchmark instanceof SettlementBenchmark))
+                    .filter(benchmark ->
+                            !(benchmark instanceof CloudBenchmark || benchmark instanceof SettlementBenchmark))
                     .toList();
         }
         return names.stream()

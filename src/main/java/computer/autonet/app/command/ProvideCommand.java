@@ -10,6 +10,7 @@ import computer.autonet.app.settings.Settings;
 import computer.autonet.app.settings.SettingsCheck;
 import computer.autonet.app.work.Console;
 import computer.autonet.cli.common.GatewayAddress;
+import computer.autonet.cli.common.GivenFlags;
 import computer.autonet.cli.common.GrpcConnector;
 import computer.autonet.cli.common.OutputOptions;
 import computer.autonet.cli.common.SignerOptions;
@@ -18,6 +19,7 @@ import computer.autonet.client.RemoteGateway;
 import computer.autonet.engine.stake.ProviderRenewal;
 import computer.autonet.engine.stake.RenewalListener;
 import computer.autonet.protocol.crypto.SigningKey;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
@@ -27,12 +29,12 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code ./autonet provider run}: keeps shards for a network of whose cluster this machine is no part. */
+/** {@code ./autonet provider run}: keeps shards or runs workloads for a network of whose cluster this machine is no part. */
 @Command(
         name = "run",
         mixinStandardHelpOptions = true,
         description = {
-            "Run a storage provider outside the cluster until Ctrl-C.",
+            "Run a storage or compute provider outside the cluster until Ctrl-C.",
             "Storage agreements pay the account of the identity that runs it.",
             "A day before the stake expires, the next one is locked for 90 days."
         },
@@ -50,6 +52,9 @@ public final class ProvideCommand implements Callable<Integer> {
     @Mixin
     SignerOptions signer = new SignerOptions();
 
+    @Mixin
+    ComputeOptions compute = new ComputeOptions();
+
     @Option(
             names = "--config",
             paramLabel = "FILE",
@@ -59,7 +64,12 @@ public final class ProvideCommand implements Callable<Integer> {
     Path file = Path.of("provider.conf");
 
     @Override
-    public Integer call() throws InterruptedException {
+    public Integer call() throws InterruptedException, IOException {
+        compute.check(new GivenFlags(output.command));
+        if (compute.enabled) {
+            new ComputeRun(compute, gateway, signer, output).run();
+            return 0;
+        }
         Config config =
                 NodeCommand.OWN_ORDER.withFallback(Settings.load(Settings.parseFile(file), Map.of(), System.getenv()));
         LogOptions.of(config).toTerminal();

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
+import computer.autonet.adapter.sandbox.Bubblewrap;
 import computer.autonet.adapter.training.PyTorchTrainer;
 import computer.autonet.app.migrate.EarlierRelease;
 import computer.autonet.app.progress.ProgressTicker;
@@ -62,6 +63,9 @@ public final class DemoCommand implements Callable<Integer> {
         }
         if (options.programs) {
             return run(screen, () -> ANEW, () -> programs(screen));
+        }
+        if (options.cloud) {
+            return run(screen, () -> ANEW, () -> cloud(screen));
         }
         if (options.governance) {
             return run(screen, () -> ANEW, () -> governance(screen));
@@ -130,6 +134,14 @@ public final class DemoCommand implements Callable<Integer> {
                     .writeValueAsString(result));
         } else {
             demo.print(result);
+        }
+        return result.holds() ? 0 : 1;
+    }
+
+    private int cloud(Screen screen) throws IOException, InterruptedException {
+        CloudDemo.Result result = new CloudDemo(folder("cloud"), screen).run(Bubblewrap.detect());
+        if (output.json()) {
+            System.out.println(new ObjectMapper().valueToTree(result).toPrettyString());
         }
         return result.holds() ? 0 : 1;
     }

@@ -101,6 +101,12 @@ final class DemoOptions {
     boolean governance;
 
     @Option(
+            names = "--cloud",
+            description =
+                    "Run the safe cloud demo instead: a model server is approved, heals and is billed. Needs bubblewrap.")
+    boolean cloud;
+
+    @Option(
             names = "--judge",
             paramLabel = "NAME=URL",
             description = "With --governance: a language model that summarises and judges, such as "
@@ -200,6 +206,10 @@ final class DemoOptions {
         require(
                 !chain || !(programs || governance || adversaryMatrix),
                 "--chain with another demo",
+                "run one after the other");
+        require(
+                !cloud || (adversaries.isEmpty() && !(programs || governance || adversaryMatrix || chain || serve)),
+                "--cloud with another demo, --adversary or --serve",
                 "run one after the other");
         require(governance || judges.isEmpty(), "--judge without --governance", "add it");
         require(!(programs && governance), "--programs with --governance", "run one after the other");

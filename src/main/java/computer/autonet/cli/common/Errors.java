@@ -15,6 +15,7 @@ import computer.autonet.port.file.UnusableFileException;
 import computer.autonet.port.keys.KeysException;
 import computer.autonet.port.llm.JudgeException;
 import computer.autonet.port.training.TrainingException;
+import computer.autonet.port.workload.WorkloadException;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -63,7 +64,10 @@ public final class Errors implements IExecutionExceptionHandler, IParameterExcep
                     "the server is not an Autonet gateway",
                     "name one with --gateway HOST:PORT, which a node tells when it starts"));
         }
-        if (cause instanceof RefusedException || cause instanceof KeysException || cause instanceof TrainingException) {
+        if (cause instanceof RefusedException
+                || cause instanceof WorkloadException
+                || cause instanceof KeysException
+                || cause instanceof TrainingException) {
             return Optional.of(CliException.worded(CliException.USERS, message));
         }
         if (cause instanceof ChainException chain) {

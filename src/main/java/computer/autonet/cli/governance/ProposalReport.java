@@ -15,6 +15,8 @@ import computer.autonet.protocol.charter.Alternative;
 import computer.autonet.protocol.charter.Count;
 import computer.autonet.protocol.charter.Measure;
 import computer.autonet.protocol.charter.Procedure;
+import computer.autonet.protocol.deployment.DeploymentCommand;
+import computer.autonet.protocol.deployment.DeploymentRules;
 import computer.autonet.protocol.program.ProgramState;
 import computer.autonet.protocol.proposal.Motion;
 import computer.autonet.protocol.proposal.ProposalReview;
@@ -193,6 +195,15 @@ final class ProposalReport {
         }
         if (measure instanceof Measure.Instruct instruct) {
             return "tell " + ProgramState.text(instruct.program().hash()) + " " + ProgramReport.tags(instruct.tags());
+        }
+        if (measure instanceof Measure.Entrust sent
+                && sent.lock().act().orElse(null) instanceof DeploymentCommand.Approve approve) {
+            return DeploymentMeasure.describe(sent.lock(), approve);
+        }
+        if (measure instanceof Measure.Entrust sent
+                && sent.lock().holder().kind() == DeploymentRules.KIND
+                && sent.lock().act().orElse(null) instanceof DeploymentCommand.Stop) {
+            return "stop " + sent.lock().holder().brief();
         }
         if (measure instanceof Measure.Entrust sent
                 && sent.lock().act().orElse(null) instanceof BridgeCommand.Reseat reseat) {

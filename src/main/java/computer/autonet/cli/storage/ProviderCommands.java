@@ -55,7 +55,7 @@ import picocli.CommandLine.Spec;
         addMethodSubcommands = false,
         mixinStandardHelpOptions = true,
         description = {
-            "Provide paid storage and show its earnings.",
+            "Provide paid storage or compute, and show its earnings.",
             "Every cluster node offers its free space, up to autonet.overlay.capacity, for",
             "autonet.overlay.least-pay or more. Other machines enrol first."
         })
@@ -225,7 +225,7 @@ public final class ProviderCommands implements Runnable {
     @Command(
             name = "show",
             mixinStandardHelpOptions = true,
-            description = "Show a provider's paid storage, earnings and failed storage proofs.",
+            description = "Show a provider's paid storage and compute, earnings and failed storage proofs.",
             footer = "Example: autonet provider show")
     int show(
             @Mixin OutputOptions output,
@@ -267,13 +267,14 @@ public final class ProviderCommands implements Runnable {
                     }
                 }
             }
-            output.print(earnings.addTo(new Report()
+            Report storage = earnings.addTo(new Report()
                             .with("provider", keeper)
                             .with("balance", account.balance())
                             .with("stake", ProviderStake.of(account, network.id(), network.nowMillis()))
                             .with("bonds", locked)
                             .with("kept bytes", kept))
-                    .with("places", places));
+                    .with("places", places);
+            output.print(ComputeEarnings.addTo(storage, session, keeper));
         }
         return 0;
     }

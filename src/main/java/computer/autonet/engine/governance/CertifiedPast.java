@@ -91,6 +91,11 @@ public final class CertifiedPast implements AutoCloseable {
         return logs;
     }
 
+    /** How many entries of a followed log end in one that a trusted certificate names. */
+    public long certifiedEntries(ProcessId process) {
+        return logs.certifiedEntries(process);
+    }
+
     /** Compares until it is closed. To be called before the client follows any log. */
     public void follow(NetworkClient network) {
         var unused = thread.scheduleWithFixedDelay(begin(network), 0, LOOK.toMillis(), TimeUnit.MILLISECONDS);

@@ -59,6 +59,15 @@ final class ShownLogs implements Witness {
         long agreeing;
         long trusted;
 
+        // The heads in the last batch and the last trusted batch, and how many shown entries a trusted one confirms.
+        @Nullable
+        LogHead namedHead;
+
+        @Nullable
+        LogHead trustedHead;
+
+        long confirmed;
+
         Log(long fromSlot) {
             nextSlot = fromSlot;
         }
@@ -148,6 +157,7 @@ final class ShownLogs implements Witness {
             }
             LogHead head = batch.logs().get(process);
             if (head != null) {
+                log.namedHead = head;
                 log.named = head.entries();
                 if (log.owed == null) {
                     log.owedSinceMillis = nowMillis;
@@ -159,7 +169,16 @@ final class ShownLogs implements Witness {
 
     /** The last certificate is trusted, and with it all before. */
     synchronized void trusted() {
-        logs.values().forEach(log -> log.trusted = log.named);
+        logs.values().forEach(log -> {
+            log.trusted = log.named;
+            log.trustedHead = log.namedHead;
+            log.confirmed = log.agreeing;
+        });
+    }
+
+    synchronized long certifiedEntries(ProcessId process) {
+        Log log = logs.get(process);
+        return log == null || problem.isPresent() ? 0 : log.confirmed;
     }
 
     /** When the oldest entry was shown that no trusted certificate has confirmed yet. */
@@ -179,6 +198,9 @@ final class ShownLogs implements Witness {
         if (shown != null) {
             if (shown.equals(certified.head())) {
                 log.agreeing = certified.entries();
+                if (certified.equals(log.trustedHead)) {
+                    log.confirmed = certified.entries();
+                }
             } else {
                 differs(process, last, "shows a version that differs from the checkpoint");
             }

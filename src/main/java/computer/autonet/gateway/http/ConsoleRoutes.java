@@ -47,8 +47,15 @@ final class ConsoleRoutes extends AllDirectives {
         add(INDEX, "console/" + INDEX, ContentTypes.TEXT_HTML_UTF8);
         add("console.css", "console/console.css", ContentTypes.create(MediaTypes.TEXT_CSS, HttpCharsets.UTF_8));
         add("icon.svg", "console/icon.svg", ContentTypes.create(MediaTypes.IMAGE_SVG_XML));
-        for (String script :
-                List.of("console.js", "api.js", "view.js", "pages.js", "bridge.js", "identity.js", "measure.js")) {
+        for (String script : List.of(
+                "console.js",
+                "api.js",
+                "view.js",
+                "pages.js",
+                "bridge.js",
+                "deployment.js",
+                "identity.js",
+                "measure.js")) {
             add(script, "console/" + script, SCRIPT);
         }
         add("digits.gz", "/data/optdigits-1797.u8.gz", ContentTypes.APPLICATION_OCTET_STREAM);

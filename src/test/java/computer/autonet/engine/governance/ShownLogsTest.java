@@ -62,6 +62,23 @@ class ShownLogsTest {
     }
 
     @Test
+    void cloud14OnlyATrustedHeadCertifiesEntries() {
+        List<SealedEntry> log = log(12, 1_000);
+        logs.opened(LOG, 0);
+        certify(log, 5);
+        logs.trusted();
+        assertThat(logs.certifiedEntries(LOG)).isZero();
+        log.subList(0, 5).forEach(logs::shown);
+        assertThat(logs.certifiedEntries(LOG)).isEqualTo(5);
+        certify(log, 10);
+        logs.trusted();
+        List<SealedEntry> invented = log(12, 2_000);
+        certify(invented, 12);
+        invented.subList(5, 12).forEach(logs::shown);
+        assertThat(logs.certifiedEntries(LOG)).isEqualTo(5);
+    }
+
+    @Test
     void cert12TheCertifiedLogIsFineWheneverItIsShown() {
         List<SealedEntry> log = log(30, 1_000);
         logs.opened(LOG, 0);

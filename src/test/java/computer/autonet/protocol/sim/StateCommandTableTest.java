@@ -266,6 +266,8 @@ class StateCommandTableTest {
             var scenario = new Scenario(seed);
             scenario.run();
             askAll(scenario.world(), refusing);
+            // Only the last played network has forced errors.
+            askOthers(List.of(scenario.world(), PLAYED.get(PLAYED.size() - 1)), refusing);
         }
         assertThat(refusing)
                 .as("cells that were not put to the rules: let Scenario play networks that reach them")

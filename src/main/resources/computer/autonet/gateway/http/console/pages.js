@@ -2,6 +2,7 @@
 
 import { KEPT, atn, brief, get, hex, kindNames, log, process, processes, processId, size, time, words } from './api.js';
 import { bridge } from './bridge.js';
+import { deployment } from './deployment.js';
 import { identityTree } from './identity.js';
 import { measured } from './measure.js';
 import { el, facts, link, part, person, section, table, tree } from './view.js';
@@ -348,6 +349,7 @@ async function one(id) {
   const { entries: read, since } = await log(id, entries, kind === 'project' || kind === 'task' ? KEPT : SHOWN);
   const special = kind === 'project' && state.terms ? project(id, state, read)
     : kind === 'bridge' && state.terms ? await bridge(id)
+    : kind === 'deployment' && state.circle ? await deployment(id)
     : kind === 'autoid' && state.rows?.length ? await identityTree(id, state)
     : kind === 'task' ? task(read)
       : kind === 'dao' && state.charter ? await organisation(id, state)

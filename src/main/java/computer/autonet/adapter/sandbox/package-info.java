@@ -1,0 +1,5 @@
+/** Sandboxes made of Linux namespaces. */
+@NullMarked
+package computer.autonet.adapter.sandbox;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,5 @@
+/** Packs, verifies and supervises workloads, and serves their two sockets (docs/cloud.md). */
+@NullMarked
+package computer.autonet.adapter.workload;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,5 @@
+/** The isolation of untrusted workloads (docs/cloud.md). */
+@NullMarked
+package computer.autonet.port.workload;
+
+import org.jspecify.annotations.NullMarked;
