@@ -48,7 +48,7 @@ public final class BridgeProofs {
         return new FinalTree(0, MerkleTree.of(List.of()));
     }
 
-    /** Pays a withdrawal to its recipient, whoever sends the transaction. */
+    /** Pays a withdrawal to its recipient. Any account may send the transaction. */
     public BridgeWithdrawal claim(long index) {
         BridgeWithdrawal withdrawal = log.read().withdrawals().get(index);
         if (withdrawal == null) {

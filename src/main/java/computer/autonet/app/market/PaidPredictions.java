@@ -25,7 +25,7 @@ import java.util.stream.Stream;
 /**
  * Buys predictions for preprocessed inputs, in as many requests as the size limit needs.
  *
- * @param ask buys one answer to a request of so many units, such as {@code buyer::ask}
+ * @param ask buys one answer to a request with a unit limit, such as {@code buyer::ask}
  */
 public record PaidPredictions(ModelDefinition model, MarketBuyer buyer, BiFunction<byte[], Integer, PaidAnswer> ask) {
     /** The longest float in JSON, with its comma. */
