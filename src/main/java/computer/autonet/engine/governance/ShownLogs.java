@@ -54,10 +54,8 @@ final class ShownLogs implements Witness {
         long nextSlot;
         long caughtUpMillis = Long.MAX_VALUE;
 
-        // Numbers of entries: that a batch names, that agree with one, and that a trusted certificate stands for.
-        long named;
+        /** How many shown entries agree with a batch, trusted or not. */
         long agreeing;
-        long trusted;
 
         // The heads in the last batch and the last trusted batch, and how many shown entries a trusted one confirms.
         @Nullable
@@ -158,7 +156,6 @@ final class ShownLogs implements Witness {
             LogHead head = batch.logs().get(process);
             if (head != null) {
                 log.namedHead = head;
-                log.named = head.entries();
                 if (log.owed == null) {
                     log.owedSinceMillis = nowMillis;
                 }
@@ -170,7 +167,6 @@ final class ShownLogs implements Witness {
     /** The last certificate is trusted, and with it all before. */
     synchronized void trusted() {
         logs.values().forEach(log -> {
-            log.trusted = log.named;
             log.trustedHead = log.namedHead;
             log.confirmed = log.agreeing;
         });
@@ -183,9 +179,7 @@ final class ShownLogs implements Witness {
 
     /** When the oldest entry was shown that no trusted certificate has confirmed yet. */
     synchronized OptionalLong waitingSinceMillis() {
-        logs.values()
-                .forEach(log ->
-                        log.waiting.headMap(Math.min(log.agreeing, log.trusted)).clear());
+        logs.values().forEach(log -> log.waiting.headMap(log.confirmed).clear());
         return logs.values().stream()
                 .filter(log -> !log.waiting.isEmpty())
                 .mapToLong(log -> log.waiting.firstEntry().getValue())

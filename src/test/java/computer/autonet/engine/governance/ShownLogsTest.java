@@ -185,6 +185,17 @@ class ShownLogsTest {
     }
 
     @Test
+    void cert16AnUntrustedHeadDoesNotStandInForATrustedOneOfTheSameLength() {
+        logs.opened(LOG, 0);
+        certify(log(10, 1_000), 10);
+        logs.trusted();
+        List<SealedEntry> invented = log(10, 2_000);
+        certify(invented, 10);
+        invented.forEach(logs::shown);
+        assertThat(logs.waitingSinceMillis()).hasValue(nowMillis);
+    }
+
+    @Test
     void cert16ThePastOfAnIdleLogDoesNotWaitAndWhatIsBackdatedDoes() {
         List<SealedEntry> log = log(10, 1_000);
         logs.began(5_000);
