@@ -1,0 +1,46 @@
+package computer.autonet.app.identity;
+
+import computer.autonet.cli.common.CliContext;
+import computer.autonet.cli.common.GatewayOptions;
+import computer.autonet.cli.common.IdLookup;
+import computer.autonet.cli.common.OutputOptions;
+import computer.autonet.cli.common.Session;
+import computer.autonet.cli.common.SignerOptions;
+import computer.autonet.protocol.autoid.AutoId;
+import computer.autonet.protocol.crypto.SigningKey;
+import java.io.IOException;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+
+/** The arguments of a signed command about one id. */
+final class IdTarget {
+    static final String DESCRIPTION = "An Auto ID, such as autoid:1234abcd/buyer or acme/buyer.";
+
+    @Mixin
+    OutputOptions output = new OutputOptions();
+
+    @Mixin
+    GatewayOptions gateway = new GatewayOptions();
+
+    @Mixin
+    SignerOptions signer = new SignerOptions();
+
+    @Parameters(index = "0", paramLabel = "ID", description = DESCRIPTION)
+    String id = "";
+
+    interface Change {
+        void apply(IdOperations operations) throws IOException;
+    }
+
+    /** Applies the change, prints the id as it is afterwards, and returns the exit status. */
+    int change(CliContext context, Change change) throws IOException {
+        SigningKey key = signer.key(context.keyFiles());
+        try (Session session = gateway.open(context.connector())) {
+            var ids = new IdLookup(session);
+            AutoId resolved = ids.own(id, key.identity());
+            change.apply(new IdOperations(session, ids, resolved, key));
+            output.print(IdReport.of(session, resolved));
+        }
+        return 0;
+    }
+}
