@@ -57,7 +57,7 @@ spec:
                 ready: {description: How many of them serve, type: integer}
                 updated: {description: How many run what the StatefulSet says now, type: integer}
                 selector: {description: The labels of the nodes, type: string}
-                certified: {description: Up to when the newest certificate covers all logs, type: string, format: date-time}
+                certified: {description: Up to when the newest checkpoint covers all logs, type: string, format: date-time}
                 lastBackup: {description: When the newest backup was complete, type: string, format: date-time}
                 nodes:
                   type: array

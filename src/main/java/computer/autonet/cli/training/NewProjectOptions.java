@@ -206,7 +206,7 @@ final class NewProjectOptions {
     @Nullable
     Integer steps;
 
-    @Option(names = "--batch", paramLabel = "N", description = "GreyImages per step; default: the model's standard.")
+    @Option(names = "--batch", paramLabel = "N", description = "Examples per step; default: the model's standard.")
     @Nullable
     Integer batch;
 
