@@ -53,6 +53,7 @@ final class ProjectFollower {
     private final SortedMap<MemberKey, Amount> pay = new TreeMap<>();
     private boolean complete;
     private int pendingRounds;
+    private int withdrawnRounds;
 
     /** The text {@code afterPause} tells the user what to do if the project pauses. */
     ProjectFollower(Session session, ProcessId project, Screen screen, TrainingProgress progress, String afterPause) {
@@ -89,6 +90,11 @@ final class ProjectFollower {
                 }
             }
         }
+        if (withdrawnRounds > 0 && !rounds.isEmpty()) {
+            screen.line(
+                    "warning    challenges withdrew %d of %d rounds, which are not repeated; --from continues from the saved model",
+                    withdrawnRounds, withdrawnRounds + rounds.size());
+        }
         return new Finished(project, terms, rounds, pay, encoder);
     }
 
@@ -104,6 +110,7 @@ final class ProjectFollower {
             pendingRounds--;
             settled.earnings().forEach(earning -> pay.merge(earning.member(), earning.amount(), Amount::plus));
         } else if (event instanceof ProjectEvent.ModelsWithdrawn withdrawn) {
+            withdrawnRounds += withdrawn.rounds().size();
             rounds.removeIf(round -> withdrawn.rounds().contains(round.round()));
             withdrawn
                     .rounds()

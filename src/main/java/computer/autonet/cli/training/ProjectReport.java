@@ -212,7 +212,12 @@ public final class ProjectReport {
         if (stage instanceof Stage.Gathering gathering) {
             return gathering.turns().isPresent()
                     ? "waiting for the beacon that says who proposes when"
-                    : "waiting for " + missing(state, law);
+                    : "waiting for " + missing(state, law)
+                            + state.terms()
+                                    .challenges()
+                                    .map(terms -> "; their operators must accept "
+                                            + terms.court().brief())
+                                    .orElse("");
         }
         if (stage instanceof Stage.Funding) {
             return "setting the reward aside";

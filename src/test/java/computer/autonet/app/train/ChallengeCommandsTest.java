@@ -166,6 +166,8 @@ class ChallengeCommandsTest {
                     .asText());
             assertThat(refused("worker", "--project", project, "--work-dir", folder.resolve("worker"), as(CHALLENGER)))
                     .contains("COURT_NOT_ACCEPTED");
+            assertThat(run("project", "show", project).toString())
+                    .contains("their operators must accept " + court.brief());
 
             engine.acceptCourts(List.of(court));
             var collusion = new Collusion(2, segment -> true);
@@ -223,6 +225,8 @@ class ChallengeCommandsTest {
         assertThat(run(infer, "--round=2").get("withdrawnBy").asText()).isEqualTo(trial);
         JsonNode result = new TrainRuns(folder).train("model", "--resume", project, gateway);
         assertThat(result.get("model")).isEqualTo(models.at("/models/0/model"));
+        assertThat(Printed.by(new TrainRuns(folder).command("again", "--resume", project, gateway)))
+                .contains("challenges withdrew 1 of 2 rounds");
         assertThat(Printed.by("verify", result.get("export").asText(), "--json"))
                 .contains("\"holds\":true", "withdrawnModels", trial);
     }
