@@ -14,6 +14,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.HashSet;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** A disk cache of a workload's blobs that checks the hash on every read (CLOUD-09). Thread-safe. */
@@ -26,6 +27,7 @@ public final class SegmentCache {
     private final Path folder;
     private final Fetcher source;
     private final AtomicLong fetched = new AtomicLong();
+    private final AtomicInteger fetching = new AtomicInteger();
 
     public SegmentCache(Path folder, Fetcher source) {
         this.folder = folder;
@@ -34,6 +36,11 @@ public final class SegmentCache {
 
     public long fetchedBytes() {
         return fetched.get();
+    }
+
+    /** Whether a read is waiting for the network. */
+    boolean isFetching() {
+        return fetching.get() > 0;
     }
 
     public WorkloadManifest manifest(BlobId id) throws IOException {
@@ -102,7 +109,13 @@ public final class SegmentCache {
     }
 
     private byte[] download(BlobId id, int maxBytes, String what, Path file) throws IOException {
-        byte[] bytes = source.fetch(id, maxBytes);
+        byte[] bytes;
+        fetching.incrementAndGet();
+        try {
+            bytes = source.fetch(id, maxBytes);
+        } finally {
+            fetching.decrementAndGet();
+        }
         fetched.addAndGet(bytes.length);
         if (!BlobId.of(bytes).equals(id)) {
             throw tampered(what + " from the network", id);

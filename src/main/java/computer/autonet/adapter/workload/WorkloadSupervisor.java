@@ -153,6 +153,10 @@ public final class WorkloadSupervisor implements AutoCloseable {
             while (!process.waitFor(POLL_MILLIS, TimeUnit.MILLISECONDS)) {
                 Sandbox.Consumption used = sandbox.measure(process);
                 cpuMillis.accumulateAndGet(earlierCpu + used.cpuMillis(), Math::max);
+                if (cache.isFetching()) {
+                    // A workload that waits for a slow or unreachable network is not hung.
+                    answeredNanos = System.nanoTime();
+                }
                 enforce(settings, used);
             }
             output.join(STOP_MILLIS);

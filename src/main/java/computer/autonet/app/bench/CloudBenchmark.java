@@ -67,10 +67,15 @@ final class CloudBenchmark implements Benchmark {
         var screen = new Screen(System.err, false, () -> {});
         try (var cloud = new LocalCloud(scratch, sandbox, 1, screen);
                 RemoteGateway gateway = GrpcConnector.open(GatewayAddress.of(cloud.gateway()), Duration.ofMinutes(1))) {
-            WorkloadManifest manifest =
-                    workload(scratch.resolve("app"), fileMiB).upload(cloud.client(), LocalCloud.key("alice"));
+            var client = new CloudClient(new NetworkClient(gateway));
+            WorkloadFolder app = workload(scratch.resolve("app"), fileMiB);
+            System.err.println("    uploading " + fileMiB + " MiB");
+            long start = System.nanoTime();
+            WorkloadManifest manifest = app.upload(client, LocalCloud.key("alice"));
+            figures.put("uploadMillis", (System.nanoTime() - start) / 1e6);
+            System.err.println("    fetching all of it, then 1%");
             Folders.delete(scratch.resolve("app"));
-            SegmentCache.Fetcher remote = new CloudClient(new NetworkClient(gateway))::fetch;
+            SegmentCache.Fetcher remote = client::fetch;
             firstAnswerMillis(sandbox, new SegmentCache(scratch.resolve("warm-up"), remote), manifest, scratch);
             double full = fullFetchMillis(new SegmentCache(scratch.resolve("full"), remote), manifest);
             Folders.delete(scratch.resolve("full"));
@@ -140,14 +145,20 @@ final class CloudBenchmark implements Benchmark {
         cloud.approve("alice", cloud.propose(id, manifest.id(), 1, Duration.ofMinutes(1), Amount.ofTokens(50)));
         cloud.startProvider("farm1");
         String url = cloud.awaitReplica(id, "farm1");
-        figures.put("heapBeforeMiB", heapAfter(cloud, url, 1_000));
+        double before = heapAfter(cloud, url, 1_000);
+        long start = System.nanoTime();
+        figures.put("heapBeforeMiB", before);
         figures.put("heapHalfwayMiB", heapAfter(cloud, url, requests / 2));
-        figures.put("heapAfterMiB", heapAfter(cloud, url, requests / 2));
+        double after = heapAfter(cloud, url, requests / 2);
+        figures.put("heapAfterMiB", after);
+        figures.put("heapRatio", after / before);
+        figures.put("requestsPerSecond", requests * 1e9 / (System.nanoTime() - start));
         figures.put("requests", requests);
     }
 
     private static double heapAfter(LocalCloud cloud, String url, int requests)
             throws IOException, InterruptedException {
+        System.err.println("    sending " + requests + " requests");
         for (int i = 0; i < requests; i++) {
             check(cloud.post(url, ""));
         }

@@ -7,8 +7,6 @@ import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
 import computer.autonet.client.NetworkClient;
 import computer.autonet.client.RefusedException;
-import computer.autonet.protocol.charter.Electorate;
-import computer.autonet.protocol.charter.Procedure;
 import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.dao.DaoState;
 import computer.autonet.protocol.deployment.DeploymentRules;
@@ -39,6 +37,10 @@ public record CloudClient(NetworkClient network) {
 
     public long nowMillis() {
         return await(network.network()).nowMillis();
+    }
+
+    public boolean hasValidators() {
+        return !await(network.committee()).state().electorate().isEmpty();
     }
 
     List<ProcessId> deployments() {
@@ -80,8 +82,7 @@ public record CloudClient(NetworkClient network) {
     /** The organisation, if it decides by the signatures of named members (CHARTER-04). */
     DaoState.Founded circle(ProcessId id) {
         return await(network.state(id, DaoState.Founded.class))
-                .filter(dao -> dao.charter().procedure() instanceof Procedure.Signatures
-                        && dao.charter().electorate() instanceof Electorate.Named)
+                .filter(dao -> SignedVersions.isCircle(dao.charter()))
                 .orElseThrow(() -> new RefusedException(
                         "NOT_A_CIRCLE",
                         id.brief() + " does not decide by the signatures of named members",
@@ -96,11 +97,6 @@ public record CloudClient(NetworkClient network) {
     Receipt submit(SigningKey key, Command command) {
         return submit(
                 key, await(network.network()).owned(Kind.ACCOUNT, key.identity().address()), command);
-    }
-
-    /** Stores a blob unless the network has it, so an interrupted upload resumes and an update sends only what changed. */
-    public void upload(SigningKey key, byte[] blob) {
-        await(network.ensureBlob(key, blob));
     }
 
     public byte[] fetch(BlobId id, int maxBytes) throws IOException {

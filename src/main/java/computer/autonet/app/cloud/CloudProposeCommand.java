@@ -39,7 +39,10 @@ import picocli.CommandLine.Parameters;
 final class CloudProposeCommand implements Callable<Integer> {
     private static final Pattern RANGE = Pattern.compile("(\\d{1,9})(?:(?:[.][.]|-)(\\d{1,9}))?");
 
+    private static final long PROGRESS_BYTES = 128 << 20;
+
     private final CliContext context;
+    private long shownBytes;
 
     @Mixin
     OutputOptions output = new OutputOptions();
@@ -141,7 +144,7 @@ final class CloudProposeCommand implements Callable<Integer> {
             long version = existing.map(id -> nextVersion(cloud.state(id), proposer.circle()))
                     .orElse(1L);
             output.progress("uploading " + path);
-            if (!folder.upload(cloud, key).id().equals(terms.manifest())) {
+            if (!folder.upload(cloud, key, this::showProgress).id().equals(terms.manifest())) {
                 throw CliException.users("FILE_CHANGED", path + " changed during the upload", "propose it again");
             }
             ProcessId id = existing.orElseGet(() -> session.submit(
@@ -156,6 +159,13 @@ final class CloudProposeCommand implements Callable<Integer> {
                     .with("watcher", DeploymentReport.watcher(terms)));
         }
         return 0;
+    }
+
+    private void showProgress(long storedBytes) {
+        if (storedBytes - shownBytes >= PROGRESS_BYTES) {
+            shownBytes = storedBytes;
+            output.progress("uploaded " + (storedBytes >> 20) + " MiB");
+        }
     }
 
     private static long nextVersion(DeploymentState state, ProcessId circle) {

@@ -18,6 +18,7 @@ import computer.autonet.protocol.deployment.DeploymentRules;
 import computer.autonet.protocol.deployment.DeploymentState;
 import computer.autonet.protocol.deployment.ReplicaLease;
 import computer.autonet.protocol.deployment.ReplicaUsage;
+import computer.autonet.protocol.process.Refusal;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -42,6 +43,7 @@ final class HostedDeployment implements AutoCloseable {
     private final Replica log;
     private final Path folder;
     private final SegmentCache cache;
+    private final SignedVersions signed;
     private Subscription watch;
     private @Nullable WorkloadSupervisor workload;
     private long runningLease;
@@ -66,6 +68,7 @@ final class HostedDeployment implements AutoCloseable {
                 CloudClient.await(cloud.network().process(id, 0, 1)).nextSlot();
         this.folder = setup.workDir().resolve(id.hash().toHex());
         this.cache = new SegmentCache(folder.resolve("cache"), cloud::fetch);
+        this.signed = new SignedVersions(id);
         this.watch = cloud.network().watch(id, 0, log::take);
     }
 
@@ -140,18 +143,32 @@ final class HostedDeployment implements AutoCloseable {
         }
         cloud.circle(circle);
         ApprovedTerms terms = state.active().orElseThrow().terms();
+        signed.catchUp(cloud.network(), circle);
+        if (!signed.contains(state.version(), terms)) {
+            throw new WorkloadException(
+                    "DECLINED",
+                    "version " + state.version() + " was not approved by the signatures of named members",
+                    "have the circle approve it with cloud propose --update");
+        }
         WorkloadManifest manifest = cache.manifest(terms.manifest());
         setup.offer().check(me, setup.endpoint(), terms, manifest);
         return manifest;
     }
 
     private void requestLease(DeploymentState state) throws IOException {
-        if (state.againstLease(me, me.address(), cloud.nowMillis()).isPresent()) {
+        Optional<Refusal> against = state.againstLease(me, me.address(), cloud.nowMillis());
+        if (against.isPresent()) {
+            say("standing by: " + against.get().detail());
             return;
         }
         // A request can bounce for good, as for a second provider of one owner, so there is at most one per period.
         leaseAfterMillis = now()
                 + Math.min(BACKOFF_MILLIS, state.active().orElseThrow().terms().periodMillis());
+        if (setup.certified().isPresent() && !cloud.hasValidators()) {
+            // The replica could not start, and its lease would keep other providers out.
+            say("standing by: the network has no validators");
+            return;
+        }
         admit(state);
         cloud.submit(setup.key(), DeploymentCommand.TakeLease.lock(id, state, setup.endpoint()));
         requestedUntilMillis = now() + LEASE_ANSWER_MILLIS;
@@ -171,11 +188,14 @@ final class HostedDeployment implements AutoCloseable {
             return;
         }
         WorkloadSettings settings = admit(state).settings();
+        // A provider that was killed has left its unpacked files here.
+        Path unpacked = folder.resolve("unpacked");
+        Folders.delete(unpacked);
         workload = new WorkloadSupervisor(
                         setup.sandbox(),
                         cache,
                         state.active().orElseThrow().terms().manifest(),
-                        folder,
+                        unpacked,
                         Optional.ofNullable(setup.offer().folders().get(settings.folder())))
                 .start();
         runningLease = lease.number();

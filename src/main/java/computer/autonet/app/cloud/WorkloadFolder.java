@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.LongConsumer;
 
 /** A user's folder with its {@code cloud.json}. */
 public record WorkloadFolder(Path path, WorkloadSettings settings) {
@@ -33,7 +34,15 @@ public record WorkloadFolder(Path path, WorkloadSettings settings) {
     }
 
     public WorkloadManifest upload(CloudClient cloud, SigningKey key) throws IOException {
-        return WorkloadPacker.pack(path, settings, blob -> cloud.upload(key, blob));
+        return upload(cloud, key, storedBytes -> {});
+    }
+
+    /** Skips blobs that the network has, so an interrupted upload resumes and an update sends only what changed. */
+    WorkloadManifest upload(CloudClient cloud, SigningKey key, LongConsumer storedBytes) throws IOException {
+        var uploads = new SegmentUploads(blob -> cloud.network().ensureBlob(key, blob), storedBytes);
+        WorkloadManifest manifest = WorkloadPacker.pack(path, settings, uploads::add);
+        uploads.finish();
+        return manifest;
     }
 
     List<Identity> providers() {

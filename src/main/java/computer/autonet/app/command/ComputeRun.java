@@ -84,15 +84,7 @@ record ComputeRun(ComputeOptions options, GatewayAddress gateway, SignerOptions 
         if (options.circles.isEmpty()) {
             output.progress("warning: this runs the code of any circle; choose with --circle");
         }
-        if (!options.trustGateway
-                && setup.cloud()
-                        .network()
-                        .committee()
-                        .toCompletableFuture()
-                        .join()
-                        .state()
-                        .electorate()
-                        .isEmpty()) {
+        if (!options.trustGateway && !setup.cloud().hasValidators()) {
             output.progress(
                     "warning: the network has no validators, so nothing can start; with a node of your own, use --trust-gateway");
         }

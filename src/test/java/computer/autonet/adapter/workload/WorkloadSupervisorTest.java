@@ -21,7 +21,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -31,7 +33,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Workloads in real sandboxes. */
-@Tag("integration")
 class WorkloadSupervisorTest {
     @TempDir
     Path folder;
@@ -82,6 +83,7 @@ class WorkloadSupervisorTest {
     }
 
     @Test
+    @Tag("integration")
     void cloud10AWorkloadReachesNoListenerNoHostFileAndWritesOnlyToTmp() throws Exception {
         Path secret = Files.writeString(folder.resolve("beside-the-keystore"), "secret");
         try (var listener = new ServerSocket(0, 5, InetAddress.getLoopbackAddress());
@@ -100,6 +102,7 @@ class WorkloadSupervisorTest {
     }
 
     @Test
+    @Tag("integration")
     void cloud11ALazyFileIsFetchedOnlyWhereItIsReadAndNeverDamaged() throws Exception {
         try (var model = new RandomAccessFile(
                 Files.createDirectory(folder.resolve("app")).resolve("model").toFile(), "rw")) {
@@ -127,6 +130,24 @@ class WorkloadSupervisorTest {
     }
 
     @Test
+    @Tag("faults")
+    void cloud14AWorkloadThatWaitsForTheNetworkIsNotHung() throws Exception {
+        Files.writeString(Files.createDirectory(folder.resolve("app")).resolve("model"), "7");
+        cache = new SegmentCache(folder.resolve("cache"), (id, max) -> {
+            byte[] blob = Tables.at(blobs, id);
+            return new CompletableFuture<byte[]>()
+                    .completeOnTimeout(blob, blob.length == 1 ? 12 : 0, TimeUnit.SECONDS)
+                    .join();
+        });
+        try (var workload = start(
+                "import workload\nmodel = workload.read_lazy('model', 0, 1)\n" + TestWorkloads.EVALUATOR,
+                ", 'lazy': ['model'], 'timeoutSeconds': 10")) {
+            assertThat(eval(workload, "int(model)")).isEqualTo("7");
+        }
+    }
+
+    @Test
+    @Tag("integration")
     void aRestartVerifiesTheArchiveAgain() throws Exception {
         try (var workload = start(TestWorkloads.EVALUATOR, "")) {
             assertThat(eval(workload, "1")).isEqualTo("1");
@@ -140,6 +161,7 @@ class WorkloadSupervisorTest {
     }
 
     @ParameterizedTest
+    @Tag("integration")
     @CsvSource(
             delimiter = '|',
             value = {

@@ -2,6 +2,7 @@ package computer.autonet.app.cloud;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.contentOf;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import computer.autonet.adapter.blob.Zstandard;
@@ -24,10 +25,17 @@ import computer.autonet.cli.Shell;
 import computer.autonet.cli.common.CliContext;
 import computer.autonet.client.Trust;
 import computer.autonet.gateway.http.ConsoleTest;
+import computer.autonet.protocol.charter.Alternative;
+import computer.autonet.protocol.charter.Charter;
+import computer.autonet.protocol.charter.Measure;
+import computer.autonet.protocol.charter.Procedure;
+import computer.autonet.protocol.dao.DaoCommand;
 import computer.autonet.protocol.deployment.ActiveVersion;
+import computer.autonet.protocol.deployment.DeploymentCommand;
 import computer.autonet.protocol.deployment.DeploymentState;
 import computer.autonet.protocol.deployment.ReplicaEndpoint;
 import computer.autonet.testkit.TestWorkloads;
+import java.io.File;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -40,6 +48,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
@@ -59,6 +69,9 @@ class CloudCommandsTest {
     static Path keys;
 
     @TempDir
+    static Path secrets;
+
+    @TempDir
     Path folder;
 
     private LocalCloud cloud;
@@ -66,7 +79,7 @@ class CloudCommandsTest {
     @BeforeAll
     static void writeKeys() throws Exception {
         TestWorkloads.sandbox();
-        Files.writeString(keys.resolve("password"), "a long password");
+        Files.writeString(secrets.resolve("password"), "a long password");
         Pkcs12Keys.create(keys.resolve("keys.p12"), "a long password".toCharArray())
                 .addAll(LocalCloud.NAMES.stream().collect(Collectors.toMap(name -> name, LocalCloud::key)));
     }
@@ -83,7 +96,7 @@ class CloudCommandsTest {
 
     private String[] words(String text) {
         String keystore = text.matches(".*--(as|key) .*")
-                ? " --keystore " + keys.resolve("keys.p12") + " --password-file " + keys.resolve("password")
+                ? " --keystore " + keys.resolve("keys.p12") + " --password-file " + secrets.resolve("password")
                 : "";
         return (text.replace("~", folder.toString()) + keystore + " --json"
                         + (text.startsWith("cloud pack") ? "" : " --gateway " + cloud.gateway()))
@@ -140,6 +153,40 @@ class CloudCommandsTest {
         return id;
     }
 
+    /** Runs farm1 in its own JVM. */
+    private Process launchProvider(String flags) throws IOException {
+        return SiblingJvm.of(Main.class, words("provider run --compute --work-dir ~/farm1 --as farm1" + flags))
+                .redirectErrorStream(true)
+                .redirectOutput(folder.resolve("farm1.log").toFile())
+                .start();
+    }
+
+    private void awaitProviderOutput(String text) throws InterruptedException {
+        File log = folder.resolve("farm1.log").toFile();
+        try {
+            LocalCloud.await(text, () -> contentOf(log).contains(text));
+        } finally {
+            System.out.print(contentOf(log));
+        }
+    }
+
+    private ProcessId proposeMeasure(String author, Measure measure) {
+        return cloud.client()
+                .submit(
+                        LocalCloud.key(author),
+                        cloud.circle(),
+                        new DaoCommand.Propose("Measure", "", "", List.of(new Alternative("", List.of(measure)))))
+                .created()
+                .get(0);
+    }
+
+    private void adopt(ProcessId proposal, List<String> voters) throws InterruptedException {
+        LocalCloud.await(
+                "the vote", () -> run("proposal show " + proposal).out().contains("members vote until"));
+        voters.forEach(voter -> cloud.approve(voter, proposal));
+        ok("proposal execute " + proposal);
+    }
+
     private DeploymentState state(ProcessId id) {
         return cloud.client().state(id);
     }
@@ -166,9 +213,7 @@ class CloudCommandsTest {
         assertThat(ok("proposal show " + proposed.get("proposal").asText()).toString())
                 .contains(ok("cloud pack ~/app").get("manifest").asText());
         ProcessId id = approve(proposed);
-        Process farm = SiblingJvm.of(Main.class, words("provider run --compute --work-dir ~/farm1 --as farm1"))
-                .redirectOutput(folder.resolve("farm1.log").toFile())
-                .start();
+        Process farm = launchProvider("");
         try {
             assertThat(cloud.post(cloud.awaitReplica(id, "farm1"), "6 * 7")).isEqualTo("42");
             LocalCloud.await("a payment", () -> !state(id).paid().isZero());
@@ -298,8 +343,94 @@ class CloudCommandsTest {
                         "deployment",
                         "http://127.0.0.1:" + cloud.node().http().orElseThrow().getPort(),
                         "#/process/" + id,
-                        "vacated: CRASH_LOOP|0.1 ATN per 2 s"))
+                        "vacated: CRASH_LOOP|0 of 1 ready|0.1 ATN per 2 s"))
                 .startsWith("passed");
+    }
+
+    @Test
+    void cloud14AVersionThatWasDecidedByVoteDoesNotRunEvenIfTheCharterIsNowACircles() throws Exception {
+        TestWorkloads.write(folder.resolve("app"), TestWorkloads.EVALUATOR, "");
+        ProcessId id = approve(propose("~/app --budget 10"));
+        ActiveVersion first = state(id).active().orElseThrow();
+        Charter circle = cloud.client().circle(cloud.circle()).charter();
+        var council = new Charter(
+                circle.electorate(),
+                new Procedure.Vote(1_000, 600_000, 0, 200_000, 500_001, true),
+                0,
+                0,
+                circle.spending(),
+                circle.spendingMillis(),
+                Optional.empty(),
+                List.of(),
+                List.of());
+        adopt(proposeMeasure("bob", new Measure.Amend(council)), List.of("alice", "bob"));
+        assertThat(run("cloud stop " + id + " --as alice").err()).startsWith("NOT_A_CIRCLE");
+        ProcessId voted = proposeMeasure(
+                "alice",
+                new Measure.Entrust(
+                        DeploymentCommand.Approve.lock(id, 2, first.terms(), first.remaining(), first.endMillis())));
+        adopt(proposeMeasure("bob", new Measure.Amend(circle)), LocalCloud.MEMBERS);
+        adopt(voted, LocalCloud.MEMBERS);
+        LocalCloud.await("version 2", () -> state(id).version() == 2);
+
+        Process farm = launchProvider("");
+        try {
+            awaitProviderOutput("DECLINED: version 2 was not approved by the signatures of named members");
+            assertThat(state(id).bills()).isEmpty();
+            approve(propose("~/app --budget 10 --update " + id));
+            assertThat(cloud.post(cloud.awaitReplica(id, "farm1"), "6 * 7")).isEqualTo("42");
+        } finally {
+            farm.destroyForcibly().waitFor();
+        }
+    }
+
+    @Test
+    void aProviderKeepsItsLimitsAndVacatesWhenItIsStopped() throws Exception {
+        cloud.certify(false);
+        TestWorkloads.write(folder.resolve("large"), TestWorkloads.EVALUATOR, ", 'cpus': 2");
+        TestWorkloads.write(folder.resolve("app"), TestWorkloads.EVALUATOR, ", 'timeoutSeconds': 300");
+        ProcessId large = approve(propose("~/large --budget 1"));
+        ProcessId id = approve(propose("~/app --budget 50"));
+        Path leftover = Files.createDirectories(
+                folder.resolve("farm1/" + who("farm1").brief() + "/" + id.hash().toHex() + "/unpacked/run-killed"));
+        Process farm = launchProvider(" --max-cpus 1 --trust-gateway");
+        try {
+            awaitProviderOutput("DECLINED: it needs 2 CPUs; raise --max-cpus");
+            String url = cloud.awaitReplica(id, "farm1");
+            assertThat(state(large).bills()).isEmpty();
+            assertThat(leftover).doesNotExist();
+
+            HttpClient http = HttpClient.newHttpClient();
+            assertThat(call(http, url, "1".repeat((4 << 20) + 1))).startsWith("413 TOO_LARGE");
+            HttpRequest slow = HttpRequest.newBuilder(URI.create(url))
+                    .POST(HttpRequest.BodyPublishers.ofString("time.sleep(200)"))
+                    .build();
+            var answers = new LinkedBlockingQueue<String>();
+            for (int i = 0; i <= ReplicaRoute.SLOTS; i++) {
+                var unused = http.sendAsync(slow, HttpResponse.BodyHandlers.ofString())
+                        .thenAccept(answer -> answers.add(answer.statusCode() + " " + answer.body()));
+            }
+            assertThat(answers.poll(2, TimeUnit.MINUTES)).startsWith("503 BUSY");
+            assertThat(call(http, url + ReplicaRoute.HEALTH, "")).startsWith("200");
+            assertThat(answers).isEmpty();
+
+            farm.destroy();
+            awaitProviderOutput("stopped; the leases have ended");
+            assertThat(state(id).bill(who("farm1")).lastEnd()).isEqualTo("vacated: the provider stopped");
+        } finally {
+            farm.destroyForcibly().waitFor();
+        }
+    }
+
+    @Test
+    void aProviderRefusesToOfferTheFolderWithItsPassword() throws Exception {
+        Process farm = launchProvider(" --circle " + cloud.circle() + " --tls ~/tls --folder clinic=" + secrets);
+        try {
+            awaitProviderOutput("workloads could read " + secrets.resolve("password"));
+            assertThat(farm.waitFor()).isEqualTo(2);
+        } finally {
+            farm.destroyForcibly();
+        }
     }
 
     @Test
