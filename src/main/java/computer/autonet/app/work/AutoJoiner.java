@@ -159,6 +159,7 @@ public final class AutoJoiner implements AutoCloseable {
                             AccountCommand.RegisterKey.derived(KeyUse.ENCRYPTION, key, network.id(), 0)));
                 }
             });
+            work.resumeValidators(candidates.values());
             budget = new StakeBudget(policy, ProcessId.committee(network.id()));
         }
         return budget;

@@ -58,6 +58,7 @@ public record ProjectTargets(Optional<String> project, List<Hash> sponsors) {
 
     /** @param errors receives the message if a short id matches no project or several */
     public void begin(ProjectWork work, Consumer<String> errors) {
+        work.resumeValidators();
         project.ifPresent(digits -> {
             if (SHORT_ID.matcher(digits).matches()) {
                 work.projectByPrefix(digits, errors);

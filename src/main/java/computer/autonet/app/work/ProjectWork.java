@@ -1,5 +1,7 @@
 package computer.autonet.app.work;
 
+import java.util.Collection;
+import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Causes;
 import computer.autonet.base.Hash;
@@ -166,6 +168,36 @@ public final class ProjectWork implements AutoCloseable {
             }
         }
         watch.close();
+    }
+
+    /** WORK-16: coordinators that were validators before a restart go on, because trials need beacons even without a project. */
+    void resumeValidators(Collection<ParticipantConfig> candidates) {
+        List<SigningKey> coordinators = candidates.stream()
+                .filter(job -> job.role() == Role.COORDINATOR)
+                .map(job -> starter.keys().signer(job.identity()))
+                .toList();
+        if (coordinators.isEmpty()) {
+            return;
+        }
+        client.network()
+                .thenAcceptBoth(client.committee(), (network, seen) -> coordinators.stream()
+                        .filter(key -> seen.state().members().containsKey(key.identity()))
+                        .forEach(key -> resumeValidator(key, ProcessId.committee(network.id()))))
+                .exceptionally(unanswered -> {
+                    later(() -> resumeValidators(candidates));
+                    return null;
+                });
+    }
+
+    /** The same for the configured jobs. */
+    void resumeValidators() {
+        resumeValidators(jobs);
+    }
+
+    private synchronized void resumeValidator(SigningKey key, ProcessId committee) {
+        if (!closed) {
+            engine.validator(key, committee);
+        }
     }
 
     /** A coordinator has a stake there, too (WORK-16). */

@@ -1,5 +1,7 @@
 package computer.autonet.app.work;
 
+import java.util.function.BooleanSupplier;
+import computer.autonet.protocol.committee.CommitteeState;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -115,9 +117,12 @@ class JoiningTest {
         var host = new Host();
         new CommandLine(host).setOut(new PrintWriter(printed));
         console = new Console(host.output);
-        var engine = new WorkEngine(
+        work = new ProjectWork(client, engine(), KEYS, List.of(), ForkJoinPool.commonPool(), console);
+    }
+
+    private WorkEngine engine() {
+        return new WorkEngine(
                 client, trainer, new WorkFolder(folder), ForkJoinPool.commonPool(), () -> true, WorkListener.NONE);
-        work = new ProjectWork(client, engine, KEYS, List.of(), ForkJoinPool.commonPool(), console);
     }
 
     @AfterEach
@@ -213,6 +218,29 @@ class JoiningTest {
                         console)
                 .scan(0);
         assertThat(printed.toString()).contains(project.hash().brief() + ": its owner has not asked");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void work16AValidatorReturnsAfterARestartWithoutAProject(boolean auto) {
+        ProcessId committee = ProcessId.committee(Local.await(client.network(), 10).id());
+        BooleanSupplier present = () -> Local.await(client.committee(), 10).state().members().values().stream().anyMatch(CommitteeState.Member::present);
+        try (WorkEngine before = engine()) {
+            before.validator(ME, committee);
+            Patience.await("a seat", 10, present);
+            Local.await(before.leaveCommittee().thenApply(left -> true), 10);
+        }
+        assertThat(present.getAsBoolean()).isFalse();
+
+        var jobs = List.of(new ParticipantConfig(Role.COORDINATOR, "me", Stake.USUAL, Optional.empty()));
+        try (var after = new ProjectWork(client, engine(), KEYS, auto ? List.of() : jobs, ForkJoinPool.commonPool(), console)) {
+            if (auto) {
+                new AutoJoiner(client, after, KEYS, jobs, JoinPolicy.parse("0", ""), console).scan(0);
+            } else {
+                new ProjectTargets(Optional.empty(), List.of()).begin(after, error -> {});
+            }
+            Patience.await("its return", 10, present);
+        }
     }
 
     @Test
