@@ -11,6 +11,8 @@ from pathlib import Path
 from random import Random
 from unittest.mock import patch
 
+import grpc
+
 from autonet import AutonetError, Client, Key, Program, Project, Tab, ans104, atn, format_atn, verify_balance
 from autonet.v1 import gateway_pb2 as api
 
@@ -155,6 +157,22 @@ class Failover(unittest.TestCase):
     def test_a_connection_lost_after_asking_is_not_safe_to_retry(self):
         with patch.object(self.client.gateway, "stream", side_effect=CONNECTION_LOST):
             self.assertRaisesRegex(AutonetError, "^OUTCOME_UNKNOWN", self.cost, 1)
+
+
+class Tls(unittest.TestCase):
+    def connect(self, *files, **options):
+        pems = [Path(environ["TLS"], name).read_bytes() for name in files]
+        return connect(credentials=grpc.ssl_channel_credentials(*pems), **options)
+
+    def test_an_answer_is_bought(self):
+        client = self.enterContext(self.connect("server/ca.crt", "client/tls.key", "client/tls.crt"))
+        with Tab.open(client, environ["MARKET"], atn("1")) as tab:
+            self.assertEqual(tab.ask({"samples": [json.loads(environ["SAMPLE"])]}).cost, atn(environ["PRICE"]))
+
+    def test_both_sides_need_a_trusted_certificate(self):
+        with self.assertRaisesRegex(AutonetError, "(?i)certificate"):
+            self.connect("client/ca.crt", "client/tls.key", "client/tls.crt", attempts=1)
+        self.assertRaises(AutonetError, self.connect, "server/ca.crt", attempts=1)
 
 
 class Programs(unittest.TestCase):

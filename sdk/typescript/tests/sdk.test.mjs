@@ -161,6 +161,16 @@ test("Failover: a connection lost after asking is not safe to retry", async (t) 
   await assert.rejects(cost(1), { code: "OUTCOME_UNKNOWN", transient: false });
 });
 
+test("Tls: an answer is bought, and both sides need a trusted certificate", async (t) => {
+  const files = ["server/ca.crt", "client/ca.crt", "client/tls.key", "client/tls.crt"];
+  const [ca, otherCa, key, cert] = await Promise.all(files.map((name) => readFile(`${env.TLS}/${name}`)));
+  const tab = await Tab.open(await connect(t, { tls: { ca, key, cert } }), env.MARKET, atn("1"));
+  assert.equal((await tab.ask({ samples: [JSON.parse(env.SAMPLE)] })).cost, atn(env.PRICE));
+  await tab.close();
+  await assert.rejects(connect(t, { tls: { ca: otherCa, key, cert }, attempts: 1 }), /certificate/);
+  await assert.rejects(connect(t, { tls: { ca }, attempts: 1 }), AutonetError);
+});
+
 test("Programs: a message changes a program and a dry run does not", async (t) => {
   const source = "n = 0 Handlers.add('add', 'Add', function(m) n = n + m.Data m.reply({Data = tostring(n | 0)}) end)";
   const [program, add] = [await Program.spawn(await connect(t), source), { Action: "Add" }];

@@ -1,5 +1,11 @@
 package computer.autonet.client;
 
+import com.typesafe.config.ConfigFactory;
+import com.typesafe.config.Config;
+import java.time.Duration;
+import computer.autonet.app.node.NodeConfig;
+import computer.autonet.adapter.keystore.TlsAuthority;
+import computer.autonet.adapter.keystore.Pkcs12Keys;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -48,13 +54,14 @@ class SdkTest {
     private static final Path VECTORS = Path.of("../shared/vectors/ans104.json");
     private static final Map<String, String> ENVIRONMENT = new HashMap<>();
 
+    private static SavedModel model;
     private static TestMarket market;
 
     @BeforeAll
     static void start(@TempDir Path folder) throws Exception {
         assumeTrue(Files.isDirectory(INSTALLED), "left out: the SDKs are not installed; run src/test/install-sdks");
         Subprocess.output(List.of("src/test/install-sdks"));
-        SavedModel model = LocalModels.train(
+        model = LocalModels.train(
                 LocalModels.PENGUINS,
                 ReadOptions.of(Optional.of("species"), Optional.empty(), Optional.empty()),
                 Optional.empty());
@@ -85,20 +92,24 @@ class SdkTest {
         Optional.ofNullable(market).ifPresent(TestMarket::close);
     }
 
-    private static String run(String... command) throws IOException, InterruptedException {
+    private static String run(Map<String, String> environment, String... command) throws IOException, InterruptedException {
         List<String> line = new ArrayList<>(List.of("env", "-u", "PYTHONPATH"));
-        ENVIRONMENT.forEach((name, value) -> line.add(name + "=" + value));
+        environment.forEach((name, value) -> line.add(name + "=" + value));
         line.addAll(List.of(command));
         return Subprocess.output(line);
     }
 
     private static void runGroup(String group) throws IOException, InterruptedException {
-        run(PYTHON, "sdk/python/tests/test_sdk.py", group);
+        runGroup(group, ENVIRONMENT);
+    }
+
+    private static void runGroup(String group, Map<String, String> environment) throws IOException, InterruptedException {
+        run(environment, PYTHON, "sdk/python/tests/test_sdk.py", group);
         Path tests = Files.copy(
                 Path.of("sdk/typescript/tests/sdk.test.mjs"),
                 INSTALLED.resolve("typescript/sdk.test.mjs"),
                 StandardCopyOption.REPLACE_EXISTING);
-        assertThat(run(
+        assertThat(run(environment,
                         "node",
                         "--test-name-pattern=^" + group,
                         "--test-reporter=tap",
@@ -113,7 +124,7 @@ class SdkTest {
     @Tag("integration")
     @ValueSource(booleans = {true, false})
     void theExampleBuysAnAnswerThatTheCommandLineCanChallenge(boolean python) throws Exception {
-        String output = run(
+        String output = run(ENVIRONMENT,
                 python ? PYTHON : "node",
                 python
                         ? "sdk/python/examples/quickstart.py"
@@ -168,6 +179,32 @@ class SdkTest {
             runGroup("Failover");
         } finally {
             rival.leave();
+        }
+    }
+
+    @Test
+    @Tag("models")
+    void bothBuyOverMutualTlsWithAKeyThatOpensslExported(@TempDir Path folder) throws Exception {
+        Path keystore = folder.resolve("keys.p12");
+        Pkcs12Keys.create(keystore, "a long password".toCharArray()).add("buyer", market.buyer());
+        Path key = Files.writeString(folder.resolve("buyer.pem"), Subprocess.output(List.of(
+                "openssl", "pkcs12", "-in", keystore.toString(), "-passin", "pass:a long password", "-nocerts", "-nodes")));
+        List<String> names = List.of("127.0.0.1", TlsAuthority.common(market.client().network().toCompletableFuture().join().id()));
+        for (String side : List.of("server", "client")) {
+            TlsAuthority.create(folder.resolve(side + "-ca"), side + " CA").issue(folder.resolve(side), side, names, Duration.ofDays(1));
+        }
+        Config config = ConfigFactory.parseMap(Map.of(
+                        "autonet.gateway.tls", folder.resolve("server").toString(),
+                        "autonet.gateway.client-ca", folder.resolve("client/ca.crt").toString()))
+                .withFallback(NodeConfig.embedded(folder.resolve("node"), 0));
+        try (var secure = new LocalMarket(config, model, Duration.ofMinutes(5), Duration.ofMinutes(5))) {
+            var environment = new HashMap<>(ENVIRONMENT);
+            environment.putAll(Map.of(
+                    "GATEWAY", "127.0.0.1:" + secure.node().gateway().orElseThrow().getPort(),
+                    "MARKET", secure.market().id().toString(),
+                    "KEY_FILE", key.toString(),
+                    "TLS", folder.toString()));
+            runGroup("Tls", environment);
         }
     }
 

@@ -91,7 +91,9 @@ final class KeyForms {
     static PrivateKey privateKey(SigningKey key) {
         try {
             PrivateKeyInfo info = PrivateKeyInfoFactory.createPrivateKeyInfo(secretParameters(key));
-            return new JcaPEMKeyConverter().setProvider(bouncyCastle()).getPrivateKey(info);
+            // OpenSSL 3.0 cannot read version 2 of the format, which adds the public key.
+            var version1 = new PrivateKeyInfo(info.getPrivateKeyAlgorithm(), info.parsePrivateKey());
+            return new JcaPEMKeyConverter().setProvider(bouncyCastle()).getPrivateKey(version1);
         } catch (IOException e) {
             throw new IllegalStateException("a signing key has a PKCS#8 form", e);
         }

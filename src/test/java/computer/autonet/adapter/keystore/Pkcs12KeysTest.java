@@ -1,5 +1,6 @@
 package computer.autonet.adapter.keystore;
 
+import java.util.HexFormat;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
@@ -115,6 +116,12 @@ class Pkcs12KeysTest {
                 .contains("alice", "bob", "PrivateKeyEntry")
                 .contains("2 entries");
         assertThat(process.exitValue()).isZero();
+    }
+
+    @Test
+    void anEd25519KeyIsStoredInTheFormThatOpensslReads() {
+        assertThat(HexFormat.of().formatHex(KeyForms.privateKey(ed("alice")).getEncoded()))
+                .isEqualTo("302e020100300506032b657004220420" + Hash.digest("alice").toHex());
     }
 
     @Test
