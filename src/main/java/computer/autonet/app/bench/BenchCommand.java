@@ -43,6 +43,7 @@ import picocli.CommandLine.Parameters;
             "replay       CPU time of a training run, and of a coordinator's replay of sampled segments",
             "train        matrix products, training steps and generation beside PyTorch; verification cost",
             "inference    CPU time of paid and free inference; heap over 10,000 requests per --seconds",
+            "             if named, otherwise 500",
             "identity     checking and revoking an Auto ID in trees of 100 and 100,000",
             "cloud        lazy start from up to 1 GiB; heap over 10,000 requests per --seconds; only if named",
             "erasure      parity of 10 shards of 1 MiB",
@@ -66,7 +67,7 @@ public final class BenchCommand implements Callable<Integer> {
                 new Yuma(),
                 new Averaging(),
                 new Replaying(),
-                new InferenceBenchmark(),
+                new InferenceBenchmark(names.isEmpty() ? 500 : 10_000),
                 new IdentityBenchmark(),
                 new CloudBenchmark(),
                 new Erasure(),
@@ -88,7 +89,7 @@ public final class BenchCommand implements Callable<Integer> {
         }
     }
 
-    @Parameters(paramLabel = "NAME", arity = "0..*", description = "What to measure; default: everything.")
+    @Parameters(paramLabel = "NAME", arity = "0..*", description = "What to measure; default: all but cloud and settle.")
     private List<String> names = new ArrayList<>();
 
     @Option(

@@ -1,5 +1,7 @@
 package computer.autonet.app.bench;
 
+import java.util.Locale;
+import java.util.Set;
 import computer.autonet.adapter.model.MlpFamily;
 import computer.autonet.adapter.model.RandomExamples;
 import computer.autonet.app.market.LocalMarket;
@@ -36,9 +38,18 @@ import java.util.stream.IntStream;
 /** The processor time of paid against free inference, and the heap over many requests. Node, provider and buyer share this JVM. */
 final class InferenceBenchmark implements Benchmark {
     private static final int BATCH = 32;
-    private static final int REQUESTS_PER_SECOND_ASKED = 10_000;
     private static final int SAMPLES = 5;
     private static final int BUYER_THREADS = 8;
+    private static final int MAX_ATTEMPTS = 200;
+
+    /** A fast machine reaches the limit of unsettled answers. On a busy one the provider declines, or is away after a miss. */
+    private static final Set<String> TRANSIENT = Set.of("NO_CAPACITY", "TIMEOUT", "NO_PROVIDER");
+
+    private final int requestsPerSecondAsked;
+
+    InferenceBenchmark(int requestsPerSecondAsked) {
+        this.requestsPerSecondAsked = requestsPerSecondAsked;
+    }
 
     @Override
     public String name() {
@@ -49,7 +60,7 @@ final class InferenceBenchmark implements Benchmark {
     public SortedMap<String, Object> measure(Path scratch, int seconds) {
         SortedMap<String, Object> figures = new TreeMap<>();
         // The long run comes first, as the warm-up of the market's code.
-        memory(scratch.resolve("table"), seconds * REQUESTS_PER_SECOND_ASKED, figures);
+        memory(scratch.resolve("table"), seconds * requestsPerSecondAsked, figures);
         overhead(scratch.resolve("encoder"), seconds, figures);
         return figures;
     }
@@ -115,19 +126,24 @@ final class InferenceBenchmark implements Benchmark {
                 MarketBuyer buyer = buyer(local)) {
             var paid = new PaidPredictions(design.manifest(), buyer, buyer::ask);
             List<Double> heap = new ArrayList<>();
+            var retries = new AtomicInteger();
             long start = TrainingBenchmark.processorNanos();
             for (int sample = 1; sample <= SAMPLES; sample++) {
+                long sampleStart = TrainingBenchmark.processorNanos();
                 var left = new AtomicInteger(requests / SAMPLES);
                 IntStream.range(0, BUYER_THREADS)
                         .mapToObj(thread -> CompletableFuture.runAsync(
                                 () -> {
                                     while (left.getAndDecrement() > 0) {
-                                        buy(paid, row);
+                                        retries.addAndGet(buy(local, paid, row));
                                     }
                                 },
                                 threads))
                         .toList()
                         .forEach(CompletableFuture::join);
+                double millis = (TrainingBenchmark.processorNanos() - sampleStart) / 1e6 * SAMPLES / requests;
+                // The last sample remains: the first ones include much compilation.
+                figures.put("tableWarmRequestMillis", millis);
                 System.gc();
                 heap.add(Math.round(10.0
                                 * ManagementFactory.getMemoryMXBean()
@@ -135,9 +151,10 @@ final class InferenceBenchmark implements Benchmark {
                                         .getUsed()
                                 / (1 << 20))
                         / 10.0);
-                System.err.println(sample * (requests / SAMPLES) + " requests; heap " + heap.get(sample - 1) + " MiB");
+                System.err.printf(Locale.ROOT, "%d requests; heap %.1f MiB; %.2f ms of CPU each%n", sample * (requests / SAMPLES), heap.get(sample - 1), millis);
             }
             figures.put("tableRequests", requests);
+            figures.put("tableRetries", retries.get());
             figures.put("tableRequestMillis", (TrainingBenchmark.processorNanos() - start) / 1e6 / requests);
             figures.put(
                     "tableEntriesPerRequest", (double) local.market().observe(1).nextSlot() / requests);
@@ -147,17 +164,20 @@ final class InferenceBenchmark implements Benchmark {
         }
     }
 
-    /** A fast machine reaches the provider's limit of unsettled answers, and on a busy one the provider declines. Both pass. */
-    private static void buy(PaidPredictions paid, EncodedExamples row) {
-        while (true) {
+    /** Returns the number of retries. */
+    private static int buy(LocalMarket local, PaidPredictions paid, EncodedExamples row) {
+        for (int attempt = 1; ; attempt++) {
             try {
                 var unused = paid.predict(row);
-                return;
+                return attempt - 1;
             } catch (RefusedException e) {
-                if (!e.is(Code.NO_CAPACITY) && !e.code().equals("TIMEOUT")) {
+                if (!TRANSIENT.contains(e.code()) || attempt == MAX_ATTEMPTS) {
                     throw e;
                 }
                 CompletableFuture.runAsync(() -> {}, Timer.MACHINE.after(250)).join();
+                if (e.code().equals("NO_PROVIDER")) {
+                    local.refreshProvider();
+                }
             }
         }
     }

@@ -217,6 +217,11 @@ public final class LocalMarket implements AutoCloseable {
         return market;
     }
 
+    /** Brings the provider back after a missed request, as {@code market serve} does. */
+    public synchronized void refreshProvider() {
+        provider.refresh();
+    }
+
     @Override
     public void close() {
         provider.close();

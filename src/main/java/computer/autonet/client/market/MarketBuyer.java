@@ -57,7 +57,7 @@ public final class MarketBuyer implements AutoCloseable {
 
     private final Map<Long, MarketRequest> pending = new ConcurrentHashMap<>();
     private final Map<Hash, Long> avoidedUntil = new ConcurrentHashMap<>();
-    private volatile List<Map.Entry<Hash, MarketProvider>> offers = List.of();
+    private List<Map.Entry<Hash, MarketProvider>> cachedOffers = List.of();
     private volatile long refreshMillis;
 
     private record Ended(MarketRequest request, Event outcome) {}
@@ -145,13 +145,25 @@ public final class MarketBuyer implements AutoCloseable {
         avoidedUntil.put(provider, market.client().timer().millis() + AVOID_MILLIS);
     }
 
-    private List<Map.Entry<Hash, MarketProvider>> candidates(int round, Optional<Amount> maxPrice) {
+    /** A read costs the node more than a request does, so concurrent requests share one. */
+    private synchronized List<Map.Entry<Hash, MarketProvider>> offers() {
         long now = market.client().timer().millis();
         if (now >= refreshMillis) {
-            offers = market.offers();
+            // Set first, so that an offer made during the read causes another.
             refreshMillis = now + REFRESH_MILLIS;
+            try {
+                cachedOffers = market.offers();
+            } catch (RuntimeException e) {
+                refreshMillis = 0;
+                throw e;
+            }
             avoidedUntil.values().removeIf(until -> until < now);
         }
+        return cachedOffers;
+    }
+
+    private List<Map.Entry<Hash, MarketProvider>> candidates(int round, Optional<Amount> maxPrice) {
+        List<Map.Entry<Hash, MarketProvider>> offers = offers();
         var affordable = offers.stream()
                 .filter(row -> maxPrice.map(
                                 most -> most.covers(row.getValue().offer().price()))

@@ -92,7 +92,10 @@ public record MarketClient(NetworkClient client, ProcessId id) {
 
     /** The project whose models are sold. */
     public ProjectState.Founded project() {
-        ProcessId project = terms().project();
+        return project(terms().project());
+    }
+
+    private ProjectState.Founded project(ProcessId project) {
         if (await(client.project(project)).state() instanceof ProjectState.Founded founded) {
             return founded;
         }
@@ -101,8 +104,9 @@ public record MarketClient(NetworkClient client, ProcessId id) {
 
     /** The active providers of models that are published and not withdrawn, cheapest first. */
     public List<Map.Entry<Hash, MarketProvider>> offers() {
-        ProjectState.Founded project = project();
-        return observe(MarketRules.MAX_PROVIDERS).state().ranking().stream()
+        MarketState state = observe(MarketRules.MAX_PROVIDERS).state();
+        ProjectState.Founded project = project(state.terms().orElseThrow().project());
+        return state.ranking().stream()
                 .filter(row -> isUsable(project, row.getValue().offer().round()))
                 .toList();
     }
