@@ -21,6 +21,7 @@ import computer.autonet.client.NodeGateway;
 import computer.autonet.port.keys.KeyFiles;
 import computer.autonet.protocol.crypto.Ed25519Key;
 import computer.autonet.protocol.genesis.Genesis;
+import computer.autonet.protocol.law.Law;
 import computer.autonet.testkit.FirstGenesis;
 import computer.autonet.testkit.InMemoryNetwork;
 import computer.autonet.v1.GatewayService;
@@ -88,6 +89,10 @@ public final class Shell implements AutoCloseable {
 
     /** On a network with these guardians. */
     public Shell(Path folder, List<String> guardians) throws IOException {
+        this(folder, guardians, Law.FIRST);
+    }
+
+    public Shell(Path folder, List<String> guardians, Law law) throws IOException {
         this.folder = folder;
         Files.writeString(folder.resolve("password"), "a long password\n");
         var files = new Pkcs12KeyFiles();
@@ -101,6 +106,7 @@ public final class Shell implements AutoCloseable {
         gold.put(Asset.parse(GOLD), new TreeMap<>(Map.of(identity("alice"), new Amount(BigInteger.valueOf(1_000)))));
         genesis = FirstGenesis.of(
                 "shell",
+                law,
                 1_000_000,
                 allocations,
                 gold,

@@ -1,17 +1,16 @@
 package computer.autonet.client;
 
-import com.typesafe.config.ConfigFactory;
-import com.typesafe.config.Config;
-import java.time.Duration;
-import computer.autonet.app.node.NodeConfig;
-import computer.autonet.adapter.keystore.TlsAuthority;
-import computer.autonet.adapter.keystore.Pkcs12Keys;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigFactory;
 import computer.autonet.adapter.data.dataset.ReadOptions;
+import computer.autonet.adapter.keystore.Pkcs12Keys;
+import computer.autonet.adapter.keystore.TlsAuthority;
 import computer.autonet.adapter.market.MarketJson;
 import computer.autonet.app.market.LocalMarket;
+import computer.autonet.app.node.NodeConfig;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Bytes;
 import computer.autonet.base.Hash;
@@ -30,6 +29,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -92,7 +92,8 @@ class SdkTest {
         Optional.ofNullable(market).ifPresent(TestMarket::close);
     }
 
-    private static String run(Map<String, String> environment, String... command) throws IOException, InterruptedException {
+    private static String run(Map<String, String> environment, String... command)
+            throws IOException, InterruptedException {
         List<String> line = new ArrayList<>(List.of("env", "-u", "PYTHONPATH"));
         environment.forEach((name, value) -> line.add(name + "=" + value));
         line.addAll(List.of(command));
@@ -103,13 +104,15 @@ class SdkTest {
         runGroup(group, ENVIRONMENT);
     }
 
-    private static void runGroup(String group, Map<String, String> environment) throws IOException, InterruptedException {
+    private static void runGroup(String group, Map<String, String> environment)
+            throws IOException, InterruptedException {
         run(environment, PYTHON, "sdk/python/tests/test_sdk.py", group);
         Path tests = Files.copy(
                 Path.of("sdk/typescript/tests/sdk.test.mjs"),
                 INSTALLED.resolve("typescript/sdk.test.mjs"),
                 StandardCopyOption.REPLACE_EXISTING);
-        assertThat(run(environment,
+        assertThat(run(
+                        environment,
                         "node",
                         "--test-name-pattern=^" + group,
                         "--test-reporter=tap",
@@ -124,7 +127,8 @@ class SdkTest {
     @Tag("integration")
     @ValueSource(booleans = {true, false})
     void theExampleBuysAnAnswerThatTheCommandLineCanChallenge(boolean python) throws Exception {
-        String output = run(ENVIRONMENT,
+        String output = run(
+                ENVIRONMENT,
                 python ? PYTHON : "node",
                 python
                         ? "sdk/python/examples/quickstart.py"
@@ -187,20 +191,35 @@ class SdkTest {
     void bothBuyOverMutualTlsWithAKeyThatOpensslExported(@TempDir Path folder) throws Exception {
         Path keystore = folder.resolve("keys.p12");
         Pkcs12Keys.create(keystore, "a long password".toCharArray()).add("buyer", market.buyer());
-        Path key = Files.writeString(folder.resolve("buyer.pem"), Subprocess.output(List.of(
-                "openssl", "pkcs12", "-in", keystore.toString(), "-passin", "pass:a long password", "-nocerts", "-nodes")));
-        List<String> names = List.of("127.0.0.1", TlsAuthority.common(market.client().network().toCompletableFuture().join().id()));
+        Path key = Files.writeString(
+                folder.resolve("buyer.pem"),
+                Subprocess.output(List.of(
+                        "openssl",
+                        "pkcs12",
+                        "-in",
+                        keystore.toString(),
+                        "-passin",
+                        "pass:a long password",
+                        "-nocerts",
+                        "-nodes")));
+        List<String> names = List.of(
+                "127.0.0.1",
+                TlsAuthority.common(
+                        market.client().network().toCompletableFuture().join().id()));
         for (String side : List.of("server", "client")) {
-            TlsAuthority.create(folder.resolve(side + "-ca"), side + " CA").issue(folder.resolve(side), side, names, Duration.ofDays(1));
+            TlsAuthority.create(folder.resolve(side + "-ca"), side + " CA")
+                    .issue(folder.resolve(side), side, names, Duration.ofDays(1));
         }
         Config config = ConfigFactory.parseMap(Map.of(
                         "autonet.gateway.tls", folder.resolve("server").toString(),
-                        "autonet.gateway.client-ca", folder.resolve("client/ca.crt").toString()))
+                        "autonet.gateway.client-ca",
+                                folder.resolve("client/ca.crt").toString()))
                 .withFallback(NodeConfig.embedded(folder.resolve("node"), 0));
         try (var secure = new LocalMarket(config, model, Duration.ofMinutes(5), Duration.ofMinutes(5))) {
             var environment = new HashMap<>(ENVIRONMENT);
             environment.putAll(Map.of(
-                    "GATEWAY", "127.0.0.1:" + secure.node().gateway().orElseThrow().getPort(),
+                    "GATEWAY",
+                            "127.0.0.1:" + secure.node().gateway().orElseThrow().getPort(),
                     "MARKET", secure.market().id().toString(),
                     "KEY_FILE", key.toString(),
                     "TLS", folder.toString()));

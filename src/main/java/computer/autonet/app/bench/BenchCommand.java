@@ -89,7 +89,10 @@ public final class BenchCommand implements Callable<Integer> {
         }
     }
 
-    @Parameters(paramLabel = "NAME", arity = "0..*", description = "What to measure; default: all but cloud and settle.")
+    @Parameters(
+            paramLabel = "NAME",
+            arity = "0..*",
+            description = "What to measure; default: all but cloud and settle.")
     private List<String> names = new ArrayList<>();
 
     @Option(

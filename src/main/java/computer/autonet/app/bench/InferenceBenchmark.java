@@ -1,7 +1,5 @@
 package computer.autonet.app.bench;
 
-import java.util.Locale;
-import java.util.Set;
 import computer.autonet.adapter.model.MlpFamily;
 import computer.autonet.adapter.model.RandomExamples;
 import computer.autonet.app.market.LocalMarket;
@@ -18,15 +16,16 @@ import computer.autonet.port.training.ExampleSchema;
 import computer.autonet.port.training.ModelFamily;
 import computer.autonet.port.training.SavedModel;
 import computer.autonet.protocol.learning.Parameters;
-import computer.autonet.protocol.process.Code;
 import computer.autonet.v1.InferRequest;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -151,7 +150,12 @@ final class InferenceBenchmark implements Benchmark {
                                         .getUsed()
                                 / (1 << 20))
                         / 10.0);
-                System.err.printf(Locale.ROOT, "%d requests; heap %.1f MiB; %.2f ms of CPU each%n", sample * (requests / SAMPLES), heap.get(sample - 1), millis);
+                System.err.printf(
+                        Locale.ROOT,
+                        "%d requests; heap %.1f MiB; %.2f ms of CPU each%n",
+                        sample * (requests / SAMPLES),
+                        heap.get(sample - 1),
+                        millis);
             }
             figures.put("tableRequests", requests);
             figures.put("tableRetries", retries.get());

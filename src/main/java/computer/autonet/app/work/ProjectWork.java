@@ -1,7 +1,5 @@
 package computer.autonet.app.work;
 
-import java.util.Collection;
-import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Causes;
 import computer.autonet.base.Hash;
@@ -16,6 +14,7 @@ import computer.autonet.engine.work.WorkEngine;
 import computer.autonet.port.keys.Keys;
 import computer.autonet.protocol.account.AccountEvent;
 import computer.autonet.protocol.committee.CommitteeEvent;
+import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.process.Event;
 import computer.autonet.protocol.project.MemberKey;
 import computer.autonet.protocol.project.ProjectEvent;
@@ -26,6 +25,7 @@ import computer.autonet.protocol.project.Stage;
 import computer.autonet.protocol.role.Role;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -180,9 +180,11 @@ public final class ProjectWork implements AutoCloseable {
             return;
         }
         client.network()
-                .thenAcceptBoth(client.committee(), (network, seen) -> coordinators.stream()
-                        .filter(key -> seen.state().members().containsKey(key.identity()))
-                        .forEach(key -> resumeValidator(key, ProcessId.committee(network.id()))))
+                .thenAcceptBoth(
+                        client.committee(),
+                        (network, seen) -> coordinators.stream()
+                                .filter(key -> seen.state().members().containsKey(key.identity()))
+                                .forEach(key -> resumeValidator(key, ProcessId.committee(network.id()))))
                 .exceptionally(unanswered -> {
                     later(() -> resumeValidators(candidates));
                     return null;

@@ -1,6 +1,5 @@
 package computer.autonet.adapter.keystore;
 
-import java.util.HexFormat;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
@@ -29,6 +28,7 @@ import java.security.spec.ECGenParameterSpec;
 import java.security.spec.X509EncodedKeySpec;
 import java.util.ArrayList;
 import java.util.Base64;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -121,7 +121,8 @@ class Pkcs12KeysTest {
     @Test
     void anEd25519KeyIsStoredInTheFormThatOpensslReads() {
         assertThat(HexFormat.of().formatHex(KeyForms.privateKey(ed("alice")).getEncoded()))
-                .isEqualTo("302e020100300506032b657004220420" + Hash.digest("alice").toHex());
+                .isEqualTo("302e020100300506032b657004220420"
+                        + Hash.digest("alice").toHex());
     }
 
     @Test

@@ -12,11 +12,11 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Runs commands in this JVM, with all their files in one folder. */
-record TrainRuns(Path folder) {
+public record TrainRuns(Path folder) {
     static final String PENGUINS = "examples/penguins.csv";
 
     /** The JSON result of {@code train}, which writes the model folder {@code name}. */
-    JsonNode train(String name, Object... arguments) throws IOException {
+    public JsonNode train(String name, Object... arguments) throws IOException {
         return new ObjectMapper().readTree(Printed.by(command(name, List.of(arguments), "--json")));
     }
 

@@ -1,7 +1,5 @@
 package computer.autonet.app.work;
 
-import java.util.function.BooleanSupplier;
-import computer.autonet.protocol.committee.CommitteeState;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -31,6 +29,7 @@ import computer.autonet.port.training.ModelSpec;
 import computer.autonet.port.training.Trainer;
 import computer.autonet.port.training.TrainingPlan;
 import computer.autonet.protocol.account.AccountCommand;
+import computer.autonet.protocol.committee.CommitteeState;
 import computer.autonet.protocol.crypto.Ed25519Key;
 import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.genesis.Genesis;
@@ -53,6 +52,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ForkJoinPool;
+import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -223,8 +223,10 @@ class JoiningTest {
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void work16AValidatorReturnsAfterARestartWithoutAProject(boolean auto) {
-        ProcessId committee = ProcessId.committee(Local.await(client.network(), 10).id());
-        BooleanSupplier present = () -> Local.await(client.committee(), 10).state().members().values().stream().anyMatch(CommitteeState.Member::present);
+        ProcessId committee =
+                ProcessId.committee(Local.await(client.network(), 10).id());
+        BooleanSupplier present = () -> Local.await(client.committee(), 10).state().members().values().stream()
+                .anyMatch(CommitteeState.Member::present);
         try (WorkEngine before = engine()) {
             before.validator(ME, committee);
             Patience.await("a seat", 10, present);
@@ -233,7 +235,8 @@ class JoiningTest {
         assertThat(present.getAsBoolean()).isFalse();
 
         var jobs = List.of(new ParticipantConfig(Role.COORDINATOR, "me", Stake.USUAL, Optional.empty()));
-        try (var after = new ProjectWork(client, engine(), KEYS, auto ? List.of() : jobs, ForkJoinPool.commonPool(), console)) {
+        try (var after =
+                new ProjectWork(client, engine(), KEYS, auto ? List.of() : jobs, ForkJoinPool.commonPool(), console)) {
             if (auto) {
                 new AutoJoiner(client, after, KEYS, jobs, JoinPolicy.parse("0", ""), console).scan(0);
             } else {

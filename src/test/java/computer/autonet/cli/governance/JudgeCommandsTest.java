@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import computer.autonet.cli.AtAShell;
 import computer.autonet.cli.Shell;
+import computer.autonet.codec.KnownVersions;
 import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
@@ -24,7 +25,19 @@ class JudgeCommandsTest extends AtAShell {
     }
 
     private String court() {
-        return ok("court", "create", "--as", "alice", "--name", "fair", "--models", "2", "--json")
+        return ok(
+                        "court",
+                        "create",
+                        "--as",
+                        "alice",
+                        "--name",
+                        "fair",
+                        "--models",
+                        "2",
+                        "--evidence=1m",
+                        "--vote=1m",
+                        "--appeal=1m",
+                        "--json")
                 .json()
                 .get("court")
                 .asText();
@@ -65,6 +78,66 @@ class JudgeCommandsTest extends AtAShell {
         ok("judge", "ask", "--amendment", "1", "--as", "bob");
         assertThat(ok("judge", "show", "--amendment", "1").out())
                 .contains("P3 advance human rights", "Say what you mean.");
+    }
+
+    @Test
+    void vote15WithoutJudgesAReferredProposalIsLeftToTheMembers() throws IOException {
+        shell.close();
+        shell = new Shell(temp, List.of(), KnownVersions.latest());
+        enrolCommittee();
+        String people = ok("court", "create", "--as", "alice", "--name=people", "--json")
+                .json()
+                .get("court")
+                .asText();
+        refused(
+                "CHARTER_INVALID",
+                "dao",
+                "create",
+                "--as",
+                "alice",
+                "--name=club",
+                "--charter=stakers",
+                "--set",
+                "judges=" + people);
+        String dao = ok(
+                        "dao",
+                        "create",
+                        "--as",
+                        "alice",
+                        "--name=club",
+                        "--charter=stakers",
+                        "--fund=100",
+                        "--set",
+                        "judges=" + court(),
+                        "--json")
+                .json()
+                .get("dao")
+                .asText();
+        ok("dao", "join", dao, "60", "--as", "alice");
+        String proposal = ok("proposal", "create", dao, "--as", "alice", "--title=Logo", "--pay", "bob=5", "--json")
+                .json()
+                .get("proposal")
+                .asText();
+        assertThat(ok("proposal", "show", proposal).out()).contains("lapses unless proposal refer");
+
+        ok("proposal", "refer", proposal, "--as", "bob");
+        refused("WRONG_PHASE", "proposal", "refer", proposal, "--as", "bob");
+        refused("WRONG_PHASE", "proposal", "vote", proposal, "yes", "--as", "alice");
+        until("the decision is left to the members", "proposal", "show", proposal);
+    }
+
+    @Test
+    void join05OnlyTheOwnerHasAProjectReviewed() {
+        String court = court();
+        String project = "--project=" + project();
+        refused("NOT_YOURS", "judge", "review", "Reads digits", project, "--court", court, "--as", "bob");
+        refused("INVALID_ARGUMENT", "judge", "review", " ", project, "--court", court, "--as", "alice");
+        ok("judge", "review", "Reads digits", project, "--court", court, "--as", "alice");
+        String trial = ok("court", "show", court, "--json")
+                .json()
+                .at("/trials/0/trial")
+                .asText();
+        assertThat(ok("judge", "show", trial).out()).contains("advance human rights", "Reads digits");
     }
 
     @Test
