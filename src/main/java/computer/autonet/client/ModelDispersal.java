@@ -1,5 +1,13 @@
 package computer.autonet.client;
 
+import computer.autonet.protocol.learning.Parameters;
+import computer.autonet.v1.StatBlobRequest;
+import computer.autonet.v1.SpreadBlob;
+import computer.autonet.codec.Ids;
+import java.util.function.Supplier;
+import java.util.ArrayList;
+import computer.autonet.protocol.storage.Alignment;
+import java.util.List;
 import computer.autonet.base.BlobId;
 import computer.autonet.base.Causes;
 import computer.autonet.base.Hash;
@@ -13,14 +21,14 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 
 /**
- * Adds erasure-coded shards to a model or frozen base that is already stored whole (DURABLE-01). The whole copies stay, because whoever
- * signs for shards can also release them.
+ * Adds erasure-coded shards to a model or frozen base that is already stored whole (DURABLE-01). The whole copies stay, because the
+ * identity that uploads the shards can also release them.
  */
 public final class ModelDispersal {
-    /** A claim must have an end. */
+    /** Storage claims cannot be permanent, so this one lasts ten years. */
     private static final Duration TERM = Duration.ofDays(3_650);
 
-    /** As for {@code blob put} (STOR-18). */
+    /** Smaller blobs are not worth erasure coding (STOR-18). */
     private static final long MIN_BYTES = 1 << 20;
 
     private final NetworkClient client;
@@ -32,12 +40,51 @@ public final class ModelDispersal {
     }
 
     /**
-     * Does nothing if the blob or the network is too small for a code.
+     * Erasure-codes a blob, unless it is too small or the network has fewer than three nodes.
      *
-     * @param account whose quota is used: the signer's, or one that gave it a mandate
-     * @param warnings told if the network refuses; the stage does not fail, since the whole copies remain
+     * @param account the account whose quota is charged: the signer's, or one that gave the signer a mandate
+     * @param warnings receives the cause of a failure; the stage still succeeds, since the whole copies remain
      */
     public CompletionStage<Void> spread(SigningKey signer, Hash account, byte[] content, Consumer<String> warnings) {
+        return spread(signer, account, content, List::of, warnings);
+    }
+
+    /**
+     * Also cuts a parameter vector at tensor borders (DURABLE-04).
+     *
+     * @param tensorSizes the number of values in each tensor, in order; empty for any other blob. Called only if shards are made.
+     */
+    public CompletionStage<Void> spread(SigningKey signer, Hash account, byte[] content, Supplier<List<Integer>> tensorSizes, Consumer<String> warnings) {
+        return store(signer, account, content, () -> CompletableFuture.supplyAsync(() -> cuts(content.length, tensorSizes.get())), warnings);
+    }
+
+    /** Cuts a round's model like its project's initial model, so that an aggregator need not fetch the base to find the tensors. */
+    public CompletionStage<Void> spreadLike(BlobId initial, SigningKey signer, byte[] content, Consumer<String> warnings) {
+        return store(signer, signer.identity().address(), content, () -> storedCuts(initial, content.length), warnings);
+    }
+
+    private static List<Long> cuts(long size, List<Integer> tensorSizes) {
+        List<Long> starts = new ArrayList<>();
+        int values = 0;
+        for (int tensorSize : tensorSizes) {
+            starts.add(Parameters.size(values));
+            values += tensorSize;
+        }
+        return Alignment.atBorders(size, starts).cuts();
+    }
+
+    /** Empty if the lookup fails: shards without cuts are just as durable. */
+    private CompletionStage<List<Long>> storedCuts(BlobId id, long size) {
+        return gateway.statBlob(StatBlobRequest.newBuilder().setId(Ids.bytes(id.hash())).build())
+                .thenApply(stat -> stat.getBlobsList().stream()
+                        .filter(blob -> blob.getSize() == size && blob.getCutsCount() > 0)
+                        .map(SpreadBlob::getCutsList)
+                        .findFirst()
+                        .orElse(List.of()))
+                .exceptionally(failure -> List.of());
+    }
+
+    private CompletionStage<Void> store(SigningKey signer, Hash account, byte[] content, Supplier<CompletionStage<List<Long>>> cuts, Consumer<String> warnings) {
         if (content.length < MIN_BYTES) {
             return CompletableFuture.completedFuture(null);
         }
@@ -46,11 +93,11 @@ public final class ModelDispersal {
                 .thenCompose(info -> policy(content.length)
                         .thenCompose(policy -> policy.isCopies()
                                 ? CompletableFuture.completedFuture(id)
-                                : client.putBlob(
+                                : cuts.get().thenCompose(offsets -> client.putBlob(
                                         signer,
                                         Wish.spread(id, content.length, policy, info.nowMillis() + TERM.toMillis())
-                                                .forAccount(account),
-                                        content)))
+                                                .forAccount(account).cutAt(offsets),
+                                        content))))
                 .thenAccept(stored -> {})
                 .exceptionally(failure -> {
                     warnings.accept("blob " + id.hash().brief() + " is stored whole, but not erasure-coded: "

@@ -1,5 +1,7 @@
 package computer.autonet.codec;
 
+import computer.autonet.protocol.storage.Alignment;
+import java.util.List;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import computer.autonet.base.BlobId;
@@ -40,6 +42,7 @@ public final class StorageCodec {
      * @param account whose account it counts for, if not the signer's own
      * @param policy absent: whole on two nodes, for good
      * @param agreement the hash of the one that pays those who keep it
+     * @param cuts offsets that start a new segment (STOR-19)
      */
     public record Wish(
             Optional<Hash> account,
@@ -47,7 +50,15 @@ public final class StorageCodec {
             long size,
             Optional<Policy> policy,
             long untilMillis,
-            Optional<Hash> agreement) {
+            Optional<Hash> agreement, List<Long> cuts) {
+        public Wish {
+            cuts = List.copyOf(cuts);
+        }
+
+        public Wish(Optional<Hash> account, BlobId blob, long size, Optional<Policy> policy, long untilMillis, Optional<Hash> agreement) {
+            this(account, blob, size, policy, untilMillis, agreement, List.of());
+        }
+
         /** Spread over nodes, who are not paid for it. */
         public static Wish spread(BlobId blob, long size, Policy policy, long untilMillis) {
             return new Wish(Optional.empty(), blob, size, Optional.of(policy), untilMillis, Optional.empty());
@@ -61,12 +72,16 @@ public final class StorageCodec {
 
         /** On behalf of another, who has given the signer a mandate. */
         public Wish forAccount(Hash owner) {
-            return new Wish(Optional.of(owner), blob, size, policy, untilMillis, agreement);
+            return new Wish(Optional.of(owner), blob, size, policy, untilMillis, agreement, cuts);
+        }
+
+        public Wish cutAt(List<Long> offsets) {
+            return new Wish(account, blob, size, policy, untilMillis, agreement, offsets);
         }
 
         /** Those who keep it are paid by an agreement. */
         public Wish paidBy(Hash process) {
-            return new Wish(account, blob, size, policy, untilMillis, Optional.of(process));
+            return new Wish(account, blob, size, policy, untilMillis, Optional.of(process), cuts);
         }
     }
 
@@ -77,7 +92,7 @@ public final class StorageCodec {
                 .setSize(wish.size())
                 .setData(wish.policy().map(Policy::data).orElse(0))
                 .setParity(wish.policy().map(Policy::parity).orElse(0))
-                .setUntilMillis(wish.untilMillis());
+                .addAllCuts(wish.cuts()).setUntilMillis(wish.untilMillis());
         wish.account()
                 .filter(owner -> !owner.equals(key.identity().address()))
                 .ifPresent(owner -> body.setAccount(Ids.bytes(owner)));
@@ -118,7 +133,15 @@ public final class StorageCodec {
                 body.getUntilMillis(),
                 hash(body.getAgreement()),
                 statement.expiresMillis(),
-                statement.raw());
+                statement.raw(), cuts(body));
+    }
+
+    private static List<Long> cuts(KeepBlob body) {
+        try {
+            return new Alignment(body.getSize(), body.getCutsList()).cuts();
+        } catch (IllegalArgumentException e) {
+            throw new CodecException(String.valueOf(e.getMessage()), e);
+        }
     }
 
     private static Optional<Hash> hash(ByteString bytes) {
@@ -179,7 +202,7 @@ public final class StorageCodec {
         var proto = computer.autonet.v1.Manifest.newBuilder()
                 .setBlob(Ids.bytes(manifest.blob().hash()))
                 .setSize(manifest.size())
-                .setPacked(manifest.isPacked() ? manifest.layout().size() : 0)
+                .setPacked(manifest.layout().size() == manifest.size() ? 0 : manifest.layout().size()).addAllCuts(manifest.cuts())
                 .setData(manifest.layout().policy().data())
                 .setParity(manifest.layout().policy().parity());
         manifest.shards().forEach(shard -> proto.addShards(Ids.bytes(shard)));
@@ -195,7 +218,7 @@ public final class StorageCodec {
                     new Layout(
                             proto.getPacked() == 0 ? proto.getSize() : proto.getPacked(),
                             policy(proto.getData(), proto.getParity())),
-                    proto.getShardsList().stream().map(Ids::hash).toList());
+                    proto.getShardsList().stream().map(Ids::hash).toList(), proto.getCutsList());
         } catch (IllegalArgumentException | ArithmeticException e) {
             throw new CodecException("no manifest: " + e.getMessage(), e);
         }

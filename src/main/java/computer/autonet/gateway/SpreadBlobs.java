@@ -119,7 +119,7 @@ final class SpreadBlobs {
                 .setStored(stored.manifest().layout().size())
                 .setData(stored.manifest().layout().policy().data())
                 .setParity(stored.manifest().layout().policy().parity())
-                .setSurvives(stored.survives())
+                .addAllCuts(stored.manifest().cuts()).setSurvives(stored.survives())
                 .setRoot(Ids.bytes(stored.manifest().root()));
         stored.claims()
                 .forEach(claim -> blob.addClaims(SpreadBlob.Claim.newBuilder()

@@ -1,5 +1,6 @@
 package computer.autonet.app.data;
 
+import computer.autonet.port.training.ModelDesigner;
 import computer.autonet.adapter.data.DataException;
 import computer.autonet.adapter.data.DataException.Reason;
 import computer.autonet.adapter.data.dataset.LearningTask;
@@ -82,6 +83,16 @@ public final class ReadingFlags {
                         maxTokens,
                         TextTokenizer.MIN_TOKENS,
                         label == null ? ExampleSchema.MAX_TOKENS : TextTokenizer.MAX_TOKENS));
+    }
+
+    /** The options for a new project's sample, with the same checks. */
+    public static ReadOptions optionsFor(ModelDesigner.SampleData sample) {
+        var flags = new ReadingFlags();
+        flags.label = sample.label().orElse(null);
+        flags.text = sample.text().orElse(null);
+        flags.imageSize = sample.imageSize().orElse(null);
+        flags.maxTokens = sample.maxTokens().orElse(null);
+        return flags.options();
     }
 
     private static Optional<Integer> inRange(String flag, @Nullable Integer value, int min, int max) {

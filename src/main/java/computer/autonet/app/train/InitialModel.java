@@ -1,5 +1,6 @@
 package computer.autonet.app.train;
 
+import computer.autonet.app.data.ReadingFlags;
 import computer.autonet.adapter.data.dataset.DataAnalysis;
 import computer.autonet.adapter.data.dataset.DataImporter;
 import computer.autonet.adapter.data.dataset.ReadOptions;
@@ -48,16 +49,7 @@ public final class InitialModel {
     /** Implements {@link ModelDesigner}. */
     public static ModelDesigner.Designed design(
             ModelDesigner.SampleData sample, ModelDesigner.Choice choice, Consumer<String> progress) {
-        var options = new ReadOptions(
-                sample.label(),
-                sample.text(),
-                Optional.empty(),
-                List.of(),
-                List.of(),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty());
-        try (var importer = new DataImporter(options, progress)) {
+        try (var importer = new DataImporter(ReadingFlags.optionsFor(sample), progress)) {
             var initial = new InitialModel(choice, progress);
             DataAnalysis analysis = initial.analyze(importer, sample.path());
             analysis.description().forEach(progress);

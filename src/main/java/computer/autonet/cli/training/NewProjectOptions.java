@@ -1,5 +1,6 @@
 package computer.autonet.cli.training;
 
+import java.util.function.Function;
 import computer.autonet.base.Amount;
 import computer.autonet.base.BlobId;
 import computer.autonet.base.Identity;
@@ -41,6 +42,7 @@ import picocli.CommandLine.Option;
 final class NewProjectOptions {
     private static final Pattern SHAPE = Pattern.compile("(\\d{1,4})x(\\d{1,4})x(\\d{1,4})");
     private static final long MILLIS = 1_000;
+ private static final long DEFAULT_PHASE_MILLIS = 60_000;
 
     /** The law's default limit. Only this size paid anything after round 1 when it was measured (docs/challenges.md). */
     private static final long ADVISED_HELD_OUT = Parameter.TRUTH_EXAMPLES.byDefault();
@@ -52,7 +54,7 @@ final class NewProjectOptions {
             names = "--model",
             paramLabel = "NAME",
             description =
-                    "mlp, cnn or an .onnx file; with --text, a BERT-family encoder by name or folder. Default: cnn for a folder of images, all-MiniLM-L6-v2 for text, else mlp.")
+                    "mlp, cnn, jepa, an .onnx file, or a BERT-family encoder or Llama-family language model by name or folder. Default: cnn for a folder of images, all-MiniLM-L6-v2 for text, else mlp.")
     @Nullable
     String model;
 
@@ -72,8 +74,16 @@ final class NewProjectOptions {
     @Nullable
     String text;
 
-    @Option(names = "--lora", paramLabel = "RANK", description = "With --text: also train LoRA adapters of this rank.")
+    @Option(names = "--lora", paramLabel = "RANK", description = "The rank of a text model's LoRA adapters. Default: 8 for a language model, none for an encoder.")
     int loraRank;
+
+    @Option(names = "--image-size", paramLabel = "PIXELS", description = "The side to which images are scaled, as in train.")
+    @Nullable
+    Integer imageSize;
+
+    @Option(names = "--max-tokens", paramLabel = "N", description = "The tokens of one example, as in train.")
+    @Nullable
+    Integer maxTokens;
 
     @Option(
             names = "--from",
@@ -144,9 +154,9 @@ final class NewProjectOptions {
             names = "--phase-seconds",
             converter = TimeConverters.FractionalSeconds.class,
             paramLabel = "SECONDS",
-            defaultValue = "60",
-            description = "Maximum duration of each phase; default: ${DEFAULT-VALUE}.")
-    double phaseSeconds;
+            description = "Maximum duration of each phase; default: 60, or more if a large model cannot be evaluated in that time.")
+    @Nullable
+    Double phaseSeconds;
 
     @Option(names = "--private-data", description = "Keep solvers' data private. Their training cannot be verified.")
     boolean privateData;
@@ -221,17 +231,21 @@ final class NewProjectOptions {
     @Nullable
     String fund;
 
+    Amount reward() {
+ return Parse.amount(reward);
+}
+
     Amount funds() {
         return fund == null ? Amount.ZERO : Parse.amount(fund);
     }
 
-    /** A model's default plan, its initial parameters, and all blobs that participants need. */
-    record StartingPoint(TrainingPlan plan, BlobId parameters, List<byte[]> blobs) {}
+    /** A model's default plan, its initial parameters, all blobs that participants need, and the sizes of the tensors in each. */
+    record StartingPoint(TrainingPlan plan, BlobId parameters, List<byte[]> blobs, Function<byte[], List<Integer>> tensorSizes) {}
 
     StartingPoint startingPoint(CliContext context, Consumer<String> progress) {
         boolean builtIn = label == null
                 && text == null
-                && from == null
+                && from == null && imageSize == null && maxTokens == null
                 && trainable.isEmpty()
                 && (model == null || !model.toLowerCase(Locale.ROOT).endsWith(".onnx"))
                 && loraRank == 0
@@ -243,27 +257,26 @@ final class NewProjectOptions {
             ModelSpec spec = spec(context.images());
             progress.accept("computing initial parameters of " + spec);
             Parameters initial = Parameters.of(context.trainer().get().initial(spec, seed));
-            return new StartingPoint(TrainingPlan.standard(spec, seed), initial.id(), List.of(initial.encode()));
+            return new StartingPoint(TrainingPlan.standard(spec, seed), initial.id(), List.of(initial.encode()), blob -> List.of());
         }
         ModelDesigner.Designed designed = context.designer()
                 .design(
                         new ModelDesigner.SampleData(
-                                Path.of(dataset), Optional.ofNullable(label), Optional.ofNullable(text)),
+                                Path.of(dataset), Optional.ofNullable(label), Optional.ofNullable(text), Optional.ofNullable(imageSize), Optional.ofNullable(maxTokens)),
                         new ModelDesigner.Choice(
                                 Optional.ofNullable(model), loraRank, Optional.ofNullable(from), seed, trainable),
                         progress);
         ModelFamily.Hyperparameters defaults = designed.defaults();
         var plan = new TrainingPlan(
                 designed.model().manifest(), seed, defaults.steps(), defaults.batch(), defaults.learningRateMicros());
-        return new StartingPoint(plan, designed.model().id(), designed.model().blobs());
+        return new StartingPoint(plan, designed.model().id(), designed.model().blobs(), designed.model()::tensorSizes);
     }
 
     private ModelSpec spec(ImageSets images) {
-        ModelSpec.Architecture architecture = ModelSpec.Architecture.ofLabel(Objects.requireNonNullElse(model, "mlp"));
         Optional<GreyImages> known = images.test(dataset);
         if (known.isPresent()) {
             GreyImages set = known.get();
-            return new ModelSpec(architecture, set.rows(), set.cols(), set.classes());
+            return new ModelSpec(architecture(), set.rows(), set.cols(), set.classes());
         }
         Matcher shape = SHAPE.matcher(dataset);
         if (!shape.matches()) {
@@ -273,10 +286,14 @@ final class NewProjectOptions {
                     "write digits, fashion, or ROWSxCOLSxCLASSES such as 28x28x10");
         }
         return new ModelSpec(
-                architecture,
+architecture(),
                 Integer.parseInt(shape.group(1)),
                 Integer.parseInt(shape.group(2)),
                 Integer.parseInt(shape.group(3)));
+    }
+
+    private ModelSpec.Architecture architecture() {
+        return ModelSpec.Architecture.ofLabel(Objects.requireNonNullElse(model, "mlp"));
     }
 
     /** DATA-02: participants that divide the named set could not do more rounds, and the project would wait for ever. */
@@ -308,7 +325,23 @@ final class NewProjectOptions {
                         + " help a little, and a consortium (--member) pays for every accepted update");
     }
 
-    ProjectTerms terms(StartingPoint start, List<Identity> named) {
+    /** Doubles the default until coordinators can evaluate the smallest held-out sets (PROJ-29). The rules check the counts later. */
+    private PhaseTimes phases(Recipe recipe, Law law, Consumer<String> progress) {
+        if (phaseSeconds != null) {
+            return PhaseTimes.each(Math.round(phaseSeconds * MILLIS));
+        }
+        long millis = DEFAULT_PHASE_MILLIS;
+        while (recipe.manifest().isPresent() && 2 * millis <= law.get(Parameter.LONGEST_PHASE)
+                && PhaseTimes.each(millis).examples(law, recipe, Math.max(1, solvers), Math.max(1, truths)) < Parameter.TRUTH_EXAMPLES.least()) {
+            millis *= 2;
+        }
+        if (millis > DEFAULT_PHASE_MILLIS) {
+            progress.accept("each phase may take " + millis / MILLIS + " s, so that coordinators can evaluate this model; --phase-seconds changes that");
+        }
+        return PhaseTimes.each(millis);
+    }
+
+    ProjectTerms terms(StartingPoint start, List<Identity> named, Amount perRound, Law law, Consumer<String> progress) {
         Recipe standard = start.plan().toRecipe();
         var recipe = new Recipe(
                 standard.model(),
@@ -321,8 +354,6 @@ final class NewProjectOptions {
                 learningRateMicros == null ? standard.learningRateMicros() : learningRateMicros,
                 standard.segmentSteps(),
                 standard.manifest());
-        long phase = Math.round(phaseSeconds * MILLIS);
-        Amount perRound = Parse.amount(reward);
         return new ProjectTerms(
                 name,
                 recipe,
@@ -334,7 +365,7 @@ final class NewProjectOptions {
                 truths,
                 named,
                 attempts,
-                PhaseTimes.each(phase),
+                phases(recipe, law, progress),
                 privateData,
                 samples,
                 Objects.requireNonNullElse(workPay, privateData ? 0 : ProjectTerms.USUAL_SHARE),

@@ -96,7 +96,7 @@ public final class ProjectCommands implements Runnable {
         List<Identity> named = options.proposers.stream()
                 .map(who -> new Identity(signer.owner(equipment.keyFiles(), who)))
                 .toList();
-        ProjectTerms plain = options.terms(start, named);
+        Amount reward = options.reward();
         List<Identity> members = options.members.stream()
                 .map(who -> new Identity(signer.owner(equipment.keyFiles(), who)))
                 .distinct()
@@ -104,6 +104,7 @@ public final class ProjectCommands implements Runnable {
         Consumer<String> warn = text -> output.progress("warning: " + text);
         try (Session session = gateway.open(equipment.connector())) {
             Law law = session.await(session.client().law());
+            ProjectTerms plain = options.terms(start, named, reward, law, output::progress);
             ProjectTerms terms = plain.with(new Safeguards(
                     safeguards.forcedErrors()
                             && Safeguards.usual(law, plain.privateData()).forcedErrors(),
@@ -123,7 +124,7 @@ public final class ProjectCommands implements Runnable {
             for (byte[] blob : start.blobs()) {
                 session.client()
                         .dispersal()
-                        .spread(key, owner, blob, output::progress)
+                        .spread(key, owner, blob, () -> start.tensorSizes().apply(blob), output::progress)
                         .toCompletableFuture()
                         .join();
             }

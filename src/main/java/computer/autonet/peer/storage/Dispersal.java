@@ -1,5 +1,6 @@
 package computer.autonet.peer.storage;
 
+import computer.autonet.protocol.storage.Alignment;
 import computer.autonet.base.BlobId;
 import computer.autonet.base.Bytes;
 import computer.autonet.base.Hash;
@@ -99,6 +100,10 @@ final class Dispersal implements Storage {
     }
 
     private synchronized void remember(Manifest manifest) {
+        if (!manifest.cuts().isEmpty()) {
+            // The root does not cover the cuts.
+            return;
+        }
         computed.add(manifest.root());
         if (computed.size() > MOST_COMPUTED) {
             computed.remove(computed.iterator().next());
@@ -107,7 +112,7 @@ final class Dispersal implements Storage {
 
     /** Whether these stripes have to give the blob, since each of them is what the manifest says. */
     private synchronized boolean isComputed(Manifest manifest) {
-        return computed.contains(manifest.root());
+        return manifest.cuts().isEmpty() && computed.contains(manifest.root());
     }
 
     private CompletionStage<Upload> begin(Claim claim) {
@@ -115,7 +120,7 @@ final class Dispersal implements Storage {
                 .boxed()
                 .toList();
         return uploads.drop(claim)
-                .thenCompose(dropped -> Outbound.open(overlay, claim, shards, List.of(), Set.of()))
+                .thenCompose(dropped -> Outbound.open(overlay, claim, claim.layout(), shards, List.of(), Set.of()))
                 .thenCompose(outbound -> {
                     try {
                         outbound.requireEnough();
@@ -179,14 +184,19 @@ final class Dispersal implements Storage {
         });
     }
 
-    /** What was spread, between two places, stripe by stripe. */
+    /** A range of the blob, or of its packed form, stripe by stripe and without padding. */
     private static Source<byte[], NotUsed> bytes(StripeReader reading, long from, long to) {
         Layout layout = reading.layout();
-        return Source.range(layout.stripeOf(from), layout.stripeOf(to - 1))
-                .mapAsync(
-                        ahead(layout.policy()),
-                        stripe -> reading.bytes(stripe, (int) Math.max(0, from - layout.start(stripe)), (int)
-                                Math.min(layout.bytesIn(stripe), to - layout.start(stripe))))
+        Alignment alignment = reading.manifest().alignment();
+        long first = alignment.stored(from);
+        long last = alignment.stored(to - 1);
+        return Source.range(layout.stripeOf(first), layout.stripeOf(last))
+                .mapAsync(ahead(layout.policy()), stripe -> {
+                    long start = layout.start(stripe);
+                    int skipped = (int) Math.max(0, first - start);
+                    return reading.bytes(stripe, skipped, (int) Math.min(layout.bytesIn(stripe), last + 1 - start))
+                            .thenApply(stored -> alignment.withoutPadding(start + skipped, stored));
+                })
                 .mapMaterializedValue(any -> NotUsed.getInstance());
     }
 
@@ -233,6 +243,10 @@ final class Dispersal implements Storage {
     public CompletionStage<Outline> outline(BlobId id) {
         return reading(id).thenCompose(reading -> {
             Manifest manifest = reading.manifest();
+            if (!manifest.cuts().isEmpty()) {
+                // Padded segments match no plain file, so the gateway computes the outline from the blob's bytes.
+                return CompletableFuture.failedFuture(new BlobException(Reason.ABSENT, "no node has an outline of blob " + id));
+            }
             Layout layout = manifest.layout();
             int data = layout.policy().data();
             // The segments of the last stripe may be shorter.
@@ -374,7 +388,7 @@ final class Dispersal implements Storage {
 
     private CompletionStage<Void> give(Spread spread, Claim claim, List<Integer> shards, Set<Card> without) {
         var reading = new StripeReader(overlay, spread);
-        return Outbound.open(overlay, claim, shards, spread.storers(), without).thenCompose(outbound -> {
+        return Outbound.open(overlay, claim, reading.layout(), shards, spread.storers(), without).thenCompose(outbound -> {
             if (outbound.open() == 0) {
                 return CompletableFuture.completedFuture(null);
             }

@@ -35,14 +35,16 @@ final class IncomingShards {
     static final class Arrival {
         private final Claim claim;
         private final int shard;
+private final long maxBytes;
         private final ShardFiles.Draft file;
         private final List<Hash> segments = new ArrayList<>();
         private long bytes;
         private long touchedMillis;
 
-        Arrival(Claim claim, int shard, ShardFiles.Draft file) {
+        Arrival(Claim claim, int shard, long maxBytes, ShardFiles.Draft file) {
             this.claim = claim;
             this.shard = shard;
+this.maxBytes = maxBytes;
             this.file = file;
         }
 
@@ -66,7 +68,7 @@ final class IncomingShards {
             if (segment != segments.size()
                     || !full
                     || content.length > Layout.SEGMENT
-                    || content.length > claim.layout().shardSize() - bytes) {
+                    || content.length > maxBytes - bytes) {
                 throw NodeException.refusal(
                         "WRONG_SEGMENT",
                         "segment " + segment + " of " + content.length + " bytes after " + segments.size());
@@ -117,7 +119,7 @@ final class IncomingShards {
     synchronized long reservedBytes() {
         dropSilent();
         return underWay.values().stream()
-                .mapToLong(arrival -> arrival.claim.layout().shardSize())
+                .mapToLong(arrival -> arrival.maxBytes)
                 .sum();
     }
 
@@ -132,11 +134,11 @@ final class IncomingShards {
         }
     }
 
-    synchronized void begin(Identity sender, Bytes transfer, Claim claim, int shard) throws IOException {
+    synchronized void begin(Identity sender, Bytes transfer, Claim claim, int shard, long maxBytes) throws IOException {
         if (underWay.size() >= MOST) {
             throw NodeException.refusal("BUSY", underWay.size() + " fragments are already being uploaded to this node");
         }
-        var arrival = new Arrival(claim, shard, disk.begin());
+        var arrival = new Arrival(claim, shard, maxBytes, disk.begin());
         arrival.touchedMillis = clock.millis();
         Arrival before = underWay.put(new Key(sender, transfer), arrival);
         if (before != null) {

@@ -1,5 +1,6 @@
 package computer.autonet.peer.storage;
 
+import computer.autonet.protocol.storage.Layout;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 import computer.autonet.base.Amount;
@@ -63,6 +64,7 @@ final class Outbound {
 
     private final Overlay overlay;
     private final Claim claim;
+    private final long padding;
     private final Placement placement;
     private final List<Line> lines = new ArrayList<>();
 
@@ -72,7 +74,8 @@ final class Outbound {
     /** What they said, by its reason. */
     private final Map<String, String> refusals = new ConcurrentSkipListMap<>();
 
-    private Outbound(Overlay overlay, Claim claim, Placement placement) {
+    private Outbound(Overlay overlay, Claim claim, Layout layout, Placement placement) {
+ this.padding = Math.max(0, layout.size() - claim.size());
         this.overlay = overlay;
         this.claim = claim;
         this.placement = placement;
@@ -94,17 +97,18 @@ final class Outbound {
     /**
      * Finds a node for each of these shards, as far as there are some with room.
      *
+     * @param layout of the stored bytes; a claim that prolongs a blob does not repeat its cuts
      * @param keeping those who have one already
      * @param without those who are not asked
      */
     static CompletionStage<Outbound> open(
             Overlay overlay,
-            Claim claim,
+            Claim claim, Layout layout,
             List<Integer> shards,
             Collection<Placement.Storer> keeping,
             Set<Card> without) {
         var outbound =
-                new Outbound(overlay, claim, Placement.beside(claim.policy().orElseThrow(), keeping));
+                new Outbound(overlay, claim, layout, Placement.beside(claim.policy().orElseThrow(), keeping));
         outbound.unwilling.addAll(without);
         CompletionStage<Void> placed = CompletableFuture.completedFuture(null);
         for (int shard : shards) {
@@ -135,7 +139,7 @@ final class Outbound {
         var question = Question.newBuilder()
                 .setOfferShard(OfferShard.newBuilder()
                         .setKeep(Ids.bytes(claim.signed()))
-                        .setShard(shard)
+                        .setShard(shard).setPadding(padding)
                         .setTransfer(line.transfer))
                 .build();
         return overlay.ask(to, question)

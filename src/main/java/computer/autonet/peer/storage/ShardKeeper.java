@@ -1,5 +1,6 @@
 package computer.autonet.peer.storage;
 
+import computer.autonet.protocol.storage.Alignment;
 import com.google.protobuf.UnsafeByteOperations;
 import computer.autonet.base.BlobId;
 import computer.autonet.base.Bytes;
@@ -154,14 +155,17 @@ final class ShardKeeper implements OverlayHandler, KeptShards {
         if (claim.endedBy(clock.millis())) {
             throw NodeException.refusal("EXPIRED", "the blob is to be kept until " + claim.untilMillis());
         }
-        long size = claim.layout().shardSize();
+        if (offer.getPadding() < 0 || offer.getPadding() > Alignment.maxPadding(claim.size())) {
+            throw NodeException.refusal("MALFORMED", "the blob cannot have " + offer.getPadding() + " bytes of padding");
+        }
+        long size = new Layout(claim.size() + offer.getPadding(), claim.policy().get()).shardSize();
         long used = shelf.usedBytes() + arrivals.reservedBytes();
         if (size > capacityBytes - used) {
             throw NodeException.refusal("NO_ROOM", used + " of " + capacityBytes + " bytes are taken");
         }
         return counted(claim, size)
                 .thenCompose(taken ->
-                        done(() -> arrivals.begin(asker, Ids.bytes(offer.getTransfer()), claim, offer.getShard())));
+                        done(() -> arrivals.begin(asker, Ids.bytes(offer.getTransfer()), claim, offer.getShard(), size)));
     }
 
     private CompletionStage<Void> counted(Claim claim, long bytes) {

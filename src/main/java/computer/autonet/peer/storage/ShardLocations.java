@@ -99,7 +99,7 @@ final class ShardLocations {
 
     private final Hash network;
 
-    /** By the root of the manifest. */
+    /** By {@link #key}. */
     private final Map<Hash, Item> items = new TreeMap<>();
 
     private final Map<Hash, Map<Integer, List<Card>>> keepers = new HashMap<>();
@@ -129,9 +129,14 @@ final class ShardLocations {
         }
     }
 
+    /** The root does not cover the cuts, so a node that reports other cuts must not share the honest keepers' weight. */
+    private static Hash key(Manifest manifest) {
+        return manifest.cuts().isEmpty() ? manifest.root() : Hash.digest(manifest.root().toHex() + manifest.cuts());
+    }
+
     private void add(Card node, Manifest manifest, HeldBlob blob) {
-        Hash root = manifest.root();
-        Item item = items.getOrDefault(root, new Item(manifest, Map.of(), Map.of(), Map.of()));
+        Hash key = key(manifest);
+        Item item = items.getOrDefault(key, new Item(manifest, Map.of(), Map.of(), Map.of()));
         for (var signed : blob.getKeepsList()) {
             if (StorageCodec.claim(Ids.bytes(signed), network) instanceof Read.Valid<Claim> claim
                     && manifest.isOf(claim.value())) {
@@ -144,8 +149,8 @@ final class ShardLocations {
                 item = item.with(release.value());
             }
         }
-        items.put(root, item);
-        Map<Integer, List<Card>> all = keepers.computeIfAbsent(root, none -> new TreeMap<>());
+        items.put(key, item);
+        Map<Integer, List<Card>> all = keepers.computeIfAbsent(key, none -> new TreeMap<>());
         for (int shard : blob.getShardsList()) {
             if (shard >= 0 && shard < manifest.shards().size()) {
                 all.computeIfAbsent(shard, none -> new ArrayList<>()).add(node);

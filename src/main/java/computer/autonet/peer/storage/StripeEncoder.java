@@ -19,8 +19,8 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * Compresses a streamed blob if that helps, splits it into stripes, erasure-codes them and hashes the result (STOR-02,
- * STOR-03, STOR-14).
+ * Pads a streamed blob at its cuts or compresses it if that helps, splits it into stripes, erasure-codes them and hashes the result (STOR-02,
+ * STOR-03, STOR-14, STOR-19).
  */
 final class StripeEncoder {
     /**
@@ -43,7 +43,8 @@ final class StripeEncoder {
     private final MessageDigest sha = Hash.sha256();
     private final List<List<Hash>> nodes = new ArrayList<>();
 
-    private Form form = Form.UNDECIDED;
+    private Form form;
+    private int nextCut;
     private long taken;
 
     /** What is packed next. */
@@ -65,6 +66,7 @@ final class StripeEncoder {
         this.policy = claim.policy().orElseThrow();
         this.compression = compression;
         this.code = new StripeCode(policy);
+        this.form = claim.cuts().isEmpty() ? Form.UNDECIDED : Form.PLAIN;
         this.part = nextPart();
         this.stripe = nextStripe();
         IntStream.range(0, policy.shards()).forEach(i -> nodes.add(new ArrayList<>()));
@@ -74,9 +76,8 @@ final class StripeEncoder {
         return new byte[(int) Math.min(Packing.PART, claim.size() - taken)];
     }
 
-    /** Packed or not, what is cut is no more than the blob. */
     private byte[] nextStripe() {
-        return new byte[(int) Math.min(claim.layout().stripeBytes(), claim.size() - cut)];
+        return new byte[(int) Math.min(claim.layout().stripeBytes(), claim.layout().size() - cut)];
     }
 
     /** The stripes that these bytes complete. */
@@ -89,8 +90,7 @@ final class StripeEncoder {
         int at = 0;
         while (at < chunk.length) {
             if (form == Form.PLAIN) {
-                taken += chunk.length - at;
-                cut(chunk, at, whole);
+                addPlain(chunk, at, whole);
                 return whole;
             }
             int moved = Math.min(chunk.length - at, part.length - inPart);
@@ -102,6 +102,24 @@ final class StripeEncoder {
             }
         }
         return whole;
+    }
+
+    private void addPlain(byte[] chunk, int from, List<byte[]> whole) {
+        long chunkStart = taken - from;
+        taken = chunkStart + chunk.length;
+        int at = from;
+        while (nextCut < claim.cuts().size() && claim.cuts().get(nextCut) < taken) {
+            long border = claim.cuts().get(nextCut++);
+            int end = (int) (border - chunkStart);
+            cut(Arrays.copyOfRange(chunk, at, end), 0, whole);
+            padTo(claim.alignment().stored(border), whole);
+            at = end;
+        }
+        cut(chunk, at, whole);
+    }
+
+    private void padTo(long position, List<byte[]> whole) {
+        cut(new byte[(int) (position - cut - inStripe)], 0, whole);
     }
 
     /** A part is complete. The first one shows whether packing helps. */
@@ -147,7 +165,9 @@ final class StripeEncoder {
         List<byte[]> whole = new ArrayList<>();
         if (form == Form.PACKED) {
             cut(Packing.end(policy, lengths), 0, whole);
-        }
+        } else {
+ padTo(claim.layout().size(), whole);
+}
         if (inStripe > 0) {
             whole.add(Arrays.copyOf(stripe, inStripe));
             cut += inStripe;
@@ -175,7 +195,7 @@ final class StripeEncoder {
                 claim.blob(),
                 claim.size(),
                 new Layout(cut, policy),
-                nodes.stream().map(own -> ShardTree.of(own).root()).toList());
+                nodes.stream().map(own -> ShardTree.of(own).root()).toList(), claim.cuts());
     }
 
     private BlobException notAsClaimed(String why) {

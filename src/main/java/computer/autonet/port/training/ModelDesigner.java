@@ -22,8 +22,12 @@ public interface ModelDesigner {
         }
     }
 
-    /** A table or image folder, and the columns to read. */
-    record SampleData(Path path, Optional<String> label, Optional<String> text) {}
+    /** A table, text or image folder, the columns to read, and the size of an example. */
+    record SampleData(Path path, Optional<String> label, Optional<String> text, Optional<Integer> imageSize, Optional<Integer> maxTokens) {
+        public SampleData(Path path, Optional<String> label, Optional<String> text) {
+            this(path, label, text, Optional.empty(), Optional.empty());
+        }
+    }
 
     /** The model before training, and the settings for a solver with as much data as the sample. */
     record Designed(SavedModel model, ModelFamily.Hyperparameters defaults) {}

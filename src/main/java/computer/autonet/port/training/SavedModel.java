@@ -1,5 +1,6 @@
 package computer.autonet.port.training;
 
+import java.util.Arrays;
 import computer.autonet.base.BlobId;
 import computer.autonet.protocol.learning.Parameters;
 import java.util.Collection;
@@ -17,6 +18,13 @@ public record SavedModel(
 
     public TrainableModel open(int threads) {
         return ModelFamily.named(manifest.family()).open(manifest, frozen, threads);
+    }
+
+    /** The number of values in each tensor of {@code blob} if it is the parameter vector, for which the model is opened; otherwise empty. */
+    public List<Integer> tensorSizes(byte[] blob) {
+        return Arrays.equals(blob, parameters.encode())
+                ? open(1).tensors().stream().map(TrainableModel.TensorShape::size).toList()
+                : List.of();
     }
 
     /** All that participants need of the model: frozen weights, preprocessing files and parameters. */

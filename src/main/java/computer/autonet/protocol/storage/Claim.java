@@ -1,5 +1,6 @@
 package computer.autonet.protocol.storage;
 
+import java.util.List;
 import computer.autonet.base.BlobId;
 import computer.autonet.base.Bytes;
 import computer.autonet.base.Hash;
@@ -15,6 +16,7 @@ import java.util.Optional;
  * @param agreement the hash of the one that pays those who keep it
  * @param saidMillis orders what an owner says about a blob: the latest counts
  * @param signed the message that says so
+ * @param cuts the {@link Alignment} of an upload; ignored when a stored blob is prolonged
  */
 public record Claim(
         Identity owner,
@@ -25,10 +27,19 @@ public record Claim(
         long untilMillis,
         Optional<Hash> agreement,
         long saidMillis,
-        Bytes signed) {
-    /** Of a blob that is spread, if it is not packed: none has larger shards. */
+        Bytes signed,
+        List<Long> cuts) {
+    public Claim {
+        cuts = List.copyOf(cuts);
+    }
+
+    public Alignment alignment() {
+        return new Alignment(size, cuts);
+    }
+
+    /** The layout of an upload that is not packed; packing only makes its shards smaller. */
     public Layout layout() {
-        return new Layout(size, policy.orElseThrow());
+        return alignment().layout(policy.orElseThrow());
     }
 
     /** STOR-11: for so long after its end it can be prolonged; nobody looks at every blob every day. */

@@ -13,13 +13,18 @@ import java.util.Optional;
  * What has to be known to find a blob's shards, and to check them.
  *
  * @param size of the blob
- * @param layout of its bytes, or of fewer to which they were packed ({@link Packing})
+ * @param layout of its bytes, after {@link Packing} or {@link Alignment}
  * @param shards the root of each {@link ShardTree}, those of the data first
+ * @param cuts empty unless the blob is aligned
  */
-public record Manifest(BlobId blob, long size, Layout layout, List<Hash> shards) {
+public record Manifest(BlobId blob, long size, Layout layout, List<Hash> shards, List<Long> cuts) {
     public Manifest {
         shards = List.copyOf(shards);
-        if (size != layout.size() && !Packing.isPossible(size, layout)) {
+        cuts = List.copyOf(cuts);
+        if (!cuts.isEmpty() && !new Alignment(size, cuts).layout(layout.policy()).equals(layout)) {
+            throw new IllegalArgumentException("the cuts do not pad " + size + " bytes to " + layout.size());
+        }
+        if (cuts.isEmpty() && size != layout.size() && !Packing.isPossible(size, layout)) {
             throw new IllegalArgumentException(
                     "a blob of " + size + " bytes is not packed to " + layout.size() + " for " + layout.policy());
         }
@@ -29,13 +34,22 @@ public record Manifest(BlobId blob, long size, Layout layout, List<Hash> shards)
         }
     }
 
+    /** A manifest without cuts. */
+    public Manifest(BlobId blob, long size, Layout layout, List<Hash> shards) {
+        this(blob, size, layout, shards, List.of());
+    }
+
     /** Of a blob that is not packed. */
     public Manifest(BlobId blob, Layout layout, List<Hash> shards) {
         this(blob, layout.size(), layout, shards);
     }
 
     public boolean isPacked() {
-        return size != layout.size();
+        return layout.size() < size;
+    }
+
+    public Alignment alignment() {
+        return new Alignment(size, cuts);
     }
 
     /** Whether it is one of the blob that an owner wants kept, and as the owner wants it spread. */

@@ -90,6 +90,11 @@ class LyingLettersTest {
             byte[] first = stripes.get(0)[0];
             byte[] last = stripes.get(1)[0];
 
+            for (long padding : new long[] {-1, 150_001}) {
+                Question.Builder padded = offer(claim, 0);
+                padded.getOfferShardBuilder().setPadding(padding);
+                assertThat(reason(node, padded)).isEqualTo("MALFORMED");
+            }
             assertThat(reason(node, offer(claim, 3))).isEqualTo("MALFORMED");
             assertThat(reason(node, offer(claim(ADA, content, "2+1", 1), 0))).isEqualTo("EXPIRED");
             assertThat(reason(node, append(0, first))).isEqualTo("NO_SUCH_TRANSFER");
@@ -117,7 +122,7 @@ class LyingLettersTest {
                             it -> it.setParity(1_000),
                             it -> it.setPacked(700_000),
                             it -> it.setPacked(8_191),
-                            it -> it.clearShards())) {
+                            it -> it.addCuts(262_000), it -> it.addCuts(-1), it -> it.clearShards())) {
                 var made = right.toBuilder();
                 absurd.accept(made);
                 assertThat(reason(node, offer(claim, 0))).isEmpty();

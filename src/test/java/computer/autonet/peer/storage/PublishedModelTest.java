@@ -2,6 +2,12 @@ package computer.autonet.peer.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Assertions;
+import computer.autonet.port.training.SavedModel;
+import computer.autonet.v1.StatBlobResponse;
+import computer.autonet.v1.StatBlobRequest;
+import computer.autonet.protocol.storage.Alignment;
+import java.util.ArrayList;
 import com.google.protobuf.ByteString;
 import computer.autonet.adapter.model.RandomExamples;
 import computer.autonet.adapter.training.DispatchingTrainer;
@@ -70,12 +76,13 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** DURABLE-01: a round on the rules in memory, whose gateway hands erasure-coded uploads to five storage nodes with real disks. */
+/** DURABLE-01, DURABLE-04: a round on the rules in memory, whose gateway hands erasure-coded uploads to five storage nodes with real disks. */
 @Tag("faults")
 class PublishedModelTest {
     private static final SigningKey OWNER = Town.key(0);
 
     private final Trainer trainer = DispatchingTrainer.withThreads(1);
+    private final CompletableFuture<StoredBlob> initialSpread = new CompletableFuture<>();
     private final CompletableFuture<StoredBlob> spread = new CompletableFuture<>();
 
     @TempDir
@@ -101,6 +108,7 @@ class PublishedModelTest {
             assertThat(project.base()).isNotEqualTo(project.terms().initialModel());
             assertThat(folder.resolve("work")).isDirectoryNotContaining("glob:**/" + WorkStore.TRACE_PREFIX + "*");
             assertThat(Town.get(spread).manifest().layout().policy()).isEqualTo(new Policy(4, 1));
+            assertCutAtTensorBorders(model, Town.get(spread).manifest().alignment());
             for (int turn = 0; turn < 5; turn++) {
                 Storers.Storer lost = nodes.all.get(0);
                 nodes.kill(lost);
@@ -109,6 +117,16 @@ class PublishedModelTest {
                 nodes.awaitAllKnown();
             }
         }
+    }
+
+    private static void assertCutAtTensorBorders(ModelManifest model, Alignment alignment) {
+        List<Long> borders = new ArrayList<>();
+        int values = 0;
+        for (var tensor : ModelFamily.named("mlp").open(model, Map.of(), 1).tensors()) {
+            borders.add(Parameters.size(values));
+            values += tensor.size();
+        }
+        assertThat(alignment.cuts()).isNotEmpty().isSubsetOf(borders);
     }
 
     private NetworkClient client(Storers nodes) {
@@ -132,6 +150,12 @@ class PublishedModelTest {
                                         nodes.all.get(0).overlay().neighbours().size(),
                                         OverlayNode.getDefaultInstance()))
                                 .build());
+                    }
+                    if (method.getName().equals("statBlob")) {
+                        var found = StatBlobResponse.newBuilder();
+                        nodes.stat(0, new BlobId(Ids.hash(((StatBlobRequest) arguments[0]).getId())))
+                                .forEach(blob -> found.addBlobsBuilder().setSize(blob.manifest().size()).addAllCuts(blob.manifest().cuts()));
+                        return CompletableFuture.completedFuture(found.build());
                     }
                     if (method.getName().equals("putBlob")) {
                         List<PutBlobRequest> chunks = ((List<?>) arguments[0])
@@ -158,11 +182,13 @@ class PublishedModelTest {
                                 Storers.ADA,
                                 content,
                                 claim.policy().orElseThrow().toString(),
-                                claim.untilMillis()),
+                                claim.untilMillis(), claim.cuts()),
                         content,
                         () -> {})
                 .thenApply(stored -> {
-                    spread.complete(stored);
+                    if (!initialSpread.complete(stored)) {
+spread.complete(stored);
+}
                     return PutBlobResponse.newBuilder()
                             .setId(Ids.bytes(claim.blob().hash()))
                             .build();
@@ -174,8 +200,10 @@ class PublishedModelTest {
         Executor executor = ForkJoinPool.commonPool();
         OwnerData uploaded = Town.get(new DatasetUpload(client, OWNER, executor)
                 .upload(1, index -> data, data.select(new int[] {0}), List.of()));
-        BlobId initial = Town.get(client.putBlob(
-                OWNER, Parameters.of(trainer.initial(plan.model(), 1)).encode()));
+        var model = new SavedModel((ModelManifest) plan.model(), Map.of(), Map.of(), Parameters.of(trainer.initial(plan.model(), 1)));
+        byte[] vector = model.parameters().encode();
+        BlobId initial = Town.get(client.putBlob(OWNER, vector));
+        client.dispersal().spread(OWNER, OWNER.identity().address(), vector, () -> model.tensorSizes(vector), Assertions::fail).toCompletableFuture().get(4, TimeUnit.MINUTES);
         var terms = ProjectTerms.withOwnerData(
                 "large",
                 plan.toRecipe(),

@@ -174,11 +174,15 @@ final class Storers implements AutoCloseable {
     }
 
     static Claim claim(Ed25519Key owner, byte[] content, String policy, long until) {
+        return claim(owner, content, policy, until, List.of());
+    }
+
+    static Claim claim(Ed25519Key owner, byte[] content, String policy, long until, List<Long> cuts) {
         var signed = StorageCodec.sign(
                 owner,
                 NETWORK,
                 StorageCodec.Wish.spread(
-                        BlobId.of(content), content.length, Policy.parse(policy).orElseThrow(), until),
+                        BlobId.of(content), content.length, Policy.parse(policy).orElseThrow(), until).cutAt(cuts),
                 System.currentTimeMillis());
         return ((Read.Valid<Claim>) StorageCodec.claim(signed, NETWORK)).value();
     }

@@ -59,17 +59,15 @@ class Averages {
                     .thenCompose(stored -> act(new AggregatorCommand.OpenModel(terms.reference(), id, salt)))
                     .thenAccept(receipt -> context.tell(new WorkEvent.Averaged(terms.round(), id)))
                     .thenCompose(told ->
-                            first ? spread(model) : Duty.done(context.network().ensureBlob(context.key(), model)));
+                            first ? spread(situation, model) : Duty.done(context.network().ensureBlob(context.key(), model)));
         });
     }
 
     /** DURABLE-01. It follows the act and is awaited only briefly, so that slow storage nodes cost nobody a deadline. */
-    private CompletionStage<Void> spread(byte[] model) {
+    private CompletionStage<Void> spread(ProjectView situation, byte[] model) {
         return context.network()
                 .dispersal()
-                .spread(
-                        context.key(),
-                        context.me().address(),
+                .spreadLike(situation.project().terms().initialModel(), context.key(),
                         model,
                         warning -> context.tell(new WorkEvent.Troubled(warning)))
                 .toCompletableFuture()
