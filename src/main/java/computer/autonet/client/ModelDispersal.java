@@ -1,24 +1,24 @@
 package computer.autonet.client;
 
-import computer.autonet.protocol.learning.Parameters;
-import computer.autonet.v1.StatBlobRequest;
-import computer.autonet.v1.SpreadBlob;
-import computer.autonet.codec.Ids;
-import java.util.function.Supplier;
-import java.util.ArrayList;
-import computer.autonet.protocol.storage.Alignment;
-import java.util.List;
 import computer.autonet.base.BlobId;
 import computer.autonet.base.Causes;
 import computer.autonet.base.Hash;
+import computer.autonet.codec.Ids;
 import computer.autonet.codec.StorageCodec.Wish;
 import computer.autonet.protocol.crypto.SigningKey;
+import computer.autonet.protocol.learning.Parameters;
+import computer.autonet.protocol.storage.Alignment;
 import computer.autonet.protocol.storage.Policy;
 import computer.autonet.v1.GetOverlayRequest;
+import computer.autonet.v1.SpreadBlob;
+import computer.autonet.v1.StatBlobRequest;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /**
  * Adds erasure-coded shards to a model or frozen base that is already stored whole (DURABLE-01). The whole copies stay, because the
@@ -54,12 +54,23 @@ public final class ModelDispersal {
      *
      * @param tensorSizes the number of values in each tensor, in order; empty for any other blob. Called only if shards are made.
      */
-    public CompletionStage<Void> spread(SigningKey signer, Hash account, byte[] content, Supplier<List<Integer>> tensorSizes, Consumer<String> warnings) {
-        return store(signer, account, content, () -> CompletableFuture.supplyAsync(() -> cuts(content.length, tensorSizes.get())), warnings);
+    public CompletionStage<Void> spread(
+            SigningKey signer,
+            Hash account,
+            byte[] content,
+            Supplier<List<Integer>> tensorSizes,
+            Consumer<String> warnings) {
+        return store(
+                signer,
+                account,
+                content,
+                () -> CompletableFuture.supplyAsync(() -> cuts(content.length, tensorSizes.get())),
+                warnings);
     }
 
     /** Cuts a round's model like its project's initial model, so that an aggregator need not fetch the base to find the tensors. */
-    public CompletionStage<Void> spreadLike(BlobId initial, SigningKey signer, byte[] content, Consumer<String> warnings) {
+    public CompletionStage<Void> spreadLike(
+            BlobId initial, SigningKey signer, byte[] content, Consumer<String> warnings) {
         return store(signer, signer.identity().address(), content, () -> storedCuts(initial, content.length), warnings);
     }
 
@@ -75,7 +86,8 @@ public final class ModelDispersal {
 
     /** Empty if the lookup fails: shards without cuts are just as durable. */
     private CompletionStage<List<Long>> storedCuts(BlobId id, long size) {
-        return gateway.statBlob(StatBlobRequest.newBuilder().setId(Ids.bytes(id.hash())).build())
+        return gateway.statBlob(
+                        StatBlobRequest.newBuilder().setId(Ids.bytes(id.hash())).build())
                 .thenApply(stat -> stat.getBlobsList().stream()
                         .filter(blob -> blob.getSize() == size && blob.getCutsCount() > 0)
                         .map(SpreadBlob::getCutsList)
@@ -84,7 +96,12 @@ public final class ModelDispersal {
                 .exceptionally(failure -> List.of());
     }
 
-    private CompletionStage<Void> store(SigningKey signer, Hash account, byte[] content, Supplier<CompletionStage<List<Long>>> cuts, Consumer<String> warnings) {
+    private CompletionStage<Void> store(
+            SigningKey signer,
+            Hash account,
+            byte[] content,
+            Supplier<CompletionStage<List<Long>>> cuts,
+            Consumer<String> warnings) {
         if (content.length < MIN_BYTES) {
             return CompletableFuture.completedFuture(null);
         }
@@ -93,11 +110,17 @@ public final class ModelDispersal {
                 .thenCompose(info -> policy(content.length)
                         .thenCompose(policy -> policy.isCopies()
                                 ? CompletableFuture.completedFuture(id)
-                                : cuts.get().thenCompose(offsets -> client.putBlob(
-                                        signer,
-                                        Wish.spread(id, content.length, policy, info.nowMillis() + TERM.toMillis())
-                                                .forAccount(account).cutAt(offsets),
-                                        content))))
+                                : cuts.get()
+                                        .thenCompose(offsets -> client.putBlob(
+                                                signer,
+                                                Wish.spread(
+                                                                id,
+                                                                content.length,
+                                                                policy,
+                                                                info.nowMillis() + TERM.toMillis())
+                                                        .forAccount(account)
+                                                        .cutAt(offsets),
+                                                content))))
                 .thenAccept(stored -> {})
                 .exceptionally(failure -> {
                     warnings.accept("blob " + id.hash().brief() + " is stored whole, but not erasure-coded: "

@@ -1,7 +1,5 @@
 package computer.autonet.codec;
 
-import computer.autonet.protocol.storage.Alignment;
-import java.util.List;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import computer.autonet.base.BlobId;
@@ -10,6 +8,7 @@ import computer.autonet.base.Hash;
 import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.process.Code;
 import computer.autonet.protocol.process.Refusal;
+import computer.autonet.protocol.storage.Alignment;
 import computer.autonet.protocol.storage.Claim;
 import computer.autonet.protocol.storage.Layout;
 import computer.autonet.protocol.storage.Manifest;
@@ -17,6 +16,7 @@ import computer.autonet.protocol.storage.Policy;
 import computer.autonet.protocol.storage.Release;
 import computer.autonet.v1.KeepBlob;
 import computer.autonet.v1.ReleaseBlob;
+import java.util.List;
 import java.util.Optional;
 
 /** Manifests, and what owners of blobs sign. */
@@ -50,12 +50,19 @@ public final class StorageCodec {
             long size,
             Optional<Policy> policy,
             long untilMillis,
-            Optional<Hash> agreement, List<Long> cuts) {
+            Optional<Hash> agreement,
+            List<Long> cuts) {
         public Wish {
             cuts = List.copyOf(cuts);
         }
 
-        public Wish(Optional<Hash> account, BlobId blob, long size, Optional<Policy> policy, long untilMillis, Optional<Hash> agreement) {
+        public Wish(
+                Optional<Hash> account,
+                BlobId blob,
+                long size,
+                Optional<Policy> policy,
+                long untilMillis,
+                Optional<Hash> agreement) {
             this(account, blob, size, policy, untilMillis, agreement, List.of());
         }
 
@@ -92,7 +99,8 @@ public final class StorageCodec {
                 .setSize(wish.size())
                 .setData(wish.policy().map(Policy::data).orElse(0))
                 .setParity(wish.policy().map(Policy::parity).orElse(0))
-                .addAllCuts(wish.cuts()).setUntilMillis(wish.untilMillis());
+                .addAllCuts(wish.cuts())
+                .setUntilMillis(wish.untilMillis());
         wish.account()
                 .filter(owner -> !owner.equals(key.identity().address()))
                 .ifPresent(owner -> body.setAccount(Ids.bytes(owner)));
@@ -133,7 +141,8 @@ public final class StorageCodec {
                 body.getUntilMillis(),
                 hash(body.getAgreement()),
                 statement.expiresMillis(),
-                statement.raw(), cuts(body));
+                statement.raw(),
+                cuts(body));
     }
 
     private static List<Long> cuts(KeepBlob body) {
@@ -202,7 +211,11 @@ public final class StorageCodec {
         var proto = computer.autonet.v1.Manifest.newBuilder()
                 .setBlob(Ids.bytes(manifest.blob().hash()))
                 .setSize(manifest.size())
-                .setPacked(manifest.layout().size() == manifest.size() ? 0 : manifest.layout().size()).addAllCuts(manifest.cuts())
+                .setPacked(
+                        manifest.layout().size() == manifest.size()
+                                ? 0
+                                : manifest.layout().size())
+                .addAllCuts(manifest.cuts())
                 .setData(manifest.layout().policy().data())
                 .setParity(manifest.layout().policy().parity());
         manifest.shards().forEach(shard -> proto.addShards(Ids.bytes(shard)));
@@ -218,7 +231,8 @@ public final class StorageCodec {
                     new Layout(
                             proto.getPacked() == 0 ? proto.getSize() : proto.getPacked(),
                             policy(proto.getData(), proto.getParity())),
-                    proto.getShardsList().stream().map(Ids::hash).toList(), proto.getCutsList());
+                    proto.getShardsList().stream().map(Ids::hash).toList(),
+                    proto.getCutsList());
         } catch (IllegalArgumentException | ArithmeticException e) {
             throw new CodecException("no manifest: " + e.getMessage(), e);
         }

@@ -119,7 +119,8 @@ final class SpreadBlobs {
                 .setStored(stored.manifest().layout().size())
                 .setData(stored.manifest().layout().policy().data())
                 .setParity(stored.manifest().layout().policy().parity())
-                .addAllCuts(stored.manifest().cuts()).setSurvives(stored.survives())
+                .addAllCuts(stored.manifest().cuts())
+                .setSurvives(stored.survives())
                 .setRoot(Ids.bytes(stored.manifest().root()));
         stored.claims()
                 .forEach(claim -> blob.addClaims(SpreadBlob.Claim.newBuilder()

@@ -1,6 +1,5 @@
 package computer.autonet.app.data;
 
-import computer.autonet.port.training.ModelDesigner;
 import computer.autonet.adapter.data.DataException;
 import computer.autonet.adapter.data.DataException.Reason;
 import computer.autonet.adapter.data.dataset.LearningTask;
@@ -9,6 +8,7 @@ import computer.autonet.adapter.data.image.PixelGrid;
 import computer.autonet.adapter.data.table.DecimalMark;
 import computer.autonet.adapter.data.text.TextTokenizer;
 import computer.autonet.port.training.ExampleSchema;
+import computer.autonet.port.training.ModelDesigner;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

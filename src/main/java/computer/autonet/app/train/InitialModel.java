@@ -1,14 +1,13 @@
 package computer.autonet.app.train;
 
-import computer.autonet.app.data.ReadingFlags;
 import computer.autonet.adapter.data.dataset.DataAnalysis;
 import computer.autonet.adapter.data.dataset.DataImporter;
-import computer.autonet.adapter.data.dataset.ReadOptions;
 import computer.autonet.adapter.data.folder.ModelFolder;
 import computer.autonet.adapter.data.hub.PretrainedDecoder;
 import computer.autonet.adapter.data.hub.PretrainedModel;
 import computer.autonet.adapter.model.JepaFamily;
 import computer.autonet.adapter.model.OnnxFamily;
+import computer.autonet.app.data.ReadingFlags;
 import computer.autonet.app.settings.UserError;
 import computer.autonet.port.training.BlobRef;
 import computer.autonet.port.training.EncodedExamples;

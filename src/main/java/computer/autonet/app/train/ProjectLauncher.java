@@ -175,7 +175,12 @@ record ProjectLauncher(Session session, SigningKey owner, Screen screen) {
             screen.status("erasure-coding the model: %,d bytes", blob.length);
             session.client()
                     .dispersal()
-                    .spread(owner, owner.identity().address(), blob, () -> job.initial().tensorSizes(blob), warning -> screen.note("warning    " + warning))
+                    .spread(
+                            owner,
+                            owner.identity().address(),
+                            blob,
+                            () -> job.initial().tensorSizes(blob),
+                            warning -> screen.note("warning    " + warning))
                     .toCompletableFuture()
                     .join();
         }

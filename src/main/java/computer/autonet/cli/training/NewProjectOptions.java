@@ -1,6 +1,5 @@
 package computer.autonet.cli.training;
 
-import java.util.function.Function;
 import computer.autonet.base.Amount;
 import computer.autonet.base.BlobId;
 import computer.autonet.base.Identity;
@@ -32,6 +31,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -42,7 +42,7 @@ import picocli.CommandLine.Option;
 final class NewProjectOptions {
     private static final Pattern SHAPE = Pattern.compile("(\\d{1,4})x(\\d{1,4})x(\\d{1,4})");
     private static final long MILLIS = 1_000;
- private static final long DEFAULT_PHASE_MILLIS = 60_000;
+    private static final long DEFAULT_PHASE_MILLIS = 60_000;
 
     /** The law's default limit. Only this size paid anything after round 1 when it was measured (docs/challenges.md). */
     private static final long ADVISED_HELD_OUT = Parameter.TRUTH_EXAMPLES.byDefault();
@@ -74,10 +74,17 @@ final class NewProjectOptions {
     @Nullable
     String text;
 
-    @Option(names = "--lora", paramLabel = "RANK", description = "The rank of a text model's LoRA adapters. Default: 8 for a language model, none for an encoder.")
+    @Option(
+            names = "--lora",
+            paramLabel = "RANK",
+            description =
+                    "The rank of a text model's LoRA adapters. Default: 8 for a language model, none for an encoder.")
     int loraRank;
 
-    @Option(names = "--image-size", paramLabel = "PIXELS", description = "The side to which images are scaled, as in train.")
+    @Option(
+            names = "--image-size",
+            paramLabel = "PIXELS",
+            description = "The side to which images are scaled, as in train.")
     @Nullable
     Integer imageSize;
 
@@ -154,7 +161,8 @@ final class NewProjectOptions {
             names = "--phase-seconds",
             converter = TimeConverters.FractionalSeconds.class,
             paramLabel = "SECONDS",
-            description = "Maximum duration of each phase; default: 60, or more if a large model cannot be evaluated in that time.")
+            description =
+                    "Maximum duration of each phase; default: 60, or more if a large model cannot be evaluated in that time.")
     @Nullable
     Double phaseSeconds;
 
@@ -232,20 +240,23 @@ final class NewProjectOptions {
     String fund;
 
     Amount reward() {
- return Parse.amount(reward);
-}
+        return Parse.amount(reward);
+    }
 
     Amount funds() {
         return fund == null ? Amount.ZERO : Parse.amount(fund);
     }
 
     /** A model's default plan, its initial parameters, all blobs that participants need, and the sizes of the tensors in each. */
-    record StartingPoint(TrainingPlan plan, BlobId parameters, List<byte[]> blobs, Function<byte[], List<Integer>> tensorSizes) {}
+    record StartingPoint(
+            TrainingPlan plan, BlobId parameters, List<byte[]> blobs, Function<byte[], List<Integer>> tensorSizes) {}
 
     StartingPoint startingPoint(CliContext context, Consumer<String> progress) {
         boolean builtIn = label == null
                 && text == null
-                && from == null && imageSize == null && maxTokens == null
+                && from == null
+                && imageSize == null
+                && maxTokens == null
                 && trainable.isEmpty()
                 && (model == null || !model.toLowerCase(Locale.ROOT).endsWith(".onnx"))
                 && loraRank == 0
@@ -257,12 +268,17 @@ final class NewProjectOptions {
             ModelSpec spec = spec(context.images());
             progress.accept("computing initial parameters of " + spec);
             Parameters initial = Parameters.of(context.trainer().get().initial(spec, seed));
-            return new StartingPoint(TrainingPlan.standard(spec, seed), initial.id(), List.of(initial.encode()), blob -> List.of());
+            return new StartingPoint(
+                    TrainingPlan.standard(spec, seed), initial.id(), List.of(initial.encode()), blob -> List.of());
         }
         ModelDesigner.Designed designed = context.designer()
                 .design(
                         new ModelDesigner.SampleData(
-                                Path.of(dataset), Optional.ofNullable(label), Optional.ofNullable(text), Optional.ofNullable(imageSize), Optional.ofNullable(maxTokens)),
+                                Path.of(dataset),
+                                Optional.ofNullable(label),
+                                Optional.ofNullable(text),
+                                Optional.ofNullable(imageSize),
+                                Optional.ofNullable(maxTokens)),
                         new ModelDesigner.Choice(
                                 Optional.ofNullable(model), loraRank, Optional.ofNullable(from), seed, trainable),
                         progress);
@@ -286,7 +302,7 @@ final class NewProjectOptions {
                     "write digits, fashion, or ROWSxCOLSxCLASSES such as 28x28x10");
         }
         return new ModelSpec(
-architecture(),
+                architecture(),
                 Integer.parseInt(shape.group(1)),
                 Integer.parseInt(shape.group(2)),
                 Integer.parseInt(shape.group(3)));
@@ -331,12 +347,15 @@ architecture(),
             return PhaseTimes.each(Math.round(phaseSeconds * MILLIS));
         }
         long millis = DEFAULT_PHASE_MILLIS;
-        while (recipe.manifest().isPresent() && 2 * millis <= law.get(Parameter.LONGEST_PHASE)
-                && PhaseTimes.each(millis).examples(law, recipe, Math.max(1, solvers), Math.max(1, truths)) < Parameter.TRUTH_EXAMPLES.least()) {
+        while (recipe.manifest().isPresent()
+                && 2 * millis <= law.get(Parameter.LONGEST_PHASE)
+                && PhaseTimes.each(millis).examples(law, recipe, Math.max(1, solvers), Math.max(1, truths))
+                        < Parameter.TRUTH_EXAMPLES.least()) {
             millis *= 2;
         }
         if (millis > DEFAULT_PHASE_MILLIS) {
-            progress.accept("each phase may take " + millis / MILLIS + " s, so that coordinators can evaluate this model; --phase-seconds changes that");
+            progress.accept("each phase may take " + millis / MILLIS
+                    + " s, so that coordinators can evaluate this model; --phase-seconds changes that");
         }
         return PhaseTimes.each(millis);
     }

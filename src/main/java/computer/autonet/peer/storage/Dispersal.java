@@ -1,6 +1,5 @@
 package computer.autonet.peer.storage;
 
-import computer.autonet.protocol.storage.Alignment;
 import computer.autonet.base.BlobId;
 import computer.autonet.base.Bytes;
 import computer.autonet.base.Hash;
@@ -17,6 +16,7 @@ import computer.autonet.port.storage.Compression;
 import computer.autonet.port.storage.Storage;
 import computer.autonet.port.storage.StoredBlob;
 import computer.autonet.protocol.overlay.Card;
+import computer.autonet.protocol.storage.Alignment;
 import computer.autonet.protocol.storage.Claim;
 import computer.autonet.protocol.storage.Layout;
 import computer.autonet.protocol.storage.Manifest;
@@ -245,7 +245,8 @@ final class Dispersal implements Storage {
             Manifest manifest = reading.manifest();
             if (!manifest.cuts().isEmpty()) {
                 // Padded segments match no plain file, so the gateway computes the outline from the blob's bytes.
-                return CompletableFuture.failedFuture(new BlobException(Reason.ABSENT, "no node has an outline of blob " + id));
+                return CompletableFuture.failedFuture(
+                        new BlobException(Reason.ABSENT, "no node has an outline of blob " + id));
             }
             Layout layout = manifest.layout();
             int data = layout.policy().data();
@@ -388,19 +389,20 @@ final class Dispersal implements Storage {
 
     private CompletionStage<Void> give(Spread spread, Claim claim, List<Integer> shards, Set<Card> without) {
         var reading = new StripeReader(overlay, spread);
-        return Outbound.open(overlay, claim, reading.layout(), shards, spread.storers(), without).thenCompose(outbound -> {
-            if (outbound.open() == 0) {
-                return CompletableFuture.completedFuture(null);
-            }
-            return Source.range(0, reading.layout().stripes() - 1)
-                    .mapAsync(
-                            ahead(reading.layout().policy()),
-                            stripe -> reading.segments(stripe)
-                                    .thenApply(segments -> new Coded(stripe, segments, List.of())))
-                    .grouped(Upload.together(reading.layout().policy()))
-                    .mapAsync(1, outbound::send)
-                    .runWith(Sink.ignore(), system)
-                    .thenCompose(done -> outbound.finish(spread.manifest()));
-        });
+        return Outbound.open(overlay, claim, reading.layout(), shards, spread.storers(), without)
+                .thenCompose(outbound -> {
+                    if (outbound.open() == 0) {
+                        return CompletableFuture.completedFuture(null);
+                    }
+                    return Source.range(0, reading.layout().stripes() - 1)
+                            .mapAsync(
+                                    ahead(reading.layout().policy()),
+                                    stripe -> reading.segments(stripe)
+                                            .thenApply(segments -> new Coded(stripe, segments, List.of())))
+                            .grouped(Upload.together(reading.layout().policy()))
+                            .mapAsync(1, outbound::send)
+                            .runWith(Sink.ignore(), system)
+                            .thenCompose(done -> outbound.finish(spread.manifest()));
+                });
     }
 }

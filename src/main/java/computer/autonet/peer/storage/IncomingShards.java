@@ -35,7 +35,7 @@ final class IncomingShards {
     static final class Arrival {
         private final Claim claim;
         private final int shard;
-private final long maxBytes;
+        private final long maxBytes;
         private final ShardFiles.Draft file;
         private final List<Hash> segments = new ArrayList<>();
         private long bytes;
@@ -44,7 +44,7 @@ private final long maxBytes;
         Arrival(Claim claim, int shard, long maxBytes, ShardFiles.Draft file) {
             this.claim = claim;
             this.shard = shard;
-this.maxBytes = maxBytes;
+            this.maxBytes = maxBytes;
             this.file = file;
         }
 
@@ -118,9 +118,7 @@ this.maxBytes = maxBytes;
     /** The bytes for which there must be room. */
     synchronized long reservedBytes() {
         dropSilent();
-        return underWay.values().stream()
-                .mapToLong(arrival -> arrival.maxBytes)
-                .sum();
+        return underWay.values().stream().mapToLong(arrival -> arrival.maxBytes).sum();
     }
 
     private void dropSilent() {

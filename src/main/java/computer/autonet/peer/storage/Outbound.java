@@ -1,6 +1,5 @@
 package computer.autonet.peer.storage;
 
-import computer.autonet.protocol.storage.Layout;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 import computer.autonet.base.Amount;
@@ -15,6 +14,7 @@ import computer.autonet.port.BlobException.Reason;
 import computer.autonet.protocol.overlay.Announcement;
 import computer.autonet.protocol.overlay.Card;
 import computer.autonet.protocol.storage.Claim;
+import computer.autonet.protocol.storage.Layout;
 import computer.autonet.protocol.storage.Manifest;
 import computer.autonet.protocol.storage.Placement;
 import computer.autonet.protocol.storage.Policy;
@@ -75,7 +75,7 @@ final class Outbound {
     private final Map<String, String> refusals = new ConcurrentSkipListMap<>();
 
     private Outbound(Overlay overlay, Claim claim, Layout layout, Placement placement) {
- this.padding = Math.max(0, layout.size() - claim.size());
+        this.padding = Math.max(0, layout.size() - claim.size());
         this.overlay = overlay;
         this.claim = claim;
         this.placement = placement;
@@ -103,12 +103,13 @@ final class Outbound {
      */
     static CompletionStage<Outbound> open(
             Overlay overlay,
-            Claim claim, Layout layout,
+            Claim claim,
+            Layout layout,
             List<Integer> shards,
             Collection<Placement.Storer> keeping,
             Set<Card> without) {
-        var outbound =
-                new Outbound(overlay, claim, layout, Placement.beside(claim.policy().orElseThrow(), keeping));
+        var outbound = new Outbound(
+                overlay, claim, layout, Placement.beside(claim.policy().orElseThrow(), keeping));
         outbound.unwilling.addAll(without);
         CompletionStage<Void> placed = CompletableFuture.completedFuture(null);
         for (int shard : shards) {
@@ -139,7 +140,8 @@ final class Outbound {
         var question = Question.newBuilder()
                 .setOfferShard(OfferShard.newBuilder()
                         .setKeep(Ids.bytes(claim.signed()))
-                        .setShard(shard).setPadding(padding)
+                        .setShard(shard)
+                        .setPadding(padding)
                         .setTransfer(line.transfer))
                 .build();
         return overlay.ask(to, question)

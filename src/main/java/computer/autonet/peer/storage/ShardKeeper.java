@@ -1,6 +1,5 @@
 package computer.autonet.peer.storage;
 
-import computer.autonet.protocol.storage.Alignment;
 import com.google.protobuf.UnsafeByteOperations;
 import computer.autonet.base.BlobId;
 import computer.autonet.base.Bytes;
@@ -20,6 +19,7 @@ import computer.autonet.port.storage.ShardFiles;
 import computer.autonet.port.storage.Storage;
 import computer.autonet.protocol.agreement.AgreementTerms;
 import computer.autonet.protocol.agreement.ShardSample;
+import computer.autonet.protocol.storage.Alignment;
 import computer.autonet.protocol.storage.Claim;
 import computer.autonet.protocol.storage.Layout;
 import computer.autonet.protocol.storage.Manifest;
@@ -156,7 +156,8 @@ final class ShardKeeper implements OverlayHandler, KeptShards {
             throw NodeException.refusal("EXPIRED", "the blob is to be kept until " + claim.untilMillis());
         }
         if (offer.getPadding() < 0 || offer.getPadding() > Alignment.maxPadding(claim.size())) {
-            throw NodeException.refusal("MALFORMED", "the blob cannot have " + offer.getPadding() + " bytes of padding");
+            throw NodeException.refusal(
+                    "MALFORMED", "the blob cannot have " + offer.getPadding() + " bytes of padding");
         }
         long size = new Layout(claim.size() + offer.getPadding(), claim.policy().get()).shardSize();
         long used = shelf.usedBytes() + arrivals.reservedBytes();
@@ -164,8 +165,8 @@ final class ShardKeeper implements OverlayHandler, KeptShards {
             throw NodeException.refusal("NO_ROOM", used + " of " + capacityBytes + " bytes are taken");
         }
         return counted(claim, size)
-                .thenCompose(taken ->
-                        done(() -> arrivals.begin(asker, Ids.bytes(offer.getTransfer()), claim, offer.getShard(), size)));
+                .thenCompose(taken -> done(
+                        () -> arrivals.begin(asker, Ids.bytes(offer.getTransfer()), claim, offer.getShard(), size)));
     }
 
     private CompletionStage<Void> counted(Claim claim, long bytes) {

@@ -131,7 +131,9 @@ final class ShardLocations {
 
     /** The root does not cover the cuts, so a node that reports other cuts must not share the honest keepers' weight. */
     private static Hash key(Manifest manifest) {
-        return manifest.cuts().isEmpty() ? manifest.root() : Hash.digest(manifest.root().toHex() + manifest.cuts());
+        return manifest.cuts().isEmpty()
+                ? manifest.root()
+                : Hash.digest(manifest.root().toHex() + manifest.cuts());
     }
 
     private void add(Card node, Manifest manifest, HeldBlob blob) {

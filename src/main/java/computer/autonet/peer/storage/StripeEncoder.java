@@ -77,7 +77,8 @@ final class StripeEncoder {
     }
 
     private byte[] nextStripe() {
-        return new byte[(int) Math.min(claim.layout().stripeBytes(), claim.layout().size() - cut)];
+        return new byte
+                [(int) Math.min(claim.layout().stripeBytes(), claim.layout().size() - cut)];
     }
 
     /** The stripes that these bytes complete. */
@@ -166,8 +167,8 @@ final class StripeEncoder {
         if (form == Form.PACKED) {
             cut(Packing.end(policy, lengths), 0, whole);
         } else {
- padTo(claim.layout().size(), whole);
-}
+            padTo(claim.layout().size(), whole);
+        }
         if (inStripe > 0) {
             whole.add(Arrays.copyOf(stripe, inStripe));
             cut += inStripe;
@@ -195,7 +196,8 @@ final class StripeEncoder {
                 claim.blob(),
                 claim.size(),
                 new Layout(cut, policy),
-                nodes.stream().map(own -> ShardTree.of(own).root()).toList(), claim.cuts());
+                nodes.stream().map(own -> ShardTree.of(own).root()).toList(),
+                claim.cuts());
     }
 
     private BlobException notAsClaimed(String why) {

@@ -23,7 +23,12 @@ public interface ModelDesigner {
     }
 
     /** A table, text or image folder, the columns to read, and the size of an example. */
-    record SampleData(Path path, Optional<String> label, Optional<String> text, Optional<Integer> imageSize, Optional<Integer> maxTokens) {
+    record SampleData(
+            Path path,
+            Optional<String> label,
+            Optional<String> text,
+            Optional<Integer> imageSize,
+            Optional<Integer> maxTokens) {
         public SampleData(Path path, Optional<String> label, Optional<String> text) {
             this(path, label, text, Optional.empty(), Optional.empty());
         }

@@ -1,8 +1,8 @@
 package computer.autonet.port.training;
 
-import java.util.Arrays;
 import computer.autonet.base.BlobId;
 import computer.autonet.protocol.learning.Parameters;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -23,7 +23,9 @@ public record SavedModel(
     /** The number of values in each tensor of {@code blob} if it is the parameter vector, for which the model is opened; otherwise empty. */
     public List<Integer> tensorSizes(byte[] blob) {
         return Arrays.equals(blob, parameters.encode())
-                ? open(1).tensors().stream().map(TrainableModel.TensorShape::size).toList()
+                ? open(1).tensors().stream()
+                        .map(TrainableModel.TensorShape::size)
+                        .toList()
                 : List.of();
     }
 

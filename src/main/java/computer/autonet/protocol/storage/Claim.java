@@ -1,10 +1,10 @@
 package computer.autonet.protocol.storage;
 
-import java.util.List;
 import computer.autonet.base.BlobId;
 import computer.autonet.base.Bytes;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
+import java.util.List;
 import java.util.Optional;
 
 /**

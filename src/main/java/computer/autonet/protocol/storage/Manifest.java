@@ -21,7 +21,8 @@ public record Manifest(BlobId blob, long size, Layout layout, List<Hash> shards,
     public Manifest {
         shards = List.copyOf(shards);
         cuts = List.copyOf(cuts);
-        if (!cuts.isEmpty() && !new Alignment(size, cuts).layout(layout.policy()).equals(layout)) {
+        if (!cuts.isEmpty()
+                && !new Alignment(size, cuts).layout(layout.policy()).equals(layout)) {
             throw new IllegalArgumentException("the cuts do not pad " + size + " bytes to " + layout.size());
         }
         if (cuts.isEmpty() && size != layout.size() && !Packing.isPossible(size, layout)) {

@@ -4,18 +4,23 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import computer.autonet.adapter.weights.OnnxGraphBuilder;
+import computer.autonet.adapter.weights.OnnxTensor;
 import computer.autonet.adapter.weights.Safetensors;
 import computer.autonet.app.node.NodeKeystore;
 import computer.autonet.base.Identity;
 import computer.autonet.port.keys.Keys;
 import computer.autonet.testkit.Forked;
+import computer.autonet.testkit.LocalModels;
 import computer.autonet.testkit.Printed;
+import computer.autonet.testkit.TinyLlama;
 import computer.autonet.testkit.TinyProject;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -25,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The commands of docs/training.md against a node in another JVM. */
 @Tag("models")
-@Timeout(900)
+@Timeout(1_800)
 class RemoteTrainingTest {
     @TempDir
     Path folder;
@@ -116,28 +121,16 @@ class RemoteTrainingTest {
 
     @Test
     void aSolverOnDjlTrainsAnEncoderOnPrivateUnlabelledImages() throws Exception {
-        String work = """
-                { role = proposer, identity = proposer, data.set = fashion }, { role = aggregator, identity = aggregator }
-                { role = coordinator, identity = coordinator-1 }, { role = coordinator, identity = coordinator-2 }
-                { role = coordinator, identity = coordinator-3 }
-                """;
-        Identity proposer = NodeKeystore.existing(
-                        network().resolve("a.p12"), network().resolve("a.password"))
-                .signer("proposer")
-                .identity();
-        try (Forked node =
-                node("--work", work, "--sponsors", TinyProject.owner(network()).identity())) {
-            String options =
-                    "project create --name=encoder --dataset=fashion --model=jepa --private-data --solvers=1 --truths=1 --rounds=1 --steps=40 --batch=8 --phase-seconds=600 --fund=300 --json";
-            String project = new ObjectMapper()
-                    .readTree(Printed.by(TrainRuns.words(
-                            List.of(options.split(" ", -1)),
-                            "--proposer",
-                            proposer,
-                            gateway(node),
-                            TrainRuns.identity(network(), "owner", "owner"))))
-                    .get("project")
-                    .asText();
+        try (Forked node = staffedNode(Path.of("fashion"))) {
+            String project = createProject(
+                    node,
+                    "--dataset=fashion",
+                    "--model=jepa",
+                    "--private-data",
+                    "--solvers=1",
+                    "--rounds=1",
+                    "--steps=240",
+                    "--phase-seconds=600");
             try (Forked worker = Forked.start(
                     folder.resolve("worker.txt"),
                     List.of(),
@@ -149,12 +142,13 @@ class RemoteTrainingTest {
                             "--work-dir=" + folder.resolve("work"),
                             gateway(node),
                             TrainRuns.identity(network(), "b", "solver-1")))) {
-                assertThat(worker.await("done", 400)).contains("worked in 1 round");
+                assertThat(worker.await("done", 1_200)).contains("worked in 1 round");
             }
 
             JsonNode result =
                     new TrainRuns(folder).train("model", "--resume", project, gateway(node), "--probe=fashion");
             assertThat(result.at("/rounds/0/accepted").asInt()).isOne();
+            assertSolverIsPaid(result);
             assertThat(result.at("/metrics/accuracy").asDouble()).isGreaterThan(0.5);
             assertOneLayerIsFetched(gateway(node), project, "target.patches");
         }
@@ -173,46 +167,150 @@ class RemoteTrainingTest {
     }
 
     @Test
-    void solversTrainOnTheirOwnTables() throws Exception {
-        var runs = new TrainRuns(folder);
-        String work = """
+    void aLanguageModelIsTunedOnTheOwnersChats() throws Exception {
+        try (Forked node = node("--auto")) {
+            JsonNode result = new TrainRuns(folder)
+                    .train(
+                            "model",
+                            chats(0),
+                            "--model",
+                            TinyLlama.write(folder.resolve("base")),
+                            "--rounds=1",
+                            "--steps=20",
+                            "--batch=1",
+                            "--learning-rate=0.02",
+                            "--budget=100",
+                            "--publish-data",
+                            gateway(node),
+                            TrainRuns.identity(network(), "owner", "owner"));
+
+            assertThat(result.at("/rounds/0/accepted").asInt()).isEqualTo(3);
+            assertLossFell(result);
+        }
+    }
+
+    @Test
+    void aLanguageModelIsTunedOnASolversChats() throws Exception {
+        assertLossFell(trainOnSolverData(
+                chats(0),
+                chats(100),
+                "--model",
+                TinyLlama.write(folder.resolve("base")),
+                "--max-tokens=48",
+                "--steps=20",
+                "--batch=1"));
+        assertThat(folder.resolve("model/adapter_config.json")).exists();
+    }
+
+    @Test
+    void aGraphIsTrainedOnASolversTexts() throws Exception {
+        var graph = new OnnxGraphBuilder();
+        String ids = graph.fixedInput("input_ids", OnnxTensor.ElementType.INT64, 1, 8);
+        String embedded = graph.node("Flatten", graph.node("Gather", graph.weight("embed.weight", 5, 4), ids));
+        Path file = Files.write(
+                LocalModels.tinyEncoder(folder.resolve("base")).resolve("net.onnx"),
+                graph.finish(graph.node("MatMul", embedded, graph.uniform("fc.weight", 0, 0, 32, 2)), 2));
+
+        JsonNode result = trainOnSolverData(reviews(0), reviews(32), "--model", file, "--text=text", "--label=y");
+
+        assertThat(result.at("/metrics/accuracy").asDouble()).isEqualTo(1);
+        assertThat(folder.resolve("model/model.onnx")).hasSize(Files.size(file));
+    }
+
+    private static void assertLossFell(JsonNode result) {
+        assertThat(result.at("/metrics/loss").asDouble())
+                .isPositive()
+                .isLessThan(result.at("/metrics/baselineLoss").asDouble() - 0.3);
+    }
+
+    private Path chats(int first) throws IOException {
+        return Files.write(
+                folder.resolve(first + ".jsonl"),
+                IntStream.range(first, first + 60)
+                        .mapToObj(i -> """
+                {"messages": [{"role": "user", "content": "%d"}, {"role": "assistant", "content": "yes"}]}""".formatted(i))
+                        .toList());
+    }
+
+    /** Distinct texts of six words, labelled by the first. */
+    private Path reviews(int first) throws IOException {
+        var table = new StringBuilder("text,y\n");
+        for (int row = first; row < first + 32; row++) {
+            for (int word = 0; word < 6; word++) {
+                table.append((row >> word) % 2 == 0 ? "good " : "bad ");
+            }
+            table.append(row % 2 == 0 ? ",up\n" : ",down\n");
+        }
+        return Files.writeString(folder.resolve(first + ".csv"), table);
+    }
+
+    /** One replayed round with one solver, which must be paid. */
+    private JsonNode trainOnSolverData(Path data, Path heldOut, Object... options) throws Exception {
+        try (Forked node = staffedNode(heldOut, data)) {
+            String project = createProject(
+                    node,
+                    "--dataset",
+                    data,
+                    "--solvers=1",
+                    "--rounds=1",
+                    "--phase-seconds=600",
+                    "--learning-rate-micros=20000",
+                    List.of(options));
+            JsonNode result =
+                    new TrainRuns(folder).train("model", "--resume", project, gateway(node), "--test", heldOut);
+            assertSolverIsPaid(result);
+            return result;
+        }
+    }
+
+    private static void assertSolverIsPaid(JsonNode result) {
+        assertThat(result.get("participants"))
+                .anyMatch(paid -> paid.get("role").asText().equals("solver")
+                        && paid.get("earned").asDouble() > 0);
+    }
+
+    /** A node with a proposer, a committee, an aggregator, and a solver for each data set. */
+    private Forked staffedNode(Path heldOut, Path... solverData) throws IOException {
+        var work = new StringBuilder("""
                 { role = proposer, identity = proposer, data.set = "%s" }, { role = aggregator, identity = aggregator }
-                { role = solver, identity = solver-1, data.set = "%s" }, { role = solver, identity = solver-2, data.set = "%s" }
                 { role = coordinator, identity = coordinator-1 }, { role = coordinator, identity = coordinator-2 }
                 { role = coordinator, identity = coordinator-3 }
-                """.formatted(
-                        runs.penguins("held-out.csv", row -> row % 3 == 0),
-                        runs.penguins("all.csv", row -> row % 3 == 1),
-                        runs.penguins("two-species.csv", row -> row % 3 == 2 && row < 270));
+                """.formatted(heldOut));
+        for (int i = 0; i < solverData.length; i++) {
+            work.append("{ role = solver, identity = solver-%d, data.set = \"%s\" }%n".formatted(i + 1, solverData[i]));
+        }
+        return node("--work", work, "--sponsors", TinyProject.owner(network()).identity());
+    }
+
+    private String createProject(Forked node, Object... options) throws Exception {
         Identity proposer = NodeKeystore.existing(
                         network().resolve("a.p12"), network().resolve("a.password"))
                 .signer("proposer")
                 .identity();
-        try (Forked node =
-                node("--work", work, "--sponsors", TinyProject.owner(network()).identity())) {
-            String project = new ObjectMapper()
-                    .readTree(Printed.by(TrainRuns.words(
-                            "project",
-                            "create",
-                            gateway(node),
-                            TrainRuns.identity(network(), "owner", "owner"),
-                            "--name",
-                            "penguins",
-                            "--dataset",
-                            TrainRuns.PENGUINS,
-                            "--label",
-                            "species",
-                            "--solvers",
-                            2,
-                            "--truths",
-                            1,
-                            "--proposer",
-                            proposer,
-                            "--fund",
-                            300,
-                            "--json")))
-                    .get("project")
-                    .asText();
+        return new ObjectMapper()
+                .readTree(Printed.by(TrainRuns.words(
+                        "project",
+                        "create",
+                        "--name=test",
+                        "--truths=1",
+                        "--fund=300",
+                        "--json",
+                        "--proposer=" + proposer,
+                        List.of(options),
+                        gateway(node),
+                        TrainRuns.identity(network(), "owner", "owner"))))
+                .get("project")
+                .asText();
+    }
+
+    @Test
+    void solversTrainOnTheirOwnTables() throws Exception {
+        var runs = new TrainRuns(folder);
+        try (Forked node = staffedNode(
+                runs.penguins("held-out.csv", row -> row % 3 == 0),
+                runs.penguins("all.csv", row -> row % 3 == 1),
+                runs.penguins("two-species.csv", row -> row % 3 == 2 && row < 270))) {
+            String project = createProject(node, "--dataset", TrainRuns.PENGUINS, "--label=species", "--solvers=2");
 
             JsonNode result =
                     runs.train("model", "--resume", project, gateway(node), "--test", folder.resolve("held-out.csv"));

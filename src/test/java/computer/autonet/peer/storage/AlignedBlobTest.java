@@ -31,11 +31,13 @@ class AlignedBlobTest {
     Path folder;
 
     private static Manifest put(Storers nodes, byte[] content) throws IOException {
-        return nodes.put(0, claim(ADA, content, "4+1", System.currentTimeMillis() + 3_600_000, CUTS), content).manifest();
+        return nodes.put(0, claim(ADA, content, "4+1", System.currentTimeMillis() + 3_600_000, CUTS), content)
+                .manifest();
     }
 
     private static void assertRange(Storers nodes, int node, byte[] content, int from, int to) throws IOException {
-        try (InputStream range = done(nodes.all.get(node).peer().storage().get(BlobId.of(content), from, to - from)).stream()) {
+        try (InputStream range =
+                done(nodes.all.get(node).peer().storage().get(BlobId.of(content), from, to - from)).stream()) {
             assertThat(range.readAllBytes()).isEqualTo(Arrays.copyOfRange(content, from, to));
         }
     }
@@ -48,7 +50,10 @@ class AlignedBlobTest {
             byte[] content = Storers.content(size);
             Manifest manifest = put(nodes, content);
             var storage = nodes.all.get(0).peer().storage();
-            assertThat(done(storage.prolong(claim(ADA, content, "4+1"))).manifest().cuts()).isEqualTo(CUTS);
+            assertThat(done(storage.prolong(claim(ADA, content, "4+1")))
+                            .manifest()
+                            .cuts())
+                    .isEqualTo(CUTS);
 
             nodes.kill(nodes.all.get(4));
             assertThat(done(storage.repair(manifest.blob())).get(0).keepers()).hasSize(5);
@@ -74,7 +79,10 @@ class AlignedBlobTest {
                 assertThat(nodes.wire.movedBytes() - before).isLessThan(2L * Layout.SEGMENT);
 
                 var held = Held.newBuilder();
-                held.addBlobsBuilder().addShards(node).setManifest(StorageCodec.toProto(manifest).toBuilder().setCuts(0, node == 0 ? 200_004 : 200_000));
+                held.addBlobsBuilder()
+                        .addShards(node)
+                        .setManifest(
+                                StorageCodec.toProto(manifest).toBuilder().setCuts(0, node == 0 ? 200_004 : 200_000));
                 reports.add(nodes.all.get(node).overlay().card(), held.build());
             }
             assertThat(reports.spreads().get(0).manifest()).isEqualTo(manifest);

@@ -122,7 +122,9 @@ class LyingLettersTest {
                             it -> it.setParity(1_000),
                             it -> it.setPacked(700_000),
                             it -> it.setPacked(8_191),
-                            it -> it.addCuts(262_000), it -> it.addCuts(-1), it -> it.clearShards())) {
+                            it -> it.addCuts(262_000),
+                            it -> it.addCuts(-1),
+                            it -> it.clearShards())) {
                 var made = right.toBuilder();
                 absurd.accept(made);
                 assertThat(reason(node, offer(claim, 0))).isEmpty();

@@ -2,12 +2,6 @@ package computer.autonet.peer.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.api.Assertions;
-import computer.autonet.port.training.SavedModel;
-import computer.autonet.v1.StatBlobResponse;
-import computer.autonet.v1.StatBlobRequest;
-import computer.autonet.protocol.storage.Alignment;
-import java.util.ArrayList;
 import com.google.protobuf.ByteString;
 import computer.autonet.adapter.model.RandomExamples;
 import computer.autonet.adapter.training.DispatchingTrainer;
@@ -38,6 +32,7 @@ import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.ExampleSchema;
 import computer.autonet.port.training.ModelFamily;
 import computer.autonet.port.training.ModelManifest;
+import computer.autonet.port.training.SavedModel;
 import computer.autonet.port.training.Trainer;
 import computer.autonet.port.training.TrainingPlan;
 import computer.autonet.port.training.WorkStore;
@@ -50,6 +45,7 @@ import computer.autonet.protocol.project.PhaseTimes;
 import computer.autonet.protocol.project.ProjectCommand;
 import computer.autonet.protocol.project.ProjectState;
 import computer.autonet.protocol.project.ProjectTerms;
+import computer.autonet.protocol.storage.Alignment;
 import computer.autonet.protocol.storage.Claim;
 import computer.autonet.protocol.storage.Policy;
 import computer.autonet.testkit.InMemoryNetwork;
@@ -57,8 +53,11 @@ import computer.autonet.v1.GetOverlayResponse;
 import computer.autonet.v1.OverlayNode;
 import computer.autonet.v1.PutBlobRequest;
 import computer.autonet.v1.PutBlobResponse;
+import computer.autonet.v1.StatBlobRequest;
+import computer.autonet.v1.StatBlobResponse;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -71,6 +70,7 @@ import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.apache.pekko.stream.Materializer;
+import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -154,7 +154,9 @@ class PublishedModelTest {
                     if (method.getName().equals("statBlob")) {
                         var found = StatBlobResponse.newBuilder();
                         nodes.stat(0, new BlobId(Ids.hash(((StatBlobRequest) arguments[0]).getId())))
-                                .forEach(blob -> found.addBlobsBuilder().setSize(blob.manifest().size()).addAllCuts(blob.manifest().cuts()));
+                                .forEach(blob -> found.addBlobsBuilder()
+                                        .setSize(blob.manifest().size())
+                                        .addAllCuts(blob.manifest().cuts()));
                         return CompletableFuture.completedFuture(found.build());
                     }
                     if (method.getName().equals("putBlob")) {
@@ -182,13 +184,14 @@ class PublishedModelTest {
                                 Storers.ADA,
                                 content,
                                 claim.policy().orElseThrow().toString(),
-                                claim.untilMillis(), claim.cuts()),
+                                claim.untilMillis(),
+                                claim.cuts()),
                         content,
                         () -> {})
                 .thenApply(stored -> {
                     if (!initialSpread.complete(stored)) {
-spread.complete(stored);
-}
+                        spread.complete(stored);
+                    }
                     return PutBlobResponse.newBuilder()
                             .setId(Ids.bytes(claim.blob().hash()))
                             .build();
@@ -200,10 +203,14 @@ spread.complete(stored);
         Executor executor = ForkJoinPool.commonPool();
         OwnerData uploaded = Town.get(new DatasetUpload(client, OWNER, executor)
                 .upload(1, index -> data, data.select(new int[] {0}), List.of()));
-        var model = new SavedModel((ModelManifest) plan.model(), Map.of(), Map.of(), Parameters.of(trainer.initial(plan.model(), 1)));
+        var model = new SavedModel(
+                (ModelManifest) plan.model(), Map.of(), Map.of(), Parameters.of(trainer.initial(plan.model(), 1)));
         byte[] vector = model.parameters().encode();
         BlobId initial = Town.get(client.putBlob(OWNER, vector));
-        client.dispersal().spread(OWNER, OWNER.identity().address(), vector, () -> model.tensorSizes(vector), Assertions::fail).toCompletableFuture().get(4, TimeUnit.MINUTES);
+        client.dispersal()
+                .spread(OWNER, OWNER.identity().address(), vector, () -> model.tensorSizes(vector), Assertions::fail)
+                .toCompletableFuture()
+                .get(4, TimeUnit.MINUTES);
         var terms = ProjectTerms.withOwnerData(
                 "large",
                 plan.toRecipe(),

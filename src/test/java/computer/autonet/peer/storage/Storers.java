@@ -182,7 +182,11 @@ final class Storers implements AutoCloseable {
                 owner,
                 NETWORK,
                 StorageCodec.Wish.spread(
-                        BlobId.of(content), content.length, Policy.parse(policy).orElseThrow(), until).cutAt(cuts),
+                                BlobId.of(content),
+                                content.length,
+                                Policy.parse(policy).orElseThrow(),
+                                until)
+                        .cutAt(cuts),
                 System.currentTimeMillis());
         return ((Read.Valid<Claim>) StorageCodec.claim(signed, NETWORK)).value();
     }

@@ -58,8 +58,9 @@ class Averages {
             return (first ? context.network().putBlob(context.key(), model) : CompletableFuture.completedFuture(id))
                     .thenCompose(stored -> act(new AggregatorCommand.OpenModel(terms.reference(), id, salt)))
                     .thenAccept(receipt -> context.tell(new WorkEvent.Averaged(terms.round(), id)))
-                    .thenCompose(told ->
-                            first ? spread(situation, model) : Duty.done(context.network().ensureBlob(context.key(), model)));
+                    .thenCompose(told -> first
+                            ? spread(situation, model)
+                            : Duty.done(context.network().ensureBlob(context.key(), model)));
         });
     }
 
@@ -67,7 +68,9 @@ class Averages {
     private CompletionStage<Void> spread(ProjectView situation, byte[] model) {
         return context.network()
                 .dispersal()
-                .spreadLike(situation.project().terms().initialModel(), context.key(),
+                .spreadLike(
+                        situation.project().terms().initialModel(),
+                        context.key(),
                         model,
                         warning -> context.tell(new WorkEvent.Troubled(warning)))
                 .toCompletableFuture()
