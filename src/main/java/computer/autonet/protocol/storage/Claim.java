@@ -33,6 +33,20 @@ public record Claim(
         cuts = List.copyOf(cuts);
     }
 
+    /** A claim without cuts. */
+    public Claim(
+            Identity owner,
+            Optional<Hash> account,
+            BlobId blob,
+            long size,
+            Optional<Policy> policy,
+            long untilMillis,
+            Optional<Hash> agreement,
+            long saidMillis,
+            Bytes signed) {
+        this(owner, account, blob, size, policy, untilMillis, agreement, saidMillis, signed, List.of());
+    }
+
     public Alignment alignment() {
         return new Alignment(size, cuts);
     }

@@ -308,8 +308,7 @@ class StorageRulesTest {
                 1_000,
                 Optional.empty(),
                 0,
-                Bytes.EMPTY,
-                List.of());
+                Bytes.EMPTY);
         assertThat(claim.endedBy(1_000)).isTrue();
         assertThat(claim.isForgottenBy(999 + Claim.GRACE_MILLIS)).isFalse();
         assertThat(claim.isForgottenBy(1_000 + Claim.GRACE_MILLIS)).isTrue();
