@@ -57,6 +57,7 @@ contract TaskContract is ITaskContract, Roster, Ownable, ReentrancyGuardTransien
         uint32 rounds;
         uint32 tasks;
         address defaulter;
+        bool proposedWithoutCommittee;
         uint256 abandonmentWei;
     }
 
@@ -116,7 +117,9 @@ contract TaskContract is ITaskContract, Roster, Ownable, ReentrancyGuardTransien
         emit TaskProposed(taskId, project, msg.sender, task.round, recipeId, truthCommitment);
         uint8 solverSeats = _takeBudget(taskId, task);
         _seatSolvers(taskId, task, progress.seed, solverSeats);
-        _drawCommittee(taskId, task, MIN_COORDINATORS); // a trial: solvers must not train for a round nobody can judge
+        // A trial draw. Coordinators can still enrol, at the proposer's risk.
+        (address[] memory eligible,) = _drawCommittee(taskId, task, MIN_COORDINATORS);
+        progress.proposedWithoutCommittee = eligible.length < MIN_COORDINATORS;
         _enter(taskId, task, TaskPhase.Committing, task.phases.commit);
     }
 
@@ -175,6 +178,7 @@ contract TaskContract is ITaskContract, Roster, Ownable, ReentrancyGuardTransien
         }
         task.seed ^= entropy;
         (address[] memory accounts, uint96[] memory stakesWei) = _drawCommittee(taskId, task, task.coordinatorSeats);
+        if (accounts.length < MIN_COORDINATORS) revert TooFewCoordinators(accounts.length, MIN_COORDINATORS);
         _capBelowHalf(stakesWei);
         _enter(taskId, task, TaskPhase.Voting, uint256(task.phases.seal) + task.phases.open);
         rewards.seat(taskId, accounts, stakesWei, (block.timestamp + task.phases.seal).toUint64(), task.deadline);
@@ -196,6 +200,9 @@ contract TaskContract is ITaskContract, Roster, Ownable, ReentrancyGuardTransien
         } else if (phase == TaskPhase.SolutionsDue) {
             _closeSolutions(taskId, task);
         } else if (phase == TaskPhase.DrawDue) {
+            // Solvers get no share: they could otherwise earn it by withdrawing coordinators of their own.
+            bool atFault = task.committee == 0 && _progress[task.project].proposedWithoutCommittee;
+            if (atFault) _charge(task.proposer, Role.Proposer);
             _void(taskId, task, VoidReason.NoCommittee);
         } else {
             _charge(_aggregators[taskId][task.turn], Role.Aggregator);
@@ -339,7 +346,6 @@ contract TaskContract is ITaskContract, Roster, Ownable, ReentrancyGuardTransien
     {
         address[] memory barred = _barredCoordinators(taskId, task);
         (accounts, stakesWei) = _draw(task.project, Role.Coordinator, task.seed, most, barred);
-        if (accounts.length < MIN_COORDINATORS) revert TooFewCoordinators(accounts.length, MIN_COORDINATORS);
     }
 
     /// @dev Seats ascend by address, so that lists over solvers are in the order in which they are hashed.

@@ -96,8 +96,8 @@ interface ITaskContract {
     /// @notice It is the turn of `expected`.
     error NotYourTurn(address caller, address expected);
 
-    /// @notice Begins the next round of a project and draws its solvers. The caller must be enrolled as a proposer,
-    /// and three coordinators must be eligible to judge the round.
+    /// @notice Begins the next round of a project and draws its solvers. The caller must be enrolled as a proposer.
+    /// If fewer than three coordinators are eligible now and the round never gets a committee, it loses 1 % of its stake.
     /// @param recipeId the training recipe's blob
     /// @param truthCommitment `Commitments.truth` of this round
     function propose(address project, bytes32 recipeId, bytes32 truthCommitment) external returns (bytes32 taskId);

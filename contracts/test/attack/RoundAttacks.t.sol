@@ -84,6 +84,33 @@ contract RoundAttacksTest is World {
         }
     }
 
+    function test_proposingARoundThatNobodyCanJudgeCostsOnlyTheProposer() public {
+        _leaveTwoCoordinators();
+        uint256 chargeWei = staking.eligibleStake(proposers[0], Role.Proposer) / 100;
+        _expire(_toDraw());
+        vm.assertEq(staking.position(proposers[0], Role.Proposer).slashedWei, chargeWei);
+        vm.assertEq(atn.balanceOf(treasury), chargeWei);
+        vm.assertEq(project.escrowWei(), 10_000 * ATN);
+    }
+
+    function test_proposingBeforeTheCoordinatorsEnrolCostsNothing() public {
+        _leaveTwoCoordinators();
+        bytes32 taskId = propose(proposers[0]);
+        vm.prank(coordinators[2]);
+        tasks.enroll(address(project), Role.Coordinator, 1);
+        commitAll(taskId);
+        revealTruth(taskId);
+        revealAll(taskId);
+        draw(taskId);
+        vm.assertEq(rewards.ballotOf(taskId).seats, 3);
+        // Nor does it answer for a silent committee that nobody can replace.
+        vm.warp(rewards.ballotOf(taskId).opensClose);
+        rewards.finalise(taskId);
+        _expire(taskId);
+        vm.assertTrue(tasks.taskOf(taskId).phase == TaskPhase.Void);
+        vm.assertEq(staking.position(proposers[0], Role.Proposer).slashes, 0);
+    }
+
     function test_waitingForTheBlockHashToExpireGivesNoPredictableDraw() public {
         bytes32 taskId = _toDraw();
         vm.roll(block.number + 9_000);
@@ -259,6 +286,13 @@ contract RoundAttacksTest is World {
         vm.prank(builder);
         if (refusal != 0) vm.expectPartialRevert(refusal);
         project.setMatureModel(1, blobId, taskId, c);
+    }
+
+    function _leaveTwoCoordinators() private {
+        for (uint256 i = 2; i < 5; ++i) {
+            vm.prank(coordinators[i]);
+            tasks.resign(address(project), Role.Coordinator);
+        }
     }
 
     function _toDraw() private returns (bytes32 taskId) {

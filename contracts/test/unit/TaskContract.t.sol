@@ -349,9 +349,7 @@ contract TaskContractTest is World {
         _expectVoid(taskId, VoidReason.NoCommittee);
         tasks.advance(taskId);
         vm.assertEq(project.escrowWei(), escrow + BUDGET);
-        vm.prank(proposers[0]);
-        vm.expectRevert(abi.encodeWithSelector(ITaskContract.TooFewCoordinators.selector, 2, 3));
-        tasks.propose(address(project), "recipe", "truth");
+        vm.assertEq(staking.position(proposers[0], Role.Proposer).slashes, 0);
     }
 
     // --- silence
