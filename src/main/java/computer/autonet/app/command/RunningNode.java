@@ -32,6 +32,7 @@ import computer.autonet.engine.work.WorkEngine;
 import computer.autonet.port.training.Trainer;
 import computer.autonet.protocol.crypto.NativeBulk;
 import computer.autonet.protocol.genesis.Genesis;
+import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.role.Role;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
@@ -126,7 +127,9 @@ final class RunningNode {
             joiner.ifPresent(auto -> node.joined().thenRun(auto::start));
             Membership.tell(node.system(), new News(console));
             JoinNotice.tellLater(node, config);
-            bridge.ifPresent(any -> node.joined().thenRun(() -> seatValidators(node, engine)));
+            bridge.ifPresent(any -> node.joined()
+                    .thenCompose(joined -> node.client().law().exceptionally(unanswered -> genesis.law()))
+                    .thenAccept(law -> seatValidators(node, engine, policy, law)));
             if (!jobs.isEmpty()) {
                 node.joined().thenRun(() -> targets.begin(work, console.output()::progress));
             }
@@ -163,8 +166,8 @@ final class RunningNode {
     }
 
     /** A bridge needs certificates even while no project is running. */
-    private void seatValidators(Node node, WorkEngine engine) {
-        jobs.stream()
+    private void seatValidators(Node node, WorkEngine engine, Optional<JoinPolicy> policy, Law law) {
+        policy.map(auto -> auto.validators(jobs, node.keys(), law)).orElse(jobs).stream()
                 .filter(job -> job.role() == Role.COORDINATOR)
                 .forEach(job -> engine.validator(
                         NodeKeystore.signer(node.keys(), job.identity()), ProcessId.committee(genesis.networkId())));

@@ -9,6 +9,7 @@ import computer.autonet.cli.common.Parse;
 import computer.autonet.engine.work.Stake;
 import computer.autonet.port.keys.Keys;
 import computer.autonet.protocol.law.Law;
+import computer.autonet.protocol.law.Parameter;
 import computer.autonet.protocol.project.ProjectState;
 import computer.autonet.protocol.project.ProjectTerms;
 import computer.autonet.protocol.project.Stage;
@@ -77,6 +78,20 @@ public record JoinPolicy(Amount minPay, Optional<Amount> maxStake, Optional<Proc
         // One of each role first, so that a small --max-stake is not spent on a single role.
         all.sort(Comparator.comparing(job -> job.identity().replaceAll("\\D", "")));
         return all;
+    }
+
+    /** The coordinators whose seats in the validator set are within the stake limit, and any that are configured by name. */
+    public List<ParticipantConfig> validators(List<ParticipantConfig> configured, Keys keys, Law law) {
+        List<ParticipantConfig> seated = new ArrayList<>(configured.stream()
+                .filter(job -> job.role() == Role.COORDINATOR)
+                .toList());
+        for (ParticipantConfig job : candidates(configured, keys)) {
+            Amount total = law.amount(Parameter.COMMITTEE_STAKE).share(seated.size() + 1, 1);
+            if (job.role() == Role.COORDINATOR && !seated.contains(job) && allows(total)) {
+                seated.add(job);
+            }
+        }
+        return seated;
     }
 
     /** Why a project with this much unreserved money in its escrow is not worth joining. */

@@ -33,6 +33,7 @@ import computer.autonet.protocol.committee.CommitteeState;
 import computer.autonet.protocol.crypto.Ed25519Key;
 import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.genesis.Genesis;
+import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.learning.Parameters;
 import computer.autonet.protocol.project.OwnerData;
 import computer.autonet.protocol.project.PhaseTimes;
@@ -244,6 +245,26 @@ class JoiningTest {
             }
             Patience.await("its return", 10, present);
         }
+    }
+
+    @Test
+    void aBridgeNodeSeatsItsCoordinatorsWithinTheStakeLimit() {
+        Keys keys = new Keys() {
+            @Override
+            public List<String> names() {
+                return List.of("coordinator-1", "coordinator-2", "coordinator-3", "solver-1");
+            }
+
+            @Override
+            public SigningKey signer(String name) {
+                return OWNER;
+            }
+        };
+        assertThat(JoinPolicy.parse("0", "").validators(List.of(), keys, Law.FIRST))
+                .hasSize(3);
+        assertThat(JoinPolicy.parse("0", "1499").validators(List.of(), keys, Law.FIRST))
+                .map(ParticipantConfig::identity)
+                .containsExactly("coordinator-1", "coordinator-2");
     }
 
     @Test
