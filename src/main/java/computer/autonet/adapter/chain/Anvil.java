@@ -27,6 +27,10 @@ public final class Anvil implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Anvil.class);
     /** So soon after transactions arrive a block is made: late enough to take several, too soon to be felt. */
     private static final long LOOK_MILLIS = 40;
+    /** After this many looks without a transaction, only every {@link #IDLE_STRIDE}th look asks anvil. */
+    private static final int IDLE_LOOKS = 25;
+
+    private static final int IDLE_STRIDE = 4;
     /** Failed looks in a row after which anvil counts as hung. */
     private static final int MAX_FAILURES = 5;
     /** So long a look waits for an answer: anvil answers within milliseconds, on a crowded machine within a second. */
@@ -44,6 +48,7 @@ public final class Anvil implements AutoCloseable {
     private long lastSnapshotNanos;
     private boolean changed;
     private int failures;
+    private long idleLooks;
     private long lastHeight = -1;
 
     private Anvil(AnvilSettings settings) {
@@ -135,6 +140,9 @@ public final class Anvil implements AutoCloseable {
                 restart("it ended");
                 return;
             }
+            if (++idleLooks > IDLE_LOOKS && idleLooks % IDLE_STRIDE != 0) {
+                return;
+            }
             mineWhenDue();
             long now = System.nanoTime();
             if (now - lastSnapshotNanos >= settings.snapshotEvery().toNanos()) {
@@ -174,6 +182,9 @@ public final class Anvil implements AutoCloseable {
                 .get("pending")
                 .asText());
         long now = System.nanoTime();
+        if (waiting > 0) {
+            idleLooks = 0;
+        }
         if (waiting > 0 || now - lastBlockNanos >= settings.blockTime().toNanos()) {
             rpc.call("evm_mine", List.of(), LOOK_TIMEOUT);
             lastBlockNanos = now;

@@ -38,6 +38,9 @@ import org.web3j.protocol.core.methods.response.TransactionReceipt;
 public final class TransactionPipeline implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(TransactionPipeline.class);
 
+    /** The shortest pause between polls while all transactions are confirmed, and no sender waits for the answer. */
+    private static final Duration SETTLE_POLL = Duration.ofMillis(500);
+
     /**
      * How the pipeline goes about it.
      *
@@ -103,6 +106,7 @@ public final class TransactionPipeline implements AutoCloseable {
     private long next;
     private int waiting;
     private long takenBack;
+    private long lastLookNanos = System.nanoTime() - SETTLE_POLL.toNanos();
     private boolean wentBack;
 
     private TransactionPipeline(
@@ -252,7 +256,8 @@ public final class TransactionPipeline implements AutoCloseable {
 
     private synchronized void watch() {
         try {
-            if (!pending.isEmpty()) {
+            if (!pending.isEmpty() && (waiting > 0 || System.nanoTime() - lastLookNanos >= SETTLE_POLL.toNanos())) {
+                lastLookNanos = System.nanoTime();
                 look();
             }
         } catch (ChainException e) {

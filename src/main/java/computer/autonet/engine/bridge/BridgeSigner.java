@@ -52,9 +52,11 @@ public final class BridgeSigner {
                 new Attestation.Events(
                         state.nextEvent(),
                         unreported.stream().limit(untilSeating + 1).toList()));
-        if (state.awaitsCheckpoint()) {
+        List<Certificate> due = state.awaitsCheckpoint() ? auditor.certificatesFrom(state.dueMillis()) : List.of();
+        // Bonds cost one request per candidate, so they are read only when there is a checkpoint to sign.
+        if (!due.isEmpty()) {
             rotation(state, chain).ifPresent(next -> voter.vote(state, next));
-            signCheckpoint(state);
+            signCheckpoint(state, due);
         }
         auditor.latest()
                 .ifPresent(settlement -> voter.vote(
@@ -76,7 +78,7 @@ public final class BridgeSigner {
     }
 
     /** BRIDGE-11: every honest signer derives the same checkpoint, so no proposer is needed. */
-    private void signCheckpoint(BridgeState state) {
+    private void signCheckpoint(BridgeState state, List<Certificate> due) {
         if (state.votes().stream()
                         .anyMatch(vote -> vote.topic() == VoteTopic.CHECKPOINT
                                 && vote.signer().equals(voter.address()))
@@ -84,7 +86,7 @@ public final class BridgeSigner {
             return;
         }
         Hash slot = state.lastCheckpoint();
-        for (Certificate certificate : auditor.certificatesFrom(state.dueMillis())) {
+        for (Certificate certificate : due) {
             Settlement settlement = auditor.settle(certificate);
             var checkpoint = new Attestation.Checkpoint(
                     settlement.roots(state.lastEpoch() + 1, state.lastCheckpoint()),
