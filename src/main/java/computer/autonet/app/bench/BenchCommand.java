@@ -52,7 +52,7 @@ import picocli.CommandLine.Parameters;
             "votes        100,000 members vote on one proposal",
             "proposals    1,000 members propose a payment each, at once",
             "rounds       rounds per minute with training removed, and in a JVM that has just started",
-            "settle       gas per round and rounds per minute with a bridge; needs npm, so only if named",
+            "settle       gas and rounds per minute with a bridge; 3 minutes and needs npm, so only if named",
             "overhead     round overhead as a percentage of training time, and a breakdown of the demo's time;",
             "             docs/flower.py measures the same for Flower"
         })

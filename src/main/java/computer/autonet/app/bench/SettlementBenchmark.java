@@ -7,12 +7,11 @@ import computer.autonet.adapter.chain.BridgeConnection;
 import computer.autonet.adapter.chain.ProjectContracts;
 import computer.autonet.adapter.training.PyTorchTrainer;
 import computer.autonet.app.bridge.LocalBridge;
-import computer.autonet.app.demo.DemoRun;
+import computer.autonet.app.demo.DemoLoad;
 import computer.autonet.base.Amount;
 import computer.autonet.base.BlobId;
 import computer.autonet.base.Hash;
 import computer.autonet.base.MerkleTree;
-import computer.autonet.port.training.Trainer;
 import computer.autonet.protocol.bridge.AnchorRoots;
 import computer.autonet.protocol.bridge.BridgeContracts;
 import computer.autonet.protocol.bridge.FinalRound;
@@ -30,8 +29,11 @@ final class SettlementBenchmark implements Benchmark {
     /** The gas of a round that the contracts play by themselves, as their test suite measures it. */
     private static final String STANDALONE = "contracts/snapshots/StandaloneRound.json";
 
-    /** Eight rounds with this much training span three pauses between certificates, so the signers replay and anchor meanwhile. */
-    private static final Duration TRAINING = Duration.ofSeconds(4);
+    /** A project with this much training per round spans three pauses between network checkpoints, so the signers replay meanwhile. */
+    private static final Duration TRAINING = Duration.ofSeconds(3);
+
+    /** Without training, this many times the default {@code --seconds} span as many pauses. */
+    private static final int UNTRAINED_FACTOR = 3;
 
     @Override
     public String name() {
@@ -40,44 +42,43 @@ final class SettlementBenchmark implements Benchmark {
 
     @Override
     public SortedMap<String, Object> measure(Path scratch, int seconds) throws IOException, InterruptedException {
+        progress("gas on a local chain");
         SortedMap<String, Object> figures = gas(scratch.resolve("gas"));
-        var unused = DemoRun.bridged(scratch.resolve("warm-up"), Rounds.ALL, 1, new NoTraining());
-        compare(figures, "rounds", scratch.resolve("untrained"), seconds, 1, NoTraining::new);
+        progress("warming up");
+        Supplier<DemoLoad> untrained = () -> new DemoLoad(new NoTraining(), 1);
+        var unused = untrained
+                .get()
+                .run(scratch.resolve("warm-up"), Duration.ofSeconds(seconds).dividedBy(2), true);
+        Duration duration = Duration.ofSeconds(seconds);
+        progress("rounds without training");
+        compare(figures, "rounds", scratch, duration.multipliedBy(UNTRAINED_FACTOR), untrained);
+        progress("rounds with " + TRAINING.toSeconds() + " s of training");
         int stretch = Overhead.stretch(scratch.resolve("pace"), TRAINING);
         compare(
                 figures,
                 "trainedRounds",
-                scratch.resolve("trained"),
-                seconds,
-                stretch,
-                () -> new PyTorchTrainer(PyTorchTrainer.defaultCache()));
+                scratch,
+                duration,
+                () -> new DemoLoad(new PyTorchTrainer(PyTorchTrainer.defaultCache()), stretch));
         return figures;
     }
 
-    private static void compare(
-            SortedMap<String, Object> figures,
-            String name,
-            Path scratch,
-            int seconds,
-            int stretch,
-            Supplier<Trainer> trainer)
-            throws IOException, InterruptedException {
-        int rounds = 0;
-        long plainMillis = 0;
-        long bridgedMillis = 0;
-        // Alternating runs share a drift of the JVM or the machine.
-        while (bridgedMillis < seconds * 1_000L) {
-            var bridged = Rounds.Measured.of(
-                    DemoRun.bridged(scratch.resolve("bridged-" + rounds), Rounds.ALL, stretch, trainer.get()));
-            plainMillis += Rounds.Measured.of(
-                            DemoRun.of(scratch.resolve("plain-" + rounds), Rounds.ALL, stretch, trainer.get()))
-                    .millis();
-            bridgedMillis += bridged.millis();
-            rounds += bridged.rounds();
-        }
-        figures.put(name + "PerMinute", new Rounds.Measured(rounds, 0, plainMillis).perMinute());
-        figures.put(name + "PerMinuteWithBridge", new Rounds.Measured(rounds, 0, bridgedMillis).perMinute());
-        figures.put(name + "Ratio", (double) plainMillis / bridgedMillis);
+    /** The bridge runs first, so that it does not profit from a warmer JVM. */
+    static void compare(
+            SortedMap<String, Object> figures, String name, Path scratch, Duration duration, Supplier<DemoLoad> load)
+            throws InterruptedException {
+        DemoLoad.Throughput bridged = load.get().run(scratch.resolve(name + "-bridged"), duration, true);
+        progress("  with a bridge: " + bridged.rounds() + " rounds in " + bridged.millis() + " ms");
+        DemoLoad.Throughput plain = load.get().run(scratch.resolve(name + "-plain"), duration, false);
+        progress("  without one: " + plain.rounds() + " rounds in " + plain.millis() + " ms");
+        figures.put(name + "PerMinute", plain.perMinute());
+        figures.put(name + "PerMinuteWithBridge", bridged.perMinute());
+        figures.put(name + "Checkpoints", bridged.checkpoints());
+        figures.put(name + "Ratio", bridged.perMinute() / plain.perMinute());
+    }
+
+    private static void progress(String step) {
+        System.err.println("  " + step);
     }
 
     static SortedMap<String, Object> gas(Path folder) throws IOException {

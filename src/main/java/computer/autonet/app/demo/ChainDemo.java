@@ -104,6 +104,11 @@ final class ChainDemo implements AutoCloseable {
                 log.id().brief(), local.anvil().rpc());
     }
 
+    /** The newest checkpoint that the signers have seen on the chain. */
+    long lastEpoch() {
+        return Objects.requireNonNull(bridge).read().lastEpoch();
+    }
+
     /** Withdraws a participant's reward, and publishes the project's last round. */
     Settled settle(ProcessId project, int rounds, DemoParticipants.Player earner, Amount reward)
             throws InterruptedException {

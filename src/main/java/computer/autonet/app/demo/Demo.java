@@ -69,7 +69,7 @@ final class Demo {
     /** Silence of an adversary costs a whole reveal or open phase, so these are short; the others end early. */
     private static final PhaseTimes SHORT_PHASES = new PhaseTimes(15_000, 60_000, 5_000, 30_000, 5_000, 15_000);
 
-    private static final PhaseTimes PHASES = PhaseTimes.each(DemoParticipants.PATIENCE.toMillis());
+    static final PhaseTimes PHASES = PhaseTimes.each(DemoParticipants.PATIENCE.toMillis());
 
     private final DemoOptions options;
     private final Screen screen;
@@ -129,7 +129,7 @@ final class Demo {
                 .stretched(options.stretch);
         var cast =
                 new DemoParticipants(options.seed, options.solvers, options.coordinators, options.parsedAdversaries());
-        Config config = config();
+        Config config = config(dataDir, options.gatewayPort);
         Node.check(config);
         if (options.chain) {
             AnvilInstaller.ensure(screen::note);
@@ -165,8 +165,8 @@ final class Demo {
     }
 
     /** A node that is alone has nobody to hand its processes to, so it does not take the time for that when it stops. */
-    private Config config() {
-        Config config = NodeConfig.embedded(dataDir, options.gatewayPort);
+    static Config config(Path dataDir, int gatewayPort) {
+        Config config = NodeConfig.embedded(dataDir, gatewayPort);
         if (config.getInt(HTTP_PORT) < 0) {
             config = config.withValue(HTTP_PORT, ConfigValueFactory.fromAnyRef(0));
         }

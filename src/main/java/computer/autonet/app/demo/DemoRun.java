@@ -54,22 +54,14 @@ public record DemoRun(List<DemoResult.Round> rounds, Map<Part, Long> millis, lon
         return run(options, trainer);
     }
 
-    /** Runs the demo with a local chain and a bridge. */
-    public static DemoRun bridged(Path dataDir, int rounds, int stretch, Trainer trainer)
-            throws IOException, InterruptedException {
-        var options = new DemoOptions();
-        options.rounds = rounds;
-        options.dataDir = dataDir;
-        options.stretch = stretch;
-        options.chain = true;
-        return run(options, trainer);
+    static Screen silentScreen() {
+        return new Screen(
+                new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8), false, () -> {});
     }
 
     private static DemoRun run(DemoOptions options, Trainer trainer) throws IOException, InterruptedException {
-        var screen = new Screen(
-                new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8), false, () -> {});
         List<DemoResult.Round> published = new ArrayList<>();
-        var demo = new Demo(options, screen, trainer);
+        var demo = new Demo(options, silentScreen(), trainer);
         demo.run(result -> published.addAll(result.rounds()));
         long end = System.currentTimeMillis();
         Map<Part, Long> millis = new EnumMap<>(Part.class);
