@@ -35,6 +35,10 @@ public record AnvilSettings(
         return new AnvilSettings(program, folder, 0, LOCAL_CHAIN, Duration.ofSeconds(1), Duration.ofSeconds(5), 1024);
     }
 
+    public AnvilSettings withPort(int number) {
+        return new AnvilSettings(program, folder, number, chainId, blockTime, snapshotEvery, memoryLimitMib);
+    }
+
     /**
      * The program that npm installed under {@code contracts/}, beside the launcher or in the present folder.
      *

@@ -64,6 +64,7 @@ public final class BridgeCommands implements Runnable {
                         new BridgeKeyCommands.Wallet(context),
                         new BridgeKeyCommands.SignerBond(context),
                         new BridgeKeyCommands.Reseat(context),
+                        new BridgeRelayCommand(context),
                         new BridgeWatchCommand(context),
                         new BridgeProjectCommands.Offer(context),
                         new BridgeProjectCommands.Invest(context),

@@ -268,6 +268,15 @@ final class BridgeKeyCommands {
                 throw CliException.users(
                         "NOT_AUTHORISED", "the bridge's steward is " + steward, "sign with that identity");
             }
+            if (!session.await(session.client().account(steward))
+                    .state()
+                    .balance()
+                    .covers(lock.amount())) {
+                throw CliException.users(
+                        "INSUFFICIENT_FUNDS",
+                        "the circle's treasury is empty, and its decision reaches the bridge with a lock of ATN",
+                        "send it some with account transfer --to " + circle + " 1");
+            }
             Receipt receipt = session.submit(
                     key,
                     circle,

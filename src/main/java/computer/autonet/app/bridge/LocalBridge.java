@@ -33,8 +33,13 @@ public final class LocalBridge implements AutoCloseable {
 
     /** Starts the chain, from the state in the folder if there is one. */
     public LocalBridge(Path folder, Path program) {
+        this(folder, program, 0);
+    }
+
+    LocalBridge(Path folder, Path program, int port) {
         this.folder = folder.toAbsolutePath();
-        this.anvil = Anvil.start(AnvilSettings.in(this.folder.resolve("chain"), program));
+        this.anvil = Anvil.start(
+                AnvilSettings.in(this.folder.resolve("chain"), program).withPort(port));
     }
 
     public static Secp256k1Key key(String name) {

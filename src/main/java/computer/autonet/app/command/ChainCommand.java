@@ -65,23 +65,16 @@ public final class ChainCommand implements Callable<Integer> {
         }
         try {
             Path program = anvil == null ? AnvilSettings.installedProgram() : anvil;
-            AnvilSettings usual = AnvilSettings.in(dataDir.toAbsolutePath(), program);
-            var settings = new AnvilSettings(
-                    program,
-                    usual.folder(),
-                    port,
-                    usual.chainId(),
-                    usual.blockTime(),
-                    usual.snapshotEvery(),
-                    usual.memoryLimitMib());
+            AnvilSettings settings =
+                    AnvilSettings.in(dataDir.toAbsolutePath(), program).withPort(port);
             LocalNetwork network = LocalNetwork.start(settings, timeScale);
             // A signal is the normal way to end this command; by itself the JVM would exit with 130 or 143.
             Runtime.getRuntime()
                     .addShutdownHook(new Thread(
-                            () -> Runtime.getRuntime().halt(stop(network, usual.folder()) ? 0 : 1), "chain-end"));
+                            () -> Runtime.getRuntime().halt(stop(network, settings.folder()) ? 0 : 1), "chain-end"));
             System.err.println("chain " + settings.chainId() + " answers at " + network.rpc() + ", its key is "
-                    + network.owner() + " (" + usual.folder().resolve("wallet.json") + ")");
-            new DeployedReport(network.addresses(), usual.folder().resolve("addresses.json"))
+                    + network.owner() + " (" + settings.folder().resolve("wallet.json") + ")");
+            new DeployedReport(network.addresses(), settings.folder().resolve("addresses.json"))
                     .with("rpc", network.rpc().toString())
                     .with("owner", network.owner())
                     .print(output.json());

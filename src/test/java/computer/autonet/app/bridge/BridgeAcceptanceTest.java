@@ -288,6 +288,32 @@ class BridgeAcceptanceTest {
     }
 
     @Test
+    void bridge09ACircleReseatsOnlyWithAllRequiredApprovals() {
+        String circle = terminal.ok(
+                        "dao create --as alice --name stewards --charter circle --member alice --member bob --set signatures=2")
+                .get("dao")
+                .asText();
+        String bridge = terminal.ok(
+                        "second-founder",
+                        "bridge create --as bob --outside 4000 --signer " + address("signer-1") + " --referee "
+                                + address("referee-1") + " --steward " + circle + " --data-dir "
+                                + terminal.folder.resolve("second"))
+                .get("bridge")
+                .asText();
+        var log = new BridgeLog(network.log.source(), ProcessId.parse(bridge));
+        String reseat = "bridge reseat --as alice --bridge " + bridge + " --standby " + address(LocalBridge.STANDBY);
+        assertThat(terminal.error(reseat)).startsWith("INSUFFICIENT_FUNDS");
+        terminal.ok("account transfer --as alice --to " + circle + " 1");
+        String proposal = terminal.ok(reseat).get("proposal").asText();
+        terminal.ok("circle approve " + proposal + " --as alice");
+        assertThat(log.read().members().candidates()).hasSize(1);
+        terminal.ok("circle approve " + proposal + " --as bob");
+        network.tickUntil(() -> log.read().members().candidates().size() > 1);
+        assertThat(log.last().members().candidates())
+                .isEqualTo(LocalBridge.addresses(Stream.of("signer-1", LocalBridge.STANDBY)));
+    }
+
+    @Test
     void bridge11ASignerNeverSignsTwoCheckpointsForOneEpoch() {
         network.certify();
         new WorkFolder(terminal.folder.resolve("signed"))

@@ -6,12 +6,8 @@ import computer.autonet.adapter.chain.BridgeDeployment;
 import computer.autonet.audit.bridge.BridgeLog;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Bytes;
-import computer.autonet.base.HostPort;
 import computer.autonet.base.ProcessId;
 import computer.autonet.base.Tables;
-import computer.autonet.cli.common.GatewayAddress;
-import computer.autonet.cli.common.GatewayLogSource;
-import computer.autonet.cli.common.GrpcConnector;
 import computer.autonet.cli.common.Session;
 import computer.autonet.codec.GenesisCodec;
 import computer.autonet.gateway.http.ConsoleTest;
@@ -20,16 +16,13 @@ import computer.autonet.protocol.bridge.BridgeMembers;
 import computer.autonet.protocol.bridge.BridgeState;
 import computer.autonet.protocol.bridge.SignerSet;
 import computer.autonet.testkit.Forked;
-import computer.autonet.testkit.Local;
-import computer.autonet.testkit.Patience;
-import java.io.IOException;
+import java.math.BigInteger;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -38,47 +31,25 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A real node that hosts the bridge process and runs its signer and relayer. */
+/** A node that hosts the bridge process and signs, a relayer and anvil, each in its own process. */
 @Tag("contracts-long")
 class BridgeNodeTest {
     private static final String SIGNER = "signer-1";
 
     private Path folder;
     private BridgeTerminal terminal;
-    private Forked node;
-    private int port;
-    private int starts;
+    private BridgeHost host;
+    private ProcessId bridge;
+    private Path signerWallet;
+    private Forked relayer;
+    private int relayerStarts;
 
-    private Session connect() {
-        return new GrpcConnector().connect(GatewayAddress.of(new HostPort("127.0.0.1", port)), Duration.ofMinutes(2));
-    }
-
-    private void start(String... flags) throws Exception {
-        node = Forked.start(
-                folder.resolve("node-" + ++starts),
+    private void restartHost() throws Exception {
+        host.restart(
                 List.of(),
-                Stream.concat(
-                                Stream.of(
-                                        "node",
-                                        "--genesis=" + folder.resolve("genesis.json"),
-                                        "--data-dir=" + folder.resolve("node"),
-                                        "--gateway-port=" + port,
-                                        "--cluster-port=" + Local.freePort(),
-                                        "--operator-port=-1",
-                                        "--metrics-port=0",
-                                        "--http-port=0"),
-                                Stream.of(flags))
-                        .toArray(String[]::new));
-        node.awaitWords("joined", 120);
-    }
-
-    private void killAndRestart(ProcessId bridge) throws Exception {
-        node.kill();
-        terminal.restartChain();
-        start(
                 "--bridge=" + bridge.brief(),
                 "--chain-rpc=" + terminal.local.anvil().rpc(),
-                "--chain-wallet=" + terminal.walletFile(SIGNER),
+                "--chain-wallet=" + signerWallet,
                 "--keystore-file=" + folder.resolve("keys.p12"),
                 "--keystore-password-file=" + folder.resolve("password"),
                 "--work={role=coordinator, identity=alice}, {role=coordinator, identity=bob}",
@@ -86,51 +57,72 @@ class BridgeNodeTest {
                 "--chain-password-file=" + folder.resolve("password"));
     }
 
-    private void await(ProcessId bridge, Predicate<BridgeState> reached) throws IOException {
-        try (Session session = connect()) {
-            var log = new BridgeLog(new GatewayLogSource(session), bridge);
-            long deadline = Patience.until(60);
-            while (!reached.test(log.read())) {
-                Patience.pauseBefore(deadline, log.last() + node.text());
-            }
-        }
+    private void startRelayer() throws Exception {
+        relayer = Forked.start(
+                folder.resolve("relayer-" + ++relayerStarts),
+                List.of(),
+                "bridge",
+                "relay",
+                "--gateway=" + host.gateway,
+                "--rpc=" + terminal.local.anvil().rpc(),
+                "--wallet=" + terminal.walletFile("relayer"),
+                "--wallet-password-file=" + folder.resolve("password"),
+                "--data-dir=" + folder.resolve("relayer"));
+        relayer.awaitWords("relays for", 60);
+    }
+
+    /** Each goes down while the other two keep running. */
+    private void restartEachInTurn() throws Exception {
+        assertThat(relayer.isAlive()).as(relayer.text()).isTrue();
+        relayer.kill();
+        startRelayer();
+        restartHost();
+        terminal.restartChain();
     }
 
     @BeforeEach
     void open(@TempDir Path temporary) throws Exception {
         folder = temporary;
-        port = Local.freePort();
-        Files.writeString(folder.resolve("genesis.json"), GenesisCodec.toJson(BridgeTerminal.genesis()));
-        terminal = new BridgeTerminal(folder, (place, timeout) -> connect());
-        start();
+        host = new BridgeHost(
+                folder,
+                Files.writeString(folder.resolve("genesis.json"), GenesisCodec.toJson(BridgeTerminal.genesis())));
+        terminal = new BridgeTerminal(folder, (place, timeout) -> host.connect());
+        host.restart(List.of());
+        bridge = create();
+        signerWallet = terminal.walletFile(SIGNER);
+        // Without gas money the node cannot relay, so all progress on the chain is the relayer's.
+        terminal.local.anvil().setBalance(BridgeTerminal.address(SIGNER), BigInteger.ZERO);
+        restartHost();
+        startRelayer();
     }
 
     @AfterEach
     void close() throws Exception {
         try (BridgeTerminal chain = terminal;
-                Forked last = node) {
-            // Either is null if the start was skipped.
+                BridgeHost node = host;
+                Forked last = relayer) {
+            // Each is null if its start was skipped.
         }
     }
 
     @Test
-    void bridge12KillsOfTheNodeAndRestartsOfTheChainPayNothingTwice() throws Exception {
-        ProcessId bridge = create();
-        killAndRestart(bridge);
-        await(bridge, BridgeState::isActive);
+    void bridge12SeparateKillsOfRelayerAndHostAndRestartsOfTheChainPayNothingTwice() throws Exception {
+        host.await(bridge, BridgeState::isActive);
         terminal.ok("bridge deposit 100 --to bob");
-        killAndRestart(bridge);
-        await(bridge, state -> state.deposits().size() == 2);
+        restartEachInTurn();
+        host.await(bridge, state -> state.deposits().size() == 2);
+        restartEachInTurn();
         terminal.ok("bridge withdraw 40 --as bob --to " + BridgeTerminal.address("carol"));
-        killAndRestart(bridge);
-        await(bridge, state -> coversWithdrawal(state, AnchorStatus.PENDING));
-        killAndRestart(bridge);
+        restartEachInTurn();
+        host.awaitWithdrawal(bridge, AnchorStatus.PENDING);
+        restartEachInTurn();
         terminal.passDays(8);
-        await(bridge, state -> coversWithdrawal(state, AnchorStatus.FINAL));
+        host.awaitWithdrawal(bridge, AnchorStatus.FINAL);
+        restartEachInTurn();
         if (ConsoleTest.hasBrowser()) {
             assertThat(ConsoleTest.views(
                             "bridge",
-                            node.await("http", 1).strip(),
+                            host.node().await("http", 1).strip(),
                             "#/process/" + bridge,
                             "autonet bridge claim 0|credited|last final checkpoint"))
                     .startsWith("passed");
@@ -138,19 +130,20 @@ class BridgeNodeTest {
             System.out.println("left out: the console's page, because there is no browser");
         }
         terminal.ok("bridge claim 0");
-        killAndRestart(bridge);
-        await(bridge, state -> Tables.at(state.withdrawals(), 0L).claimed());
+        restartEachInTurn();
+        host.await(bridge, state -> Tables.at(state.withdrawals(), 0L).claimed());
 
         assertThat(terminal.error("bridge claim 0")).startsWith("ALREADY_DONE");
         assertThat(terminal.ok("bridge show").toString()).contains("\"sumsAgree\":true", "\"lockedOnChain\":\"34060\"");
-        try (Session session = connect()) {
+        try (Session session = host.connect()) {
             assertThat(session.await(session.client()
                                     .account(BridgeTerminal.BOB.identity().address()))
                             .state()
                             .total())
                     .isEqualTo(Amount.ofTokens(20_060));
         }
-        try (var scrape = URI.create(node.await("metrics", 1).strip()).toURL().openStream()) {
+        try (var scrape =
+                URI.create(host.node().await("metrics", 1).strip()).toURL().openStream()) {
             String offered = new String(scrape.readAllBytes(), StandardCharsets.UTF_8);
             assertThat(Pattern.compile("autonet_bridge_\\w+")
                             .matcher(Files.readString(Path.of("deploy/monitoring/alerts.yaml")))
@@ -158,11 +151,6 @@ class BridgeNodeTest {
                     .hasSize(4)
                     .allSatisfy(series -> assertThat(offered).containsPattern("\n" + series.group() + " \\d"));
         }
-    }
-
-    private static boolean coversWithdrawal(BridgeState state, AnchorStatus status) {
-        return state.checkpoints().values().stream()
-                .anyMatch(checkpoint -> checkpoint.leaves() > 0 && checkpoint.status() == status);
     }
 
     private ProcessId create() {
@@ -176,7 +164,7 @@ class BridgeNodeTest {
                 1,
                 1,
                 false);
-        try (Session session = connect()) {
+        try (Session session = host.connect()) {
             BridgeLog log = new BridgeSetup(
                             deployment,
                             Amount.ofTokens(6_000),

@@ -40,12 +40,13 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 
-/** Runs {@code bridge} and {@code verify} in this JVM, beside a local chain. The keystore has alice and bob. */
+/** Runs client commands in this JVM, beside a local chain. The keystore has alice and bob. */
 final class BridgeTerminal implements AutoCloseable {
     static final SigningKey ALICE = Ed25519Key.ofSeed(Hash.digest("alice").toArray());
     static final SigningKey BOB = Ed25519Key.ofSeed(Hash.digest("bob").toArray());
@@ -115,9 +116,15 @@ final class BridgeTerminal implements AutoCloseable {
     /** Runs a line with a named wallet, and adds the other flags that its command has. */
     Shell.Ran run(String wallet, String text) {
         List<String> words = new ArrayList<>(List.of(text.split(" ", -1)));
-        CommandLine topic = words.get(0).equals("verify")
-                ? new CommandLine(new VerifyCommand(BridgeCommands::readChain))
-                : new BridgeCommands(context).line(words.get(1));
+        CommandLine topic = switch (words.get(0)) {
+            case "verify" -> new CommandLine(new VerifyCommand(BridgeCommands::readChain));
+            case "bridge" -> new BridgeCommands(context).line(words.get(1));
+            default ->
+                ClientCommands.line(
+                        Objects.requireNonNull(ClientCommands.commands(context).get(words.get(0)))
+                                .get(),
+                        words.get(1));
+        };
         CommandSpec command =
                 topic.getSubcommands().getOrDefault(words.get(1), topic).getCommandSpec();
         Map.of(
@@ -178,8 +185,9 @@ final class BridgeTerminal implements AutoCloseable {
     }
 
     void restartChain() {
+        int port = local.anvil().rpc().getPort();
         local.close();
-        local = new LocalBridge(folder, BridgeChainTools.anvilOrSkip());
+        local = new LocalBridge(folder, BridgeChainTools.anvilOrSkip(), port);
     }
 
     @Override

@@ -36,6 +36,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -124,11 +125,16 @@ final class BridgedNetwork implements AutoCloseable {
         }
     }
 
-    /** Makes the next checkpoint due, and has the validators certify everything so far. */
-    Certificate certify() {
-        while (!log.read().open()) {
+    /** Fires the processes' timers in order. */
+    void tickUntil(BooleanSupplier reached) {
+        while (!reached.getAsBoolean()) {
             assertThat(network.tickNext()).isTrue();
         }
+    }
+
+    /** Makes the next checkpoint due, and has the validators certify everything so far. */
+    Certificate certify() {
+        tickUntil(() -> log.read().open());
         network.pass(600_000);
         session.client().forgetClock();
         Supplier<Certification> state =
