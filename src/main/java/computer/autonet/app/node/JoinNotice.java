@@ -48,7 +48,7 @@ public final class JoinNotice {
                     : ", or forms the cluster itself";
         }
         return "this node is not in its cluster yet: it waits for one of " + others + " to admit it" + founds
-                + "; it exits if it has not joined within "
+                + "; it exits unless it joins within "
                 + config.getDuration("pekko.cluster.shutdown-after-unsuccessful-join-seed-nodes")
                         .toSeconds()
                 + " s";

@@ -263,7 +263,7 @@ class NodeCommandTest {
             awaitPattern(
                     node,
                     "WARN +this node is not in its cluster yet: it waits for one of \\[127.0.0.1:" + nobody
-                            + "\\] to admit it; it exits if it has not joined within 120 s");
+                            + "\\] to admit it; it exits unless it joins within 120 s");
         }
     }
 
@@ -279,7 +279,7 @@ class NodeCommandTest {
                 .isEqualTo(
                         "this node is not in its cluster yet: it waits for one of [b:2] to admit it, or, as the first"
                                 + " seed, for all other leases to expire, at most 10 s after their last renewal, to"
-                                + " form the cluster; it exits if it has not joined within 120 s");
+                                + " form the cluster; it exits unless it joins within 120 s");
     }
 
     /** A second node of the first one's network, which tells in JSON. */
