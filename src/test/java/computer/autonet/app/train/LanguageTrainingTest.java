@@ -72,7 +72,8 @@ class LanguageTrainingTest {
         PythonPeer.interpreter();
         Path tuned = folder.resolve("tuned");
 
-        JsonNode result = new TrainRuns(folder).train("tuned", text, "--model", LanguageReference.SMOL_LM, "--lora=8");
+        JsonNode result =
+                new TrainRuns(folder).trainForked("tuned", text, "--model", LanguageReference.SMOL_LM, "--lora=8");
 
         System.out.println(result.get("metrics"));
         LanguageReference.assertSameLogits(folder, LanguageReference.smolLm(), tuned);
