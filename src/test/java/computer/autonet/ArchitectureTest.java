@@ -3,6 +3,7 @@ package computer.autonet;
 import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongToAnyOf;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
@@ -24,6 +25,9 @@ import com.typesafe.config.ConfigFactory;
 import computer.autonet.base.DeclaredKind;
 import computer.autonet.base.Kind;
 import computer.autonet.codec.KindCodec;
+import computer.autonet.service.serve.Predictor;
+import computer.autonet.service.serve.RemoteModel;
+import computer.autonet.service.serve.Samples;
 import computer.autonet.wire.WireMessage;
 import java.io.ByteArrayOutputStream;
 import java.io.Serializable;
@@ -35,6 +39,7 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import picocli.CommandLine.Command;
 
 /** The directions between layers (docs/architecture.md), each as a rule that names what a layer may use. */
 @AnalyzeClasses(
@@ -56,18 +61,20 @@ class ArchitectureTest {
     /** Packages of others whose name has no dot. */
     private static final Set<String> VENDORS = Set.of("scala", "picocli", "okhttp3");
 
-    private static ArchRule only(String layer, String... allowed) {
-        String[] packages = Stream.concat(
+    private static String[] packages(String layer, String... allowed) {
+        return Stream.concat(
                         Stream.of(ROOT + layer + "..", "java..", "javax.crypto..", "javax.net.ssl..", "org.jspecify.."),
                         Stream.of(allowed).map(p -> (p.contains(".") || VENDORS.contains(p) ? p : ROOT + p) + ".."))
                 .toArray(String[]::new);
+    }
+
+    private static ArchRule only(String layer, String... allowed) {
         return classes()
                 .that()
                 .resideInAPackage(ROOT + layer + "..")
                 .should()
                 .onlyDependOnClassesThat()
-                .resideInAnyPackage(packages)
-                .allowEmptyShould(true);
+                .resideInAnyPackage(packages(layer, allowed));
     }
 
     @ArchTest
@@ -171,7 +178,7 @@ class ArchitectureTest {
             .resideInAPackage(ROOT + "engine.adversary..");
 
     @ArchTest
-    static final ArchRule roomsOfAppHaveNoCycles =
+    static final ArchRule packagesOfAppHaveNoCycles =
             slices().matching(ROOT + "app.(*)..").should().beFreeOfCycles();
 
     @ArchTest
@@ -251,17 +258,6 @@ class ArchitectureTest {
             "org.apache.pekko",
             "io.grpc");
 
-    /** A question needs no actor system: one took longer to start than all else that a command does. */
-    @ArchTest
-    static final ArchRule onlyANodeHasActors = noClasses()
-            .that()
-            .resideInAnyPackage(ROOT + "client..", ROOT + "cli..")
-            .and()
-            .doNotHaveFullyQualifiedName(ROOT + "client.NodeGateway")
-            .should()
-            .dependOnClassesThat()
-            .resideInAnyPackage("org.apache.pekko..", "scala..", "com.typesafe..");
-
     @ArchTest
     static final ArchRule engine = only(
             "engine",
@@ -319,71 +315,137 @@ class ArchitectureTest {
             .notDependOnEachOther()
             .because("a later edge is a package of its own over the gateway");
 
-    @ArchTest
-    static final ArchRule cli = only(
-            "cli",
-            "client",
-            GENERATED,
-            "audit",
-            "codec",
-            "protocol",
-            "port",
-            "base",
-            "picocli",
-            "com.fasterxml.jackson",
-            "com.google.protobuf",
-            "io.grpc");
-
-    /** Files that survive a crash: all adapters may write them, and this one knows nobody. */
-    private static final String DISK = ROOT + "adapter.disk";
+    private static final String[] CLIENT_SIDE = {
+        "terminal",
+        "client",
+        GENERATED,
+        "audit",
+        "codec",
+        "protocol",
+        "port",
+        "base",
+        "picocli",
+        "com.fasterxml.jackson",
+        "com.google.protobuf",
+        "io.grpc"
+    };
 
     @ArchTest
-    static final ArchRule disk = only("adapter.disk");
+    static final ArchRule terminal = only("terminal", CLIENT_SIDE);
+
+    /** Commands that only talk to a gateway, and get adapters through {@code CliContext}. */
+    private static final DescribedPredicate<JavaClass> CLIENT_COMMANDS = resideInAnyPackage(
+            ROOT + "cli",
+            ROOT + "cli.account..",
+            ROOT + "cli.audit..",
+            ROOT + "cli.governance..",
+            ROOT + "cli.program..",
+            ROOT + "cli.storage..",
+            ROOT + "cli.training..");
+
+    /** The classes of higher layers that client commands share with the model server. They obey the same rules. */
+    private static final DescribedPredicate<JavaClass> CLIENT_CODE =
+            CLIENT_COMMANDS.or(belongToAnyOf(Predictor.class, RemoteModel.class, Samples.class));
 
     @ArchTest
-    static final ArchRule blob = only("adapter.blob", "port", "base", DISK, "com.github.luben.zstd");
+    static final ArchRule clientCommands = classes()
+            .that(CLIENT_CODE)
+            .should()
+            .onlyDependOnClassesThat(CLIENT_CODE.or(resideInAnyPackage(packages("terminal", CLIENT_SIDE))));
+
+    /** A query needs no actor system, which takes longer to start than the rest of the command. */
+    @ArchTest
+    static final ArchRule onlyANodeHasActors = noClasses()
+            .that()
+            .resideInAPackage(ROOT + "client..")
+            .and()
+            .doNotHaveFullyQualifiedName(ROOT + "client.NodeGateway")
+            .should()
+            .dependOnClassesThat()
+            .resideInAnyPackage("org.apache.pekko..", "scala..", "com.typesafe..");
+
+    @ArchTest
+    static final ArchRule servicesParseNoCommandLine = noClasses()
+            .that()
+            .resideInAPackage(ROOT + "service..")
+            .should()
+            .dependOnClassesThat()
+            .resideInAnyPackage(ROOT + "cli..", "picocli..")
+            .because("a command in cli passes values to its service");
+
+    @ArchTest
+    static final ArchRule productCommandsAreInCli = classes()
+            .that()
+            .areAnnotatedWith(Command.class)
+            .should()
+            .resideInAnyPackage(ROOT + "cli..", ROOT + "app.demo..", ROOT + "app.bench..")
+            .orShould()
+            .haveNameMatching(".*[.]app[.](Main|CompletionCommand)");
+
+    @ArchTest
+    static final ArchRule servicesHaveNoCycles =
+            slices().matching(ROOT + "service.(*)..").should().beFreeOfCycles();
+
+    @ArchTest
+    static final ArchRule modelFamiliesAreIndependent = slices().matching(ROOT + "ml.model.(*)..")
+            .should()
+            .notDependOnEachOther()
+            .because("code that families share belongs in ml.model");
+
+    @ArchTest
+    static final ArchRule sharedModelCodeKnowsNoFamily = noClasses()
+            .that()
+            .resideInAPackage(ROOT + "ml.model")
+            .should()
+            .dependOnClassesThat()
+            .resideInAPackage(ROOT + "ml.model.(*)..");
+
+    @ArchTest
+    static final ArchRule mlUsesOnlyPortsAndRules = noClasses()
+            .that()
+            .resideInAPackage(ROOT + "ml..")
+            .should()
+            .dependOnClassesThat(resideInAPackage(ROOT + ".")
+                    .and(not(resideInAnyPackage(packages("ml", "port", "protocol", "base")))));
+
+    @ArchTest
+    static final ArchRule blob = only("adapter.blob", "port", "base", "com.github.luben.zstd");
 
     @ArchTest
     static final ArchRule data = only(
-            "adapter.data",
+            "ml.data",
             "port",
             "base",
-            DISK,
             ROOT + "protocol.learning",
             ROOT + "protocol.project",
-            ROOT + "adapter.model",
-            ROOT + "adapter.training",
-            ROOT + "adapter.weights",
+            ROOT + "ml.model",
+            ROOT + "ml.training",
+            ROOT + "ml.weights",
             "ai.djl",
             "com.fasterxml.jackson",
             "javax.imageio",
             "org.apache.commons.csv");
 
     @ArchTest
-    static final ArchRule work = only("adapter.work", "port", "base", DISK);
+    static final ArchRule work = only("adapter.work", "port", "base");
 
     @ArchTest
-    static final ArchRule training = only("adapter.training", "port", "base", ROOT + "adapter.tensor", "ai.djl");
+    static final ArchRule training = only("ml.training", "port", "base", ROOT + "ml.tensor", "ai.djl");
 
     @ArchTest
-    static final ArchRule tensor = only("adapter.tensor", "jdk.incubator.vector", "com.sun.management");
+    static final ArchRule tensor = only("ml.tensor", "jdk.incubator.vector", "com.sun.management");
 
     @ArchTest
-    static final ArchRule weights = only("adapter.weights", "port", "com.fasterxml.jackson", "com.google.protobuf");
+    static final ArchRule weights = only("ml.weights", "port", "com.fasterxml.jackson", "com.google.protobuf");
 
     @ArchTest
-    static final ArchRule model = only(
-            "adapter.model",
-            "port",
-            "base",
-            ROOT + "adapter.tensor",
-            ROOT + "adapter.weights",
-            "com.fasterxml.jackson");
+    static final ArchRule model =
+            only("ml.model", "port", "base", ROOT + "ml.tensor", ROOT + "ml.weights", "com.fasterxml.jackson");
 
     @ArchTest
     static final ArchRule kernelsArePortable = noClasses()
             .that()
-            .resideInAnyPackage(ROOT + "adapter.tensor..", ROOT + "adapter.language..", ROOT + "adapter.model..")
+            .resideInAnyPackage(ROOT + "ml.tensor..", ROOT + "ml.language..", ROOT + "ml.model..")
             .should()
             .accessTargetWhere(
                     methodsOf(Math.class, name -> name.matches("exp.*|log.*|pow|cbrt|hypot|a?(sin|cos|tan).*")))
@@ -403,28 +465,27 @@ class ArchitectureTest {
             ROOT + "protocol.message",
             "base",
             "com.dylibso.chicory",
-            "com.fasterxml.jackson",
-            DISK);
+            "com.fasterxml.jackson");
 
     @ArchTest
     static final ArchRule language = only(
-            "adapter.language",
+            "ml.language",
             "port",
             ROOT + "protocol.learning",
-            ROOT + "adapter.data",
-            ROOT + "adapter.model",
-            ROOT + "adapter.tensor",
-            ROOT + "adapter.training");
+            ROOT + "ml.data",
+            ROOT + "ml.model",
+            ROOT + "ml.tensor",
+            ROOT + "ml.training");
 
     @ArchTest
-    static final ArchRule market = only(
-            "adapter.market",
+    static final ArchRule inference = only(
+            "ml.inference",
             "port",
             "base",
             ROOT + "protocol.learning",
-            ROOT + "adapter.data",
-            ROOT + "adapter.language",
-            ROOT + "adapter.model",
+            ROOT + "ml.data",
+            ROOT + "ml.language",
+            ROOT + "ml.model",
             "com.fasterxml.jackson");
 
     @ArchTest
@@ -445,7 +506,7 @@ class ArchitectureTest {
 
     @ArchTest
     static final ArchRule keystore =
-            only("adapter.keystore", "port", ROOT + "protocol.crypto", "base", DISK, "org.bouncycastle", "org.slf4j");
+            only("adapter.keystore", "port", ROOT + "protocol.crypto", "base", "org.bouncycastle", "org.slf4j");
 
     @ArchTest
     static final ArchRule chain = only(
@@ -456,7 +517,6 @@ class ArchitectureTest {
             ROOT + "protocol.law",
             ROOT + "protocol.role",
             "base",
-            DISK,
             "org.web3j",
             "okhttp3",
             "io.reactivex",
@@ -472,7 +532,6 @@ class ArchitectureTest {
             "adapter.journal",
             "port",
             "base",
-            DISK,
             ROOT + "adapter.cassandra",
             "com.datastax.oss.driver",
             "com.typesafe.config",
@@ -485,7 +544,6 @@ class ArchitectureTest {
             "adapter.lease",
             "port",
             "base",
-            DISK,
             ROOT + "adapter.cassandra",
             ROOT + "adapter.journal",
             "com.datastax.oss.driver",
@@ -500,17 +558,9 @@ class ArchitectureTest {
             .resideInAPackage(ROOT + "adapter..")
             .should()
             .resideInAnyPackage(Stream.of(
-                            "disk",
                             "blob",
-                            "data",
                             "work",
-                            "training",
-                            "tensor",
-                            "weights",
-                            "model",
                             "wasm",
-                            "language",
-                            "market",
                             "sandbox",
                             "workload",
                             "llm",
@@ -542,9 +592,9 @@ class ArchitectureTest {
             .resideInAPackage("org.web3j..");
 
     @ArchTest
-    static final ArchRule djlStaysInItsAdapter = noClasses()
+    static final ArchRule djlStaysInTrainingAndTokenizers = noClasses()
             .that()
-            .resideOutsideOfPackages(ROOT + "adapter.training..", ROOT + "adapter.data.text..")
+            .resideOutsideOfPackages(ROOT + "ml.training..", ROOT + "ml.data.text..")
             .should()
             .dependOnClassesThat()
             .resideInAPackage("ai.djl..");

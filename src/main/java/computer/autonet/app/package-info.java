@@ -1,4 +1,4 @@
-/** The program: settings, wiring, and the commands that run a node. Nobody imports it. */
+/** The program's entry point, demos and benchmarks. No other layer imports it. */
 @NullMarked
 package computer.autonet.app;
 

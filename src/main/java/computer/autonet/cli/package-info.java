@@ -1,4 +1,4 @@
-/** The client side of the command line: identities, accounts, projects, models, exports and their verification (docs/cli.md). */
+/** All product commands, with a subpackage per feature (docs/cli.md). */
 @NullMarked
 package computer.autonet.cli;
 

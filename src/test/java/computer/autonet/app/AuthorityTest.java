@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigValueFactory;
 import computer.autonet.adapter.keystore.TlsAuthority;
-import computer.autonet.app.settings.Settings;
+import computer.autonet.service.settings.Settings;
 import computer.autonet.testkit.Local;
 import computer.autonet.testkit.Patience;
 import computer.autonet.testkit.TlsFiles;

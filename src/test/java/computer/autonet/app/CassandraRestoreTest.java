@@ -2,8 +2,8 @@ package computer.autonet.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import computer.autonet.app.node.Node;
-import computer.autonet.cli.common.GatewayLogSource;
+import computer.autonet.service.node.Node;
+import computer.autonet.terminal.GatewayLogSource;
 import computer.autonet.testkit.Forked;
 import computer.autonet.testkit.Payments;
 import computer.autonet.testkit.Printed;

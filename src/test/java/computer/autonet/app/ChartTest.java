@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import computer.autonet.app.settings.Settings;
+import computer.autonet.service.settings.Settings;
 import computer.autonet.testkit.Kubernetes;
 import java.nio.file.Files;
 import java.nio.file.Path;

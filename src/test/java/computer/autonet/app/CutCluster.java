@@ -3,9 +3,9 @@ package computer.autonet.app;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import computer.autonet.cli.common.GatewayLogSource;
 import computer.autonet.client.NetworkClient;
 import computer.autonet.client.NodeGateway;
+import computer.autonet.terminal.GatewayLogSource;
 import computer.autonet.testkit.Flood;
 import computer.autonet.testkit.Forked;
 import computer.autonet.testkit.Local;

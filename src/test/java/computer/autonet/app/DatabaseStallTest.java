@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import computer.autonet.adapter.cassandra.CassandraServer;
 import computer.autonet.base.ProcessId;
-import computer.autonet.cli.common.GatewayLogSource;
 import computer.autonet.client.NetworkClient;
 import computer.autonet.client.NodeGateway;
 import computer.autonet.codec.SealedEntry;
@@ -12,6 +11,7 @@ import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.process.Input;
 import computer.autonet.protocol.project.PhaseTimes;
 import computer.autonet.protocol.project.RoundSummary;
+import computer.autonet.terminal.GatewayLogSource;
 import computer.autonet.testkit.Course;
 import computer.autonet.testkit.Forked;
 import computer.autonet.testkit.Local;

@@ -3,11 +3,11 @@ package computer.autonet.app;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import computer.autonet.base.ProcessId;
-import computer.autonet.cli.common.GatewayLogSource;
 import computer.autonet.client.NetworkClient;
 import computer.autonet.client.NodeGateway;
 import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.project.PhaseTimes;
+import computer.autonet.terminal.GatewayLogSource;
 import computer.autonet.testkit.Course;
 import computer.autonet.testkit.Local;
 import computer.autonet.testkit.Payments;

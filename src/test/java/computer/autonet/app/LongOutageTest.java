@@ -2,9 +2,6 @@ package computer.autonet.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import computer.autonet.adapter.training.PyTorchTrainer;
-import computer.autonet.app.node.Node;
-import computer.autonet.app.node.NodeConfig;
 import computer.autonet.audit.ExportFolder;
 import computer.autonet.audit.Exporter;
 import computer.autonet.audit.KernelNetwork;
@@ -13,14 +10,17 @@ import computer.autonet.audit.Verifier;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Hash;
 import computer.autonet.base.ProcessId;
-import computer.autonet.cli.common.GatewayLogSource;
 import computer.autonet.codec.EntryCodec;
+import computer.autonet.ml.training.PyTorchTrainer;
 import computer.autonet.protocol.account.AccountCommand;
 import computer.autonet.protocol.committee.CommitteeCommand;
 import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.law.Parameter;
 import computer.autonet.protocol.process.TimeMark;
+import computer.autonet.service.node.Node;
+import computer.autonet.service.node.NodeConfig;
+import computer.autonet.terminal.GatewayLogSource;
 import computer.autonet.testkit.Local;
 import computer.autonet.testkit.Patience;
 import computer.autonet.testkit.Printed;

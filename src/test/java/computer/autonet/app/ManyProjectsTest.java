@@ -2,8 +2,6 @@ package computer.autonet.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import computer.autonet.app.node.Node;
-import computer.autonet.app.work.ProjectWork;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Asset;
 import computer.autonet.base.BlobId;
@@ -20,6 +18,8 @@ import computer.autonet.protocol.project.PhaseTimes;
 import computer.autonet.protocol.project.ProjectCommand;
 import computer.autonet.protocol.project.ProjectTerms;
 import computer.autonet.protocol.project.RoundSummary;
+import computer.autonet.service.node.Node;
+import computer.autonet.service.work.ProjectWork;
 import computer.autonet.testkit.Local;
 import computer.autonet.testkit.Patience;
 import computer.autonet.testkit.WorkingNode;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.datastax.oss.driver.api.core.CqlSession;
 import computer.autonet.adapter.cassandra.CassandraServer;
-import computer.autonet.app.node.Node;
-import computer.autonet.cli.common.GatewayLogSource;
+import computer.autonet.service.node.Node;
+import computer.autonet.terminal.GatewayLogSource;
 import computer.autonet.testkit.Local;
 import computer.autonet.testkit.Patience;
 import computer.autonet.testkit.Payments;

@@ -1,13 +1,13 @@
 package computer.autonet.app;
 
-import computer.autonet.adapter.training.PyTorchTrainer;
-import computer.autonet.app.node.Node;
-import computer.autonet.app.settings.Settings;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Hash;
+import computer.autonet.ml.training.PyTorchTrainer;
 import computer.autonet.protocol.crypto.Ed25519Key;
 import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.genesis.Genesis;
+import computer.autonet.service.node.Node;
+import computer.autonet.service.settings.Settings;
 import computer.autonet.testkit.FirstGenesis;
 import computer.autonet.testkit.Local;
 import java.io.IOException;

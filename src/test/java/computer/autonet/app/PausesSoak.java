@@ -3,10 +3,10 @@ package computer.autonet.app;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import computer.autonet.base.ProcessId;
-import computer.autonet.cli.common.GatewayLogSource;
 import computer.autonet.client.NetworkClient;
 import computer.autonet.client.NodeGateway;
 import computer.autonet.protocol.project.PhaseTimes;
+import computer.autonet.terminal.GatewayLogSource;
 import computer.autonet.testkit.Campaign;
 import computer.autonet.testkit.Course;
 import computer.autonet.testkit.Forked;

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import computer.autonet.base.Hash;
-import computer.autonet.cli.common.GatewayLogSource;
 import computer.autonet.client.NodeGateway;
 import computer.autonet.protocol.crypto.Ed25519Key;
 import computer.autonet.protocol.crypto.SigningKey;
+import computer.autonet.terminal.GatewayLogSource;
 import computer.autonet.testkit.Campaign;
 import computer.autonet.testkit.Kubernetes;
 import computer.autonet.testkit.Local;

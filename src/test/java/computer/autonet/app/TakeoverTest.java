@@ -2,9 +2,9 @@ package computer.autonet.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import computer.autonet.cli.common.GatewayLogSource;
 import computer.autonet.client.NodeGateway;
 import computer.autonet.protocol.crypto.SigningKey;
+import computer.autonet.terminal.GatewayLogSource;
 import computer.autonet.testkit.Local;
 import computer.autonet.testkit.Patience;
 import computer.autonet.testkit.Payments;

@@ -2,7 +2,7 @@ package computer.autonet.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import computer.autonet.cli.common.TimeConverters;
+import computer.autonet.terminal.TimeConverters;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

@@ -3,9 +3,9 @@ package computer.autonet.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import computer.autonet.base.HostPort;
-import computer.autonet.cli.common.GatewayAddress;
-import computer.autonet.cli.common.GrpcConnector;
-import computer.autonet.cli.common.Program;
+import computer.autonet.terminal.GatewayAddress;
+import computer.autonet.terminal.GrpcConnector;
+import computer.autonet.terminal.Program;
 import computer.autonet.v1.GatewayService;
 import computer.autonet.v1.GatewayServiceHandlerFactory;
 import java.io.IOException;

@@ -11,7 +11,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
 import computer.autonet.adapter.blob.DiskBlobs;
-import computer.autonet.adapter.training.PyTorchTrainer;
 import computer.autonet.base.Amount;
 import computer.autonet.base.BlobId;
 import computer.autonet.base.Bytes;
@@ -22,6 +21,7 @@ import computer.autonet.base.ProcessId;
 import computer.autonet.base.Tables;
 import computer.autonet.codec.Ids;
 import computer.autonet.gateway.grpc.GrpcBinding;
+import computer.autonet.ml.training.PyTorchTrainer;
 import computer.autonet.port.training.ModelSpec;
 import computer.autonet.port.training.Trainer;
 import computer.autonet.process.host.ProcessView;

@@ -1,7 +1,7 @@
 package computer.autonet.testkit;
 
-import computer.autonet.adapter.training.Pins;
 import computer.autonet.app.Main;
+import computer.autonet.ml.training.Pins;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;

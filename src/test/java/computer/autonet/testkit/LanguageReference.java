@@ -3,10 +3,10 @@ package computer.autonet.testkit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import computer.autonet.adapter.data.hub.PretrainedDecoder;
-import computer.autonet.adapter.language.LanguageModels;
-import computer.autonet.adapter.model.LlamaDecoder;
-import computer.autonet.adapter.weights.Safetensors;
+import computer.autonet.ml.data.hub.PretrainedDecoder;
+import computer.autonet.ml.language.LanguageModels;
+import computer.autonet.ml.model.llama.LlamaDecoder;
+import computer.autonet.ml.weights.Safetensors;
 import computer.autonet.port.language.ChatTurn;
 import computer.autonet.port.language.TextGenerator;
 import computer.autonet.port.training.SavedModel;

@@ -2,14 +2,14 @@ package computer.autonet.testkit;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
-import computer.autonet.app.market.LocalMarket;
-import computer.autonet.app.node.Node;
-import computer.autonet.app.node.NodeConfig;
+import computer.autonet.app.demo.LocalMarket;
 import computer.autonet.base.Amount;
 import computer.autonet.base.ProcessId;
 import computer.autonet.client.NetworkClient;
 import computer.autonet.port.training.SavedModel;
 import computer.autonet.protocol.crypto.Ed25519Key;
+import computer.autonet.service.node.Node;
+import computer.autonet.service.node.NodeConfig;
 import java.nio.file.Path;
 import java.time.Duration;
 

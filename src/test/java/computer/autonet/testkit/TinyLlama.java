@@ -2,10 +2,10 @@ package computer.autonet.testkit;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import computer.autonet.adapter.language.LanguageModels;
-import computer.autonet.adapter.model.DecoderShape;
-import computer.autonet.adapter.model.LlamaFamily;
-import computer.autonet.adapter.model.RandomExamples;
+import computer.autonet.ml.language.LanguageModels;
+import computer.autonet.ml.model.RandomExamples;
+import computer.autonet.ml.model.llama.DecoderShape;
+import computer.autonet.ml.model.llama.LlamaFamily;
 import computer.autonet.port.language.TextGenerator;
 import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.ExampleSchema;

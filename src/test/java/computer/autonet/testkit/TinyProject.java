@@ -3,7 +3,6 @@ package computer.autonet.testkit;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import computer.autonet.adapter.keystore.Pkcs12Keys;
-import computer.autonet.adapter.training.PyTorchTrainer;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Asset;
 import computer.autonet.base.BlobId;
@@ -14,6 +13,7 @@ import computer.autonet.base.ProcessId;
 import computer.autonet.client.NetworkClient;
 import computer.autonet.codec.SealedEntry;
 import computer.autonet.engine.work.training.Recipes;
+import computer.autonet.ml.training.PyTorchTrainer;
 import computer.autonet.port.training.ModelSpec;
 import computer.autonet.port.training.TrainingPlan;
 import computer.autonet.protocol.account.AccountCommand;

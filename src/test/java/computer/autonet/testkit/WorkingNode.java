@@ -1,19 +1,19 @@
 package computer.autonet.testkit;
 
 import com.typesafe.config.ConfigFactory;
-import computer.autonet.adapter.training.PyTorchTrainer;
 import computer.autonet.adapter.work.WorkFolder;
-import computer.autonet.app.node.Node;
-import computer.autonet.app.settings.Settings;
-import computer.autonet.app.work.ParticipantConfig;
-import computer.autonet.app.work.ProjectWork;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
 import computer.autonet.engine.work.Stake;
 import computer.autonet.engine.work.WorkEngine;
 import computer.autonet.engine.work.training.WorkListener;
+import computer.autonet.ml.training.PyTorchTrainer;
 import computer.autonet.protocol.crypto.Ed25519Key;
+import computer.autonet.service.node.Node;
+import computer.autonet.service.settings.Settings;
+import computer.autonet.service.work.ParticipantConfig;
+import computer.autonet.service.work.ProjectWork;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,6 +1,6 @@
 package computer.autonet.adapter.blob;
 
-import computer.autonet.adapter.disk.WholeFile;
+import computer.autonet.port.file.WholeFile;
 import computer.autonet.port.storage.Records;
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -1,7 +1,7 @@
 package computer.autonet.adapter.blob;
 
-import computer.autonet.adapter.disk.WholeFile;
 import computer.autonet.base.Hash;
+import computer.autonet.port.file.WholeFile;
 import computer.autonet.port.storage.ShardFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;

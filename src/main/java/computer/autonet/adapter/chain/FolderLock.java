@@ -1,8 +1,8 @@
 package computer.autonet.adapter.chain;
 
-import computer.autonet.adapter.disk.OwnedFile;
 import computer.autonet.port.ChainException;
 import computer.autonet.port.ChainException.Reason;
+import computer.autonet.port.file.OwnedFile;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;

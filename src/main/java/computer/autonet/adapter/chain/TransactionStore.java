@@ -1,8 +1,8 @@
 package computer.autonet.adapter.chain;
 
-import computer.autonet.adapter.disk.WholeFile;
 import computer.autonet.port.ChainException;
 import computer.autonet.port.ChainException.Reason;
+import computer.autonet.port.file.WholeFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -1,8 +1,8 @@
 package computer.autonet.adapter.chain;
 
-import computer.autonet.adapter.disk.WholeFile;
 import computer.autonet.port.file.BoundedInput;
 import computer.autonet.port.file.IoFailure;
+import computer.autonet.port.file.WholeFile;
 import computer.autonet.port.keys.KeysException;
 import computer.autonet.port.keys.KeysException.Reason;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package computer.autonet.adapter.journal;
 
-import computer.autonet.adapter.disk.OwnedFile;
+import computer.autonet.port.file.OwnedFile;
 import java.io.IOException;
 import java.nio.file.Path;
 

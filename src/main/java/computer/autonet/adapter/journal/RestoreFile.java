@@ -2,7 +2,7 @@ package computer.autonet.adapter.journal;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import computer.autonet.adapter.disk.WholeFile;
+import computer.autonet.port.file.WholeFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,8 +2,8 @@ package computer.autonet.adapter.journal;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import computer.autonet.adapter.disk.WholeFile;
 import computer.autonet.base.Hash;
+import computer.autonet.port.file.WholeFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;

@@ -1,6 +1,6 @@
 package computer.autonet.adapter.keystore;
 
-import computer.autonet.adapter.disk.WholeFile;
+import computer.autonet.port.file.WholeFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;

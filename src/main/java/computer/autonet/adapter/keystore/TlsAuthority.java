@@ -1,7 +1,7 @@
 package computer.autonet.adapter.keystore;
 
-import computer.autonet.adapter.disk.WholeFile;
 import computer.autonet.base.Hash;
+import computer.autonet.port.file.WholeFile;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.math.BigInteger;

@@ -2,8 +2,8 @@ package computer.autonet.adapter.wasm;
 
 import com.dylibso.chicory.compiler.Cache;
 import com.dylibso.chicory.compiler.MachineFactoryCompiler;
-import computer.autonet.adapter.disk.WholeFile;
 import computer.autonet.base.Hash;
+import computer.autonet.port.file.WholeFile;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;

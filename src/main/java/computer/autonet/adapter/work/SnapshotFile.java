@@ -1,6 +1,6 @@
 package computer.autonet.adapter.work;
 
-import computer.autonet.adapter.disk.WholeFile;
+import computer.autonet.port.file.WholeFile;
 import computer.autonet.port.journal.SnapshotStore;
 import java.io.IOException;
 import java.io.UncheckedIOException;

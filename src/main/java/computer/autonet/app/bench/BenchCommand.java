@@ -2,10 +2,10 @@ package computer.autonet.app.bench;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
-import computer.autonet.app.settings.UserError;
-import computer.autonet.cli.common.OutputOptions;
-import computer.autonet.cli.common.TimeConverters;
 import computer.autonet.protocol.law.Unit;
+import computer.autonet.service.settings.UserError;
+import computer.autonet.terminal.OutputOptions;
+import computer.autonet.terminal.TimeConverters;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

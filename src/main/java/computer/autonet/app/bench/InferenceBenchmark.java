@@ -1,21 +1,21 @@
 package computer.autonet.app.bench;
 
-import computer.autonet.adapter.model.MlpFamily;
-import computer.autonet.adapter.model.RandomExamples;
-import computer.autonet.app.market.LocalMarket;
-import computer.autonet.app.market.PaidPredictions;
-import computer.autonet.app.node.NodeConfig;
+import computer.autonet.app.demo.LocalMarket;
 import computer.autonet.base.Amount;
-import computer.autonet.cli.training.RemoteModel;
 import computer.autonet.client.RefusedException;
 import computer.autonet.client.Timer;
 import computer.autonet.client.market.MarketBuyer;
 import computer.autonet.codec.Ids;
+import computer.autonet.ml.model.RandomExamples;
+import computer.autonet.ml.model.mlp.MlpFamily;
 import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.ExampleSchema;
 import computer.autonet.port.training.ModelFamily;
 import computer.autonet.port.training.SavedModel;
 import computer.autonet.protocol.learning.Parameters;
+import computer.autonet.service.node.NodeConfig;
+import computer.autonet.service.serve.PaidPredictions;
+import computer.autonet.service.serve.RemoteModel;
 import computer.autonet.v1.InferRequest;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;

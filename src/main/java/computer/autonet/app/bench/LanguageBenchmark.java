@@ -1,8 +1,8 @@
 package computer.autonet.app.bench;
 
-import computer.autonet.adapter.model.DecoderShape;
-import computer.autonet.adapter.model.LlamaDecoder;
-import computer.autonet.adapter.model.LlamaFamily;
+import computer.autonet.ml.model.llama.DecoderShape;
+import computer.autonet.ml.model.llama.LlamaDecoder;
+import computer.autonet.ml.model.llama.LlamaFamily;
 import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.ExampleSchema;
 import computer.autonet.port.training.ModelFamily;

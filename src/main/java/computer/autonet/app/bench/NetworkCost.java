@@ -1,9 +1,9 @@
 package computer.autonet.app.bench;
 
-import computer.autonet.adapter.data.dataset.DataImporter;
-import computer.autonet.adapter.data.dataset.ImportedData;
-import computer.autonet.adapter.training.DispatchingTrainer;
-import computer.autonet.app.train.BenchmarkProject;
+import computer.autonet.cli.train.BenchmarkProject;
+import computer.autonet.ml.data.dataset.DataImporter;
+import computer.autonet.ml.data.dataset.ImportedData;
+import computer.autonet.ml.training.DispatchingTrainer;
 import computer.autonet.port.training.BlobSource;
 import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.Examples;

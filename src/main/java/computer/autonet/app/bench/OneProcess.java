@@ -2,8 +2,6 @@ package computer.autonet.app.bench;
 
 import com.google.protobuf.UnsafeByteOperations;
 import com.sun.management.OperatingSystemMXBean;
-import computer.autonet.app.node.Node;
-import computer.autonet.app.node.NodeConfig;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Kind;
@@ -15,6 +13,8 @@ import computer.autonet.codec.MessageCodec;
 import computer.autonet.protocol.crypto.Ed25519Key;
 import computer.autonet.protocol.genesis.Genesis;
 import computer.autonet.protocol.solver.SolverCommand;
+import computer.autonet.service.node.Node;
+import computer.autonet.service.node.NodeConfig;
 import computer.autonet.v1.SubmitRequest;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;

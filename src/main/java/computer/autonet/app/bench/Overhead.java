@@ -1,13 +1,13 @@
 package computer.autonet.app.bench;
 
-import computer.autonet.adapter.training.PyTorchTrainer;
 import computer.autonet.app.bench.TimedTrainer.Work;
 import computer.autonet.app.demo.DemoRun;
 import computer.autonet.app.demo.DemoRun.Part;
-import computer.autonet.app.settings.UserError;
 import computer.autonet.base.Tables;
+import computer.autonet.ml.training.PyTorchTrainer;
 import computer.autonet.port.training.ModelSpec;
 import computer.autonet.port.training.TrainingPlan;
+import computer.autonet.service.settings.UserError;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

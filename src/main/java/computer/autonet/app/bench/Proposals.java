@@ -1,7 +1,5 @@
 package computer.autonet.app.bench;
 
-import computer.autonet.app.node.Node;
-import computer.autonet.app.node.NodeConfig;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Asset;
 import computer.autonet.base.Hash;
@@ -25,6 +23,8 @@ import computer.autonet.protocol.dao.DaoState;
 import computer.autonet.protocol.dao.Tabled;
 import computer.autonet.protocol.genesis.Genesis;
 import computer.autonet.protocol.proposal.ProposalCommand;
+import computer.autonet.service.node.Node;
+import computer.autonet.service.node.NodeConfig;
 import java.math.BigInteger;
 import java.nio.file.Path;
 import java.time.Duration;

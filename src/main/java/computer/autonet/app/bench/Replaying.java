@@ -1,10 +1,6 @@
 package computer.autonet.app.bench;
 
 import com.sun.management.OperatingSystemMXBean;
-import computer.autonet.adapter.data.DataSets;
-import computer.autonet.adapter.data.Partition;
-import computer.autonet.adapter.data.Split;
-import computer.autonet.adapter.training.PyTorchTrainer;
 import computer.autonet.base.BlobId;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
@@ -14,6 +10,10 @@ import computer.autonet.engine.work.training.LossDigest;
 import computer.autonet.engine.work.training.OpenedTrace;
 import computer.autonet.engine.work.training.Recipes;
 import computer.autonet.engine.work.training.TrainingReplay;
+import computer.autonet.ml.data.DataSets;
+import computer.autonet.ml.data.Partition;
+import computer.autonet.ml.data.Split;
+import computer.autonet.ml.training.PyTorchTrainer;
 import computer.autonet.port.training.GreyImages;
 import computer.autonet.port.training.ModelSpec;
 import computer.autonet.port.training.Trainer;

@@ -1,8 +1,8 @@
 package computer.autonet.app.bench;
 
-import computer.autonet.adapter.model.OnnxFamily;
-import computer.autonet.adapter.model.RandomExamples;
-import computer.autonet.adapter.model.onnx.SampleGraphs;
+import computer.autonet.ml.model.RandomExamples;
+import computer.autonet.ml.model.onnx.OnnxFamily;
+import computer.autonet.ml.model.onnx.SampleGraphs;
 import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.ExampleSchema;
 import computer.autonet.port.training.ModelFamily;

@@ -2,10 +2,10 @@ package computer.autonet.app.bench;
 
 import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import computer.autonet.app.node.SiblingJvm;
 import computer.autonet.base.Hash;
 import computer.autonet.base.HostPort;
 import computer.autonet.client.RemoteGateway;
+import computer.autonet.service.node.SiblingJvm;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

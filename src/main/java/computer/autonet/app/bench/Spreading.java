@@ -1,8 +1,6 @@
 package computer.autonet.app.bench;
 
 import com.google.protobuf.ByteString;
-import computer.autonet.app.node.Node;
-import computer.autonet.app.node.NodeConfig;
 import computer.autonet.base.Amount;
 import computer.autonet.base.BlobId;
 import computer.autonet.base.Hash;
@@ -17,6 +15,8 @@ import computer.autonet.codec.StorageCodec.Wish;
 import computer.autonet.protocol.crypto.Ed25519Key;
 import computer.autonet.protocol.genesis.Genesis;
 import computer.autonet.protocol.storage.Policy;
+import computer.autonet.service.node.Node;
+import computer.autonet.service.node.NodeConfig;
 import computer.autonet.v1.GetBlobRequest;
 import computer.autonet.v1.PutBlobRequest;
 import java.io.IOException;

@@ -1,7 +1,5 @@
 package computer.autonet.app.bench;
 
-import computer.autonet.app.node.Node;
-import computer.autonet.app.node.NodeConfig;
 import computer.autonet.audit.AuditReport;
 import computer.autonet.audit.ExportFolder;
 import computer.autonet.audit.Exporter;
@@ -10,10 +8,12 @@ import computer.autonet.base.Amount;
 import computer.autonet.base.HostPort;
 import computer.autonet.base.Identity;
 import computer.autonet.base.Tables;
-import computer.autonet.cli.common.GatewayLogSource;
 import computer.autonet.codec.KnownVersions;
 import computer.autonet.protocol.crypto.Ed25519Key;
 import computer.autonet.protocol.genesis.Genesis;
+import computer.autonet.service.node.Node;
+import computer.autonet.service.node.NodeConfig;
+import computer.autonet.terminal.GatewayLogSource;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;

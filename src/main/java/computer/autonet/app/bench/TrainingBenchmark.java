@@ -1,8 +1,8 @@
 package computer.autonet.app.bench;
 
-import computer.autonet.adapter.tensor.CpuFeatures;
-import computer.autonet.app.settings.UserError;
+import computer.autonet.ml.tensor.CpuFeatures;
 import computer.autonet.port.training.ModelFamily;
+import computer.autonet.service.settings.UserError;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Arrays;

@@ -1,9 +1,9 @@
 package computer.autonet.app.bench;
 
-import computer.autonet.adapter.model.BertFamily;
-import computer.autonet.adapter.model.EncoderShape;
-import computer.autonet.adapter.tensor.CpuOps;
-import computer.autonet.adapter.tensor.FloatMatrix;
+import computer.autonet.ml.model.bert.BertFamily;
+import computer.autonet.ml.model.bert.EncoderShape;
+import computer.autonet.ml.tensor.CpuOps;
+import computer.autonet.ml.tensor.FloatMatrix;
 import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.ExampleSchema;
 import computer.autonet.port.training.ModelFamily;

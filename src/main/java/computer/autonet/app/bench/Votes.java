@@ -1,8 +1,6 @@
 package computer.autonet.app.bench;
 
 import com.google.protobuf.UnsafeByteOperations;
-import computer.autonet.app.node.Node;
-import computer.autonet.app.node.NodeConfig;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Asset;
 import computer.autonet.base.Hash;
@@ -27,6 +25,8 @@ import computer.autonet.protocol.proposal.Motion;
 import computer.autonet.protocol.proposal.ProposalCommand;
 import computer.autonet.protocol.proposal.ProposalRules;
 import computer.autonet.protocol.proposal.ProposalState;
+import computer.autonet.service.node.Node;
+import computer.autonet.service.node.NodeConfig;
 import computer.autonet.v1.SubmitRequest;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;

@@ -2,7 +2,7 @@ package computer.autonet.app.demo;
 
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import computer.autonet.app.progress.Screen;
+import computer.autonet.cli.progress.Screen;
 import computer.autonet.engine.adversary.Behaviour;
 import computer.autonet.port.file.Folders;
 import computer.autonet.port.training.Trainer;

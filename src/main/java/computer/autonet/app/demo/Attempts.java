@@ -2,7 +2,6 @@ package computer.autonet.app.demo;
 
 import computer.autonet.base.Amount;
 import computer.autonet.base.Identity;
-import computer.autonet.cli.common.CliException;
 import computer.autonet.codec.RefusalWording;
 import computer.autonet.codec.SealedEntry;
 import computer.autonet.protocol.process.Event;
@@ -10,6 +9,7 @@ import computer.autonet.protocol.project.Earning;
 import computer.autonet.protocol.project.MemberKey;
 import computer.autonet.protocol.project.ProjectEvent;
 import computer.autonet.protocol.project.RoundSummary;
+import computer.autonet.terminal.CliException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

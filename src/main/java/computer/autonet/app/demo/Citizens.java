@@ -1,7 +1,5 @@
 package computer.autonet.app.demo;
 
-import computer.autonet.app.node.Node;
-import computer.autonet.app.progress.Screen;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Asset;
 import computer.autonet.base.Causes;
@@ -10,6 +8,7 @@ import computer.autonet.base.Identity;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
 import computer.autonet.base.Tables;
+import computer.autonet.cli.progress.Screen;
 import computer.autonet.client.RefusedException;
 import computer.autonet.client.RollBook;
 import computer.autonet.codec.RefusalWording;
@@ -27,6 +26,7 @@ import computer.autonet.protocol.process.Command;
 import computer.autonet.protocol.process.Receipt;
 import computer.autonet.protocol.proposal.ProposalCommand;
 import computer.autonet.protocol.proposal.ProposalState;
+import computer.autonet.service.node.Node;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -1,9 +1,9 @@
 package computer.autonet.app.demo;
 
-import computer.autonet.app.settings.UserError;
-import computer.autonet.cli.common.Program;
 import computer.autonet.engine.adversary.Behaviour;
 import computer.autonet.protocol.role.Role;
+import computer.autonet.service.settings.UserError;
+import computer.autonet.terminal.Program;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -1,6 +1,6 @@
 package computer.autonet.app.demo;
 
-import computer.autonet.app.progress.Screen;
+import computer.autonet.cli.progress.Screen;
 import computer.autonet.port.training.Trainer;
 import java.io.IOException;
 import java.io.OutputStream;

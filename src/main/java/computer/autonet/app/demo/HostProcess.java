@@ -1,11 +1,11 @@
 package computer.autonet.app.demo;
 
-import computer.autonet.adapter.training.PyTorchTrainer;
-import computer.autonet.app.node.Node;
-import computer.autonet.app.node.SiblingJvm;
-import computer.autonet.app.progress.Screen;
 import computer.autonet.base.HostPort;
+import computer.autonet.cli.progress.Screen;
 import computer.autonet.client.RemoteGateway;
+import computer.autonet.ml.training.PyTorchTrainer;
+import computer.autonet.service.node.Node;
+import computer.autonet.service.node.SiblingJvm;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.net.InetSocketAddress;

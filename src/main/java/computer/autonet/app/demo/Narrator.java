@@ -1,7 +1,7 @@
 package computer.autonet.app.demo;
 
-import computer.autonet.app.progress.Screen;
 import computer.autonet.base.Identity;
+import computer.autonet.cli.progress.Screen;
 import computer.autonet.engine.work.training.WorkEvent;
 import computer.autonet.engine.work.training.WorkListener;
 import computer.autonet.protocol.role.Role;

@@ -1,7 +1,6 @@
 package computer.autonet.app.demo;
 
 import computer.autonet.adapter.work.WorkFolder;
-import computer.autonet.app.node.Node;
 import computer.autonet.base.BlobId;
 import computer.autonet.base.ProcessId;
 import computer.autonet.engine.work.WorkEngine;
@@ -10,6 +9,7 @@ import computer.autonet.protocol.learning.Parameters;
 import computer.autonet.protocol.project.PhaseTimes;
 import computer.autonet.protocol.project.ProjectState;
 import computer.autonet.protocol.project.Stage;
+import computer.autonet.service.node.Node;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.ExecutorService;

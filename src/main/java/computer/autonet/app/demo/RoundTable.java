@@ -1,15 +1,15 @@
 package computer.autonet.app.demo;
 
-import computer.autonet.app.progress.Screen;
-import computer.autonet.app.work.RoundRemarks;
 import computer.autonet.base.Amount;
 import computer.autonet.base.BlobId;
+import computer.autonet.cli.progress.Screen;
 import computer.autonet.port.training.Trainer;
 import computer.autonet.protocol.learning.Parameters;
 import computer.autonet.protocol.project.Earning;
 import computer.autonet.protocol.project.MemberKey;
 import computer.autonet.protocol.project.RoundSummary;
 import computer.autonet.protocol.role.Role;
+import computer.autonet.service.work.RoundRemarks;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.EnumMap;

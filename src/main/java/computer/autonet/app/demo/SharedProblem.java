@@ -2,11 +2,11 @@ package computer.autonet.app.demo;
 
 import static computer.autonet.app.demo.Citizens.PATIENCE_MILLIS;
 
-import computer.autonet.adapter.data.DataSets;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
+import computer.autonet.ml.data.DataSets;
 import computer.autonet.protocol.account.AccountState;
 import computer.autonet.protocol.charter.Electorate;
 import computer.autonet.protocol.charter.Measure;

@@ -1,7 +1,7 @@
 package computer.autonet.app.demo;
 
-import computer.autonet.cli.common.Program;
 import computer.autonet.cli.training.CommitteeSecurity;
+import computer.autonet.terminal.Program;
 import java.io.PrintStream;
 import java.util.Locale;
 

@@ -1,13 +1,5 @@
 package computer.autonet.app.demo;
 
-import computer.autonet.adapter.data.DataException;
-import computer.autonet.adapter.data.DataSet;
-import computer.autonet.adapter.data.DataSets;
-import computer.autonet.adapter.data.Partition;
-import computer.autonet.adapter.data.Split;
-import computer.autonet.app.node.Node;
-import computer.autonet.app.settings.UserError;
-import computer.autonet.app.work.PartitionedHoldout;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Asset;
 import computer.autonet.base.BlobId;
@@ -17,6 +9,11 @@ import computer.autonet.engine.adversary.Behaviour;
 import computer.autonet.engine.work.Stake;
 import computer.autonet.engine.work.WorkEngine;
 import computer.autonet.engine.work.training.Recipes;
+import computer.autonet.ml.data.DataException;
+import computer.autonet.ml.data.DataSet;
+import computer.autonet.ml.data.DataSets;
+import computer.autonet.ml.data.Partition;
+import computer.autonet.ml.data.Split;
 import computer.autonet.port.training.Examples;
 import computer.autonet.port.training.GreyImages;
 import computer.autonet.port.training.ModelSpec;
@@ -30,6 +27,9 @@ import computer.autonet.protocol.project.ProjectCommand;
 import computer.autonet.protocol.project.ProjectTerms;
 import computer.autonet.protocol.role.Role;
 import computer.autonet.protocol.task.Safeguards;
+import computer.autonet.service.node.Node;
+import computer.autonet.service.settings.UserError;
+import computer.autonet.service.work.PartitionedHoldout;
 import java.math.BigInteger;
 import java.util.List;
 

@@ -1,4 +1,4 @@
-/** Configures a node's logging: formats, files and filters. */
+/** Logback converters and filters. Operators' configuration names these classes, so their names are frozen. */
 @NullMarked
 package computer.autonet.app.log;
 

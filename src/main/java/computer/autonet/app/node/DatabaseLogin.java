@@ -6,7 +6,7 @@ import com.datastax.oss.driver.api.core.config.DefaultDriverOption;
 import com.datastax.oss.driver.api.core.config.DriverExecutionProfile;
 import com.datastax.oss.driver.api.core.context.DriverContext;
 import com.datastax.oss.driver.api.core.metadata.EndPoint;
-import computer.autonet.cli.common.Password;
+import computer.autonet.terminal.Password;
 import java.io.IOException;
 import java.nio.file.Path;
 

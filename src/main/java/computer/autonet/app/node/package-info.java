@@ -1,4 +1,4 @@
-/** One running node: its parts, how it joins its cluster, what it says, and how it ends. */
+/** Cassandra driver plugins. Operators' configuration names these classes, so their names are frozen. */
 @NullMarked
 package computer.autonet.app.node;
 

@@ -4,10 +4,10 @@ import computer.autonet.audit.bridge.BridgeLog;
 import computer.autonet.audit.bridge.CheckpointAuditor;
 import computer.autonet.audit.bridge.UnverifiedException;
 import computer.autonet.base.Hash;
-import computer.autonet.cli.common.Report;
 import computer.autonet.port.BridgeChain;
 import computer.autonet.protocol.bridge.BridgeContracts;
 import computer.autonet.protocol.bridge.EvmWords;
+import computer.autonet.terminal.Report;
 import java.util.Optional;
 
 /**

@@ -2,12 +2,12 @@ package computer.autonet.cli.audit;
 
 import computer.autonet.audit.Exporter;
 import computer.autonet.base.ProcessId;
-import computer.autonet.cli.common.CliContext;
-import computer.autonet.cli.common.GatewayLogSource;
-import computer.autonet.cli.common.GatewayOptions;
-import computer.autonet.cli.common.OutputOptions;
-import computer.autonet.cli.common.Reports;
-import computer.autonet.cli.common.Session;
+import computer.autonet.terminal.CliContext;
+import computer.autonet.terminal.GatewayLogSource;
+import computer.autonet.terminal.GatewayOptions;
+import computer.autonet.terminal.OutputOptions;
+import computer.autonet.terminal.Reports;
+import computer.autonet.terminal.Session;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Callable;

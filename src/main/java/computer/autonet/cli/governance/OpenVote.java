@@ -2,11 +2,11 @@ package computer.autonet.cli.governance;
 
 import computer.autonet.base.Identity;
 import computer.autonet.base.ProcessId;
-import computer.autonet.cli.common.Report;
-import computer.autonet.cli.common.Session;
 import computer.autonet.protocol.dao.DaoState;
 import computer.autonet.protocol.dao.Tabled;
 import computer.autonet.protocol.proposal.ProposalState;
+import computer.autonet.terminal.Report;
+import computer.autonet.terminal.Session;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -1,9 +1,6 @@
 package computer.autonet.cli.governance;
 
 import computer.autonet.base.Amount;
-import computer.autonet.cli.common.CliException;
-import computer.autonet.cli.common.Parse;
-import computer.autonet.cli.common.TextFile;
 import computer.autonet.codec.RefusalWording;
 import computer.autonet.codec.StrictJson;
 import computer.autonet.protocol.law.Unit;
@@ -14,6 +11,9 @@ import computer.autonet.protocol.problem.Piece;
 import computer.autonet.protocol.problem.Plan;
 import computer.autonet.protocol.problem.ProblemTerms;
 import computer.autonet.protocol.problem.Reducer;
+import computer.autonet.terminal.CliException;
+import computer.autonet.terminal.Parse;
+import computer.autonet.terminal.TextFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -1,12 +1,12 @@
 package computer.autonet.cli.governance;
 
-import computer.autonet.cli.common.Report;
 import computer.autonet.protocol.charter.Alternative;
 import computer.autonet.protocol.charter.Charter;
 import computer.autonet.protocol.charter.Measure;
 import computer.autonet.protocol.charter.Procedure;
 import computer.autonet.protocol.law.Unit;
 import computer.autonet.protocol.proposal.Motion;
+import computer.autonet.terminal.Report;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;

@@ -1,9 +1,9 @@
 package computer.autonet.cli.governance;
 
 import computer.autonet.base.Identity;
-import computer.autonet.cli.common.KeystoreOptions;
-import computer.autonet.cli.common.Topic;
 import computer.autonet.port.keys.KeyFiles;
+import computer.autonet.terminal.KeystoreOptions;
+import computer.autonet.terminal.Topic;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;

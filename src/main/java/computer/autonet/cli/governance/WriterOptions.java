@@ -1,9 +1,9 @@
 package computer.autonet.cli.governance;
 
-import computer.autonet.cli.common.TextFile;
-import computer.autonet.cli.common.Topic;
 import computer.autonet.port.llm.Writer;
 import computer.autonet.port.llm.Writers;
+import computer.autonet.terminal.TextFile;
+import computer.autonet.terminal.Topic;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;

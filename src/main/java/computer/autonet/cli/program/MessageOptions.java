@@ -2,13 +2,13 @@ package computer.autonet.cli.program;
 
 import computer.autonet.base.Bytes;
 import computer.autonet.base.Hash;
-import computer.autonet.cli.common.CliException;
-import computer.autonet.cli.common.Topic;
 import computer.autonet.port.file.BoundedInput;
 import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.message.DataItem;
 import computer.autonet.protocol.message.Tag;
 import computer.autonet.protocol.program.Post;
+import computer.autonet.terminal.CliException;
+import computer.autonet.terminal.Topic;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;

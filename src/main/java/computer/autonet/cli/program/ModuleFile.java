@@ -2,12 +2,12 @@ package computer.autonet.cli.program;
 
 import computer.autonet.base.BlobId;
 import computer.autonet.base.Bytes;
-import computer.autonet.cli.common.CliException;
 import computer.autonet.port.Evaluator;
 import computer.autonet.port.Evaluators;
 import computer.autonet.port.file.BoundedInput;
 import computer.autonet.port.file.FileFormat;
 import computer.autonet.protocol.program.Run;
+import computer.autonet.terminal.CliException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;

@@ -2,8 +2,6 @@ package computer.autonet.cli.program;
 
 import computer.autonet.base.Hash;
 import computer.autonet.base.ProcessId;
-import computer.autonet.cli.common.CliException;
-import computer.autonet.cli.common.Session;
 import computer.autonet.client.Subscription;
 import computer.autonet.codec.RefusalWording;
 import computer.autonet.codec.SealedEntry;
@@ -15,6 +13,8 @@ import computer.autonet.protocol.program.Money;
 import computer.autonet.protocol.program.Post;
 import computer.autonet.protocol.program.ProgramEvent;
 import computer.autonet.protocol.program.ProgramRequest;
+import computer.autonet.terminal.CliException;
+import computer.autonet.terminal.Session;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 

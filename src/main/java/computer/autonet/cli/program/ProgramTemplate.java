@@ -1,7 +1,7 @@
 package computer.autonet.cli.program;
 
-import computer.autonet.cli.common.CliException;
-import computer.autonet.cli.common.Program;
+import computer.autonet.terminal.CliException;
+import computer.autonet.terminal.Program;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;

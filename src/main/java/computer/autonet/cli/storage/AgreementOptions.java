@@ -1,11 +1,11 @@
 package computer.autonet.cli.storage;
 
 import computer.autonet.base.Amount;
-import computer.autonet.cli.common.CliException;
-import computer.autonet.cli.common.Parse;
-import computer.autonet.cli.common.Session;
 import computer.autonet.protocol.agreement.AgreementTerms;
 import computer.autonet.protocol.agreement.KeptBlob;
+import computer.autonet.terminal.CliException;
+import computer.autonet.terminal.Parse;
+import computer.autonet.terminal.Session;
 import computer.autonet.v1.SpreadBlob;
 import java.time.Duration;
 import java.util.HashMap;

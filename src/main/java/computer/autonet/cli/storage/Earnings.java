@@ -2,9 +2,9 @@ package computer.autonet.cli.storage;
 
 import computer.autonet.base.Amount;
 import computer.autonet.base.Identity;
-import computer.autonet.cli.common.Report;
 import computer.autonet.protocol.agreement.AgreementEvent;
 import computer.autonet.protocol.process.Event;
+import computer.autonet.terminal.Report;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;

@@ -2,14 +2,14 @@ package computer.autonet.cli.storage;
 
 import computer.autonet.base.Bytes;
 import computer.autonet.base.Hash;
-import computer.autonet.cli.common.CliException;
-import computer.autonet.cli.common.OutputFile;
-import computer.autonet.cli.common.Program;
-import computer.autonet.cli.common.Session;
 import computer.autonet.client.Readers;
 import computer.autonet.client.SealedContent;
 import computer.autonet.port.storage.Compression;
 import computer.autonet.protocol.crypto.SigningKey;
+import computer.autonet.terminal.CliException;
+import computer.autonet.terminal.OutputFile;
+import computer.autonet.terminal.Program;
+import computer.autonet.terminal.Session;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.IOException;

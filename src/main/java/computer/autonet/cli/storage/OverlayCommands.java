@@ -1,15 +1,15 @@
 package computer.autonet.cli.storage;
 
 import computer.autonet.base.Identity;
-import computer.autonet.cli.common.CliContext;
-import computer.autonet.cli.common.CliException;
-import computer.autonet.cli.common.GatewayOptions;
-import computer.autonet.cli.common.OutputOptions;
-import computer.autonet.cli.common.Report;
-import computer.autonet.cli.common.Session;
 import computer.autonet.codec.Ids;
 import computer.autonet.protocol.overlay.OverlayId;
 import computer.autonet.protocol.overlay.SimulatedOverlay;
+import computer.autonet.terminal.CliContext;
+import computer.autonet.terminal.CliException;
+import computer.autonet.terminal.GatewayOptions;
+import computer.autonet.terminal.OutputOptions;
+import computer.autonet.terminal.Report;
+import computer.autonet.terminal.Session;
 import computer.autonet.v1.GetOverlayRequest;
 import computer.autonet.v1.GetOverlayResponse;
 import computer.autonet.v1.OverlayNode;

@@ -1,10 +1,10 @@
 package computer.autonet.cli.storage;
 
-import computer.autonet.cli.common.CliException;
 import computer.autonet.port.BlobException;
 import computer.autonet.port.file.UnusableFileException;
 import computer.autonet.port.storage.Compression;
 import computer.autonet.protocol.storage.Packing;
+import computer.autonet.terminal.CliException;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.DataInputStream;

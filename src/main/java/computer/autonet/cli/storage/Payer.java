@@ -2,8 +2,6 @@ package computer.autonet.cli.storage;
 
 import computer.autonet.base.Asset;
 import computer.autonet.base.ProcessId;
-import computer.autonet.cli.common.CliException;
-import computer.autonet.cli.common.Session;
 import computer.autonet.client.Subscription;
 import computer.autonet.codec.RefusalWording;
 import computer.autonet.codec.SealedEntry;
@@ -14,6 +12,8 @@ import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.process.Input;
 import computer.autonet.protocol.process.Receipt;
 import computer.autonet.protocol.project.ProjectCommand;
+import computer.autonet.terminal.CliException;
+import computer.autonet.terminal.Session;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 

@@ -1,12 +1,12 @@
 package computer.autonet.cli.training;
 
-import computer.autonet.cli.common.CliException;
-import computer.autonet.cli.common.Report;
 import computer.autonet.port.training.ExampleSchema;
 import computer.autonet.port.training.GraphReport;
 import computer.autonet.port.training.ModelFiles;
 import computer.autonet.port.training.TrainableModel;
 import computer.autonet.protocol.project.Recipe;
+import computer.autonet.terminal.CliException;
+import computer.autonet.terminal.Report;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,14 +1,16 @@
 package computer.autonet.cli.training;
 
-import computer.autonet.cli.common.CliContext;
-import computer.autonet.cli.common.CliException;
-import computer.autonet.cli.common.GatewayOptions;
-import computer.autonet.cli.common.OutputOptions;
-import computer.autonet.cli.common.Report;
-import computer.autonet.cli.common.Session;
 import computer.autonet.port.training.ModelDefinition;
 import computer.autonet.port.training.ModelManifest;
 import computer.autonet.port.training.ModelSpec;
+import computer.autonet.service.serve.RemoteModel;
+import computer.autonet.service.serve.Samples;
+import computer.autonet.terminal.CliContext;
+import computer.autonet.terminal.CliException;
+import computer.autonet.terminal.GatewayOptions;
+import computer.autonet.terminal.OutputOptions;
+import computer.autonet.terminal.Report;
+import computer.autonet.terminal.Session;
 import computer.autonet.v1.Prediction;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -1,8 +1,9 @@
 package computer.autonet.cli.training;
 
-import computer.autonet.cli.common.GatewayOptions;
-import computer.autonet.cli.common.OutputOptions;
-import computer.autonet.cli.common.Report;
+import computer.autonet.service.serve.RemoteModel;
+import computer.autonet.terminal.GatewayOptions;
+import computer.autonet.terminal.OutputOptions;
+import computer.autonet.terminal.Report;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.BiConsumer;

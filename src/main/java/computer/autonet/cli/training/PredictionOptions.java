@@ -1,10 +1,11 @@
 package computer.autonet.cli.training;
 
-import computer.autonet.cli.common.CliException;
-import computer.autonet.cli.common.OutputFile;
-import computer.autonet.cli.common.OutputOptions;
-import computer.autonet.cli.common.Report;
 import computer.autonet.port.training.ModelFiles;
+import computer.autonet.service.serve.Predictor;
+import computer.autonet.terminal.CliException;
+import computer.autonet.terminal.OutputFile;
+import computer.autonet.terminal.OutputOptions;
+import computer.autonet.terminal.Report;
 import java.io.BufferedWriter;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,9 +1,9 @@
 package computer.autonet.cli.training;
 
-import computer.autonet.cli.common.Report;
 import computer.autonet.port.training.ExampleSchema;
 import computer.autonet.port.training.Metric;
 import computer.autonet.port.training.TrainableModel;
+import computer.autonet.terminal.Report;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;

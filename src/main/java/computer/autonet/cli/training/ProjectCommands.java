@@ -6,17 +6,6 @@ import computer.autonet.base.Identity;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
 import computer.autonet.cli.audit.CommitteeCommands;
-import computer.autonet.cli.common.CliContext;
-import computer.autonet.cli.common.CliException;
-import computer.autonet.cli.common.EntryReport;
-import computer.autonet.cli.common.GatewayOptions;
-import computer.autonet.cli.common.MandateOptions;
-import computer.autonet.cli.common.OutputOptions;
-import computer.autonet.cli.common.Parse;
-import computer.autonet.cli.common.Report;
-import computer.autonet.cli.common.Reports;
-import computer.autonet.cli.common.Session;
-import computer.autonet.cli.common.SignerOptions;
 import computer.autonet.codec.Ids;
 import computer.autonet.codec.RefusalWording;
 import computer.autonet.codec.SealedEntry;
@@ -35,6 +24,17 @@ import computer.autonet.protocol.project.ProjectTerms;
 import computer.autonet.protocol.project.Stage;
 import computer.autonet.protocol.role.Role;
 import computer.autonet.protocol.task.Safeguards;
+import computer.autonet.terminal.CliContext;
+import computer.autonet.terminal.CliException;
+import computer.autonet.terminal.EntryReport;
+import computer.autonet.terminal.GatewayOptions;
+import computer.autonet.terminal.MandateOptions;
+import computer.autonet.terminal.OutputOptions;
+import computer.autonet.terminal.Parse;
+import computer.autonet.terminal.Report;
+import computer.autonet.terminal.Reports;
+import computer.autonet.terminal.Session;
+import computer.autonet.terminal.SignerOptions;
 import computer.autonet.v1.ListProcessesRequest;
 import java.math.BigInteger;
 import java.util.List;
@@ -210,7 +210,7 @@ public final class ProjectCommands implements Runnable {
             Law law = session.await(session.client().law());
             List<Report> rows = all.stream()
                     .limit(limit)
-                    .map(id -> ProjectReport.line(id, founded(session, id), law))
+                    .map(id -> ProjectReport.line(id, session.project(id), law))
                     .toList();
             if (all.size() > limit) {
                 output.progress((all.size() - limit) + " more are there; raise --limit");
@@ -259,7 +259,7 @@ public final class ProjectCommands implements Runnable {
             @Parameters(paramLabel = "ID", description = "The project.") String project) {
         try (Session session = gateway.open(equipment.connector())) {
             ProcessId id = session.process(Kind.PROJECT, project);
-            ProjectState.Founded state = founded(session, id);
+            ProjectState.Founded state = session.project(id);
             Amount escrow =
                     session.await(session.client().account(id.hash())).state().balance();
             Law law = session.await(session.client().law());
@@ -272,14 +272,6 @@ public final class ProjectCommands implements Runnable {
             output.print(report);
         }
         return 0;
-    }
-
-    static ProjectState.Founded founded(Session session, ProcessId project) {
-        if (session.await(session.client().project(project)).state() instanceof ProjectState.Founded founded) {
-            return founded;
-        }
-        throw CliException.users(
-                "NO_SUCH_PROJECT", "there is no " + project, "check the id that project create printed");
     }
 
     @Command(
@@ -296,7 +288,7 @@ public final class ProjectCommands implements Runnable {
             @Parameters(paramLabel = "ID", description = "The project.") String project) {
         try (Session session = gateway.open(equipment.connector())) {
             ProcessId id = session.process(Kind.PROJECT, project);
-            ProjectState.Founded state = founded(session, id);
+            ProjectState.Founded state = session.project(id);
             // Of one that is complete nothing is waited for: its last round may be before the first slot asked for.
             if (once || state.stage() instanceof Stage.Complete) {
                 session.entries(id, from).forEach(entry -> EntryReport.print(output, entry));

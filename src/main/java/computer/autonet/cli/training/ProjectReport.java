@@ -3,7 +3,6 @@ package computer.autonet.cli.training;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Identity;
 import computer.autonet.base.ProcessId;
-import computer.autonet.cli.common.Report;
 import computer.autonet.codec.RefusalWording;
 import computer.autonet.port.training.ModelDefinition;
 import computer.autonet.port.training.TrainingException;
@@ -18,6 +17,7 @@ import computer.autonet.protocol.project.RoundSummary;
 import computer.autonet.protocol.project.Stage;
 import computer.autonet.protocol.role.Role;
 import computer.autonet.protocol.task.VoidReason;
+import computer.autonet.terminal.Report;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -1,11 +1,11 @@
 package computer.autonet.cli.training;
 
 import computer.autonet.base.Amount;
-import computer.autonet.cli.common.Report;
 import computer.autonet.protocol.law.Unit;
 import computer.autonet.protocol.project.Earning;
 import computer.autonet.protocol.project.PendingRound;
 import computer.autonet.protocol.project.ProjectState;
+import computer.autonet.terminal.Report;
 import java.time.Instant;
 
 /** Formats a project's safeguards and its rounds that are not final. */

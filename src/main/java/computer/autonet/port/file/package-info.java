@@ -1,4 +1,4 @@
-/** Reading users' files within limits, and explaining why a file cannot be used. Shared by adapters, audit and the CLI. */
+/** Reading users' files within limits, writing files that survive a crash, and explaining why a file cannot be used. */
 @NullMarked
 package computer.autonet.port.file;
 

@@ -3,7 +3,7 @@ package computer.autonet.adapter.cassandra;
 import com.datastax.oss.driver.api.core.CqlSession;
 import com.datastax.oss.driver.api.core.DriverException;
 import com.typesafe.config.Config;
-import computer.autonet.app.settings.Settings;
+import computer.autonet.service.settings.Settings;
 import computer.autonet.testkit.Patience;
 import java.io.Closeable;
 import java.io.IOException;

@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.within;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import computer.autonet.adapter.training.PyTorchTrainer;
 import computer.autonet.base.BlobId;
 import computer.autonet.base.Bytes;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Tables;
+import computer.autonet.ml.training.PyTorchTrainer;
 import computer.autonet.port.Evaluator;
 import computer.autonet.port.training.ModelSpec;
 import computer.autonet.port.training.Trainer;

@@ -3,9 +3,9 @@ package computer.autonet.adapter.workload;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import computer.autonet.app.cloud.WorkloadFolder;
 import computer.autonet.base.BlobId;
 import computer.autonet.base.Tables;
+import computer.autonet.cli.cloud.WorkloadFolder;
 import computer.autonet.port.workload.Sandbox;
 import computer.autonet.testkit.Patience;
 import computer.autonet.testkit.TestWorkloads;

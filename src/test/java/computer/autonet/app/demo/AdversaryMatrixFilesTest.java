@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import computer.autonet.adapter.training.PyTorchTrainer;
-import computer.autonet.app.progress.Screen;
+import computer.autonet.cli.progress.Screen;
+import computer.autonet.ml.training.PyTorchTrainer;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;

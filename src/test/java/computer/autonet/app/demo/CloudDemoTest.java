@@ -2,7 +2,7 @@ package computer.autonet.app.demo;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import computer.autonet.app.progress.Screen;
+import computer.autonet.cli.progress.Screen;
 import computer.autonet.testkit.TestWorkloads;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;

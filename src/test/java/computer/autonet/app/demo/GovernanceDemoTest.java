@@ -2,9 +2,9 @@ package computer.autonet.app.demo;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import computer.autonet.adapter.training.PyTorchTrainer;
-import computer.autonet.app.progress.Screen;
 import computer.autonet.base.Hash;
+import computer.autonet.cli.progress.Screen;
+import computer.autonet.ml.training.PyTorchTrainer;
 import computer.autonet.port.llm.Judge;
 import computer.autonet.testkit.Recounted;
 import java.io.ByteArrayOutputStream;

@@ -2,8 +2,8 @@ package computer.autonet.app.demo;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import computer.autonet.adapter.training.PyTorchTrainer;
-import computer.autonet.app.progress.Screen;
+import computer.autonet.cli.progress.Screen;
+import computer.autonet.ml.training.PyTorchTrainer;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;

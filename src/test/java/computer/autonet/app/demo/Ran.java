@@ -1,8 +1,8 @@
 package computer.autonet.app.demo;
 
-import computer.autonet.adapter.training.PyTorchTrainer;
-import computer.autonet.app.progress.Screen;
 import computer.autonet.base.Hash;
+import computer.autonet.cli.progress.Screen;
+import computer.autonet.ml.training.PyTorchTrainer;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import computer.autonet.app.progress.Screen;
 import computer.autonet.audit.ExportException;
 import computer.autonet.audit.KernelNetwork;
 import computer.autonet.audit.RelayedLogs;
+import computer.autonet.cli.progress.Screen;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;

@@ -3,7 +3,7 @@ package computer.autonet.cli.storage;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import computer.autonet.cli.common.FileIds;
+import computer.autonet.terminal.FileIds;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;

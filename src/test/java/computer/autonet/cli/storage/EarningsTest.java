@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
-import computer.autonet.cli.common.Report;
 import computer.autonet.protocol.agreement.AgreementEvent;
 import computer.autonet.protocol.agreement.AgreementTerms;
 import computer.autonet.protocol.agreement.KeptBlob;
 import computer.autonet.protocol.crypto.Ed25519Key;
 import computer.autonet.protocol.law.Law;
+import computer.autonet.terminal.Report;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

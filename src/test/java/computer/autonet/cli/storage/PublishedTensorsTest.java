@@ -2,7 +2,7 @@ package computer.autonet.cli.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import computer.autonet.adapter.weights.Safetensors;
+import computer.autonet.ml.weights.Safetensors;
 import computer.autonet.port.training.TrainableModel;
 import computer.autonet.protocol.learning.Parameters;
 import java.io.ByteArrayOutputStream;

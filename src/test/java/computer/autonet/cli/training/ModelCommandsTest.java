@@ -3,12 +3,12 @@ package computer.autonet.cli.training;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
-import computer.autonet.adapter.weights.Safetensors;
 import computer.autonet.base.BlobId;
 import computer.autonet.base.ProcessId;
 import computer.autonet.cli.AtAShell;
 import computer.autonet.cli.Shell;
 import computer.autonet.codec.Ids;
+import computer.autonet.ml.weights.Safetensors;
 import computer.autonet.port.training.ModelSpec;
 import computer.autonet.protocol.learning.Parameters;
 import computer.autonet.testkit.IdxFiles;

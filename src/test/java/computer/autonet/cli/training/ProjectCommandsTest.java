@@ -6,8 +6,8 @@ import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
 import computer.autonet.cli.AtAShell;
 import computer.autonet.cli.Shell;
-import computer.autonet.cli.common.Session;
 import computer.autonet.client.NodeGateway;
+import computer.autonet.terminal.Session;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -20,7 +20,8 @@ class ProjectCommandsTest extends AtAShell {
     @Test
     void aProjectIsFoundedFundedJoinedShownLeftAndClosed() {
         String project = project();
-        assertThat(shell.network.blob(ProjectCommands.founded(session(), ProcessId.parse(project))
+        assertThat(shell.network.blob(session()
+                        .project(ProcessId.parse(project))
                         .terms()
                         .initialModel()
                         .hash()))

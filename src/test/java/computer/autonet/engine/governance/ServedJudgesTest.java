@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import computer.autonet.adapter.llm.ChatEndpoint;
 import computer.autonet.adapter.llm.ChatJudge;
-import computer.autonet.app.serve.ServerUnderTest;
 import computer.autonet.base.ProcessId;
 import computer.autonet.protocol.trial.JurySeat;
 import computer.autonet.protocol.trial.TrialCommand;
 import computer.autonet.protocol.trial.TrialState.Stage;
+import computer.autonet.service.serve.ServerUnderTest;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -3,8 +3,6 @@ package computer.autonet.peer.storage;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
-import computer.autonet.adapter.model.RandomExamples;
-import computer.autonet.adapter.training.DispatchingTrainer;
 import computer.autonet.adapter.work.WorkFolder;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Asset;
@@ -27,6 +25,8 @@ import computer.autonet.engine.work.training.DatasetUpload;
 import computer.autonet.engine.work.training.Duties;
 import computer.autonet.engine.work.training.WorkEvent;
 import computer.autonet.engine.work.training.WorkListener;
+import computer.autonet.ml.model.RandomExamples;
+import computer.autonet.ml.training.DispatchingTrainer;
 import computer.autonet.port.storage.StoredBlob;
 import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.ExampleSchema;

@@ -1,10 +1,10 @@
 package computer.autonet.protocol.sim;
 
-import computer.autonet.adapter.model.BertFamily;
-import computer.autonet.adapter.model.EncoderShape;
-import computer.autonet.adapter.training.DispatchingTrainer;
 import computer.autonet.base.BlobId;
 import computer.autonet.engine.work.SoftmaxTrainer;
+import computer.autonet.ml.model.bert.BertFamily;
+import computer.autonet.ml.model.bert.EncoderShape;
+import computer.autonet.ml.training.DispatchingTrainer;
 import computer.autonet.port.training.BlobSource;
 import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.ExampleSchema;

@@ -2,13 +2,13 @@ package computer.autonet.engine.work.training;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import computer.autonet.adapter.data.dataset.DataImporter;
-import computer.autonet.adapter.data.dataset.ImportedData;
-import computer.autonet.adapter.data.dataset.ReadOptions;
-import computer.autonet.adapter.model.JepaFamily;
-import computer.autonet.adapter.training.DispatchingTrainer;
 import computer.autonet.base.Identity;
 import computer.autonet.engine.work.Town;
+import computer.autonet.ml.data.dataset.DataImporter;
+import computer.autonet.ml.data.dataset.ImportedData;
+import computer.autonet.ml.data.dataset.ReadOptions;
+import computer.autonet.ml.model.jepa.JepaFamily;
+import computer.autonet.ml.training.DispatchingTrainer;
 import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.Examples;
 import computer.autonet.port.training.ModelFamily;

@@ -1,5 +1,0 @@
-/** Lists folders of PNG and JPEG images, and decodes each to upright pixels of a fixed size. */
-@NullMarked
-package computer.autonet.adapter.data.image;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Streams rows from CSV, TSV and JSON Lines files, whatever their encoding, compression and dialect. */
-@NullMarked
-package computer.autonet.adapter.data.table;
-
-import org.jspecify.annotations.NullMarked;

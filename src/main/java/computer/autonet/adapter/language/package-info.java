@@ -1,5 +1,0 @@
-/** Text generation with the model family {@code llama}: sampling, streaming and stop strings. */
-@NullMarked
-package computer.autonet.adapter.language;
-
-import org.jspecify.annotations.NullMarked;

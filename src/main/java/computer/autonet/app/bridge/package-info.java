@@ -1,5 +1,0 @@
-/** The {@code bridge} commands and a node's bridge service, which connect the cluster's client to the chain adapter. */
-@NullMarked
-package computer.autonet.app.bridge;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Keeps a cluster of nodes on Kubernetes: what it needs next, and who does that. */
-@NullMarked
-package computer.autonet.app.kubernetes;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The settings of a node: one name for each in file, environment and flag. */
-@NullMarked
-package computer.autonet.app.settings;
-
-import org.jspecify.annotations.NullMarked;

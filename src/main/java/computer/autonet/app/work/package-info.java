@@ -1,5 +1,0 @@
-/** Runs the training participants of a node or worker, and reports their progress. */
-@NullMarked
-package computer.autonet.app.work;
-
-import org.jspecify.annotations.NullMarked;

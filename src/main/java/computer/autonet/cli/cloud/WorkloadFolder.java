@@ -1,0 +1,53 @@
+package computer.autonet.cli.cloud;
+
+import computer.autonet.adapter.workload.WorkloadManifest;
+import computer.autonet.adapter.workload.WorkloadPacker;
+import computer.autonet.adapter.workload.WorkloadSettings;
+import computer.autonet.base.Identity;
+import computer.autonet.protocol.crypto.SigningKey;
+import computer.autonet.service.cloud.CloudClient;
+import computer.autonet.service.cloud.SegmentUploads;
+import computer.autonet.terminal.CliException;
+import computer.autonet.terminal.TextFile;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.LongConsumer;
+
+/** A user's folder with its {@code cloud.json}. */
+public record WorkloadFolder(Path path, WorkloadSettings settings) {
+    private static final int MAX_SETTINGS_BYTES = 64 << 10;
+
+    public static WorkloadFolder open(Path path) throws IOException {
+        Path file = path.resolve(WorkloadSettings.FILE);
+        if (!Files.isRegularFile(file)) {
+            throw CliException.users(
+                    "SETTINGS_MISSING",
+                    path + " is not a folder with a " + WorkloadSettings.FILE,
+                    "name one, or start from examples/cloud");
+        }
+        return new WorkloadFolder(
+                path, WorkloadSettings.parse(TextFile.readJson(file, MAX_SETTINGS_BYTES, "a workload's settings")));
+    }
+
+    WorkloadManifest pack() throws IOException {
+        return WorkloadPacker.pack(path, settings, blob -> {});
+    }
+
+    public WorkloadManifest upload(CloudClient cloud, SigningKey key) throws IOException {
+        return upload(cloud, key, storedBytes -> {});
+    }
+
+    /** Skips blobs that the network has, so an interrupted upload resumes and an update sends only what changed. */
+    WorkloadManifest upload(CloudClient cloud, SigningKey key, LongConsumer storedBytes) throws IOException {
+        var uploads = new SegmentUploads(blob -> cloud.network().ensureBlob(key, blob), storedBytes);
+        WorkloadManifest manifest = WorkloadPacker.pack(path, settings, uploads::add);
+        uploads.finish();
+        return manifest;
+    }
+
+    List<Identity> providers() {
+        return settings.providers().stream().distinct().map(Identity::ofHex).toList();
+    }
+}

@@ -1,9 +1,0 @@
-package computer.autonet.cli.common;
-
-import java.time.Duration;
-
-/** Opens a {@link Session} with a gateway. */
-@FunctionalInterface
-public interface Connector {
-    Session connect(GatewayAddress place, Duration timeout);
-}

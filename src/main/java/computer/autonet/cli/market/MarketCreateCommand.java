@@ -1,0 +1,150 @@
+package computer.autonet.cli.market;
+
+import computer.autonet.base.Amount;
+import computer.autonet.base.Bytes;
+import computer.autonet.base.Hash;
+import computer.autonet.base.Kind;
+import computer.autonet.base.ProcessId;
+import computer.autonet.cli.bridge.ChainOptions;
+import computer.autonet.client.market.MarketClient;
+import computer.autonet.protocol.court.CourtState;
+import computer.autonet.protocol.crypto.SigningKey;
+import computer.autonet.protocol.law.Law;
+import computer.autonet.protocol.law.Parameter;
+import computer.autonet.protocol.market.ChainBeneficiary;
+import computer.autonet.protocol.market.MarketRules;
+import computer.autonet.protocol.market.MarketTerms;
+import computer.autonet.protocol.project.ProjectState;
+import computer.autonet.protocol.trial.CourtTerms;
+import computer.autonet.terminal.BridgeOption;
+import computer.autonet.terminal.CliContext;
+import computer.autonet.terminal.CliException;
+import computer.autonet.terminal.GatewayOptions;
+import computer.autonet.terminal.GivenFlags;
+import computer.autonet.terminal.OutputOptions;
+import computer.autonet.terminal.Parse;
+import computer.autonet.terminal.Session;
+import computer.autonet.terminal.SignerOptions;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** {@code autonet market create}. */
+@Command(
+        name = "create",
+        mixinStandardHelpOptions = true,
+        description = "Create a market for a project's models. Its terms cannot change.",
+        footer = "Example: autonet market create --project HEX --court HEX --royalty 20%% --as owner")
+final class MarketCreateCommand implements Callable<Integer> {
+    private final CliContext context;
+
+    @Mixin
+    OutputOptions output = new OutputOptions();
+
+    @Mixin
+    GatewayOptions gateway = new GatewayOptions();
+
+    @Mixin
+    SignerOptions signer = new SignerOptions();
+
+    @Mixin
+    BridgeOption bridge = new BridgeOption();
+
+    @Option(
+            names = "--project",
+            required = true,
+            paramLabel = "ID",
+            description = "The project whose models are served.")
+    String project = "";
+
+    @Option(
+            names = "--court",
+            required = true,
+            paramLabel = "ID",
+            description = "A court whose jurors run judge serve --compute.")
+    String court = "";
+
+    @Option(
+            names = "--royalty",
+            paramLabel = "SHARE",
+            description = "The beneficiary's share of each payment. Default: none.")
+    String royalty = "0%";
+
+    @Option(
+            names = "--to",
+            paramLabel = "OWNER",
+            description =
+                    "The beneficiary: an account, or the 0x address of a project token on the bridge's chain. Default: you.")
+    @Nullable
+    String to;
+
+    @Option(
+            names = "--answer-time",
+            paramLabel = "TIME",
+            description = "How long a provider has for an answer (default: ${DEFAULT-VALUE}).")
+    String answerTime = "1m";
+
+    @Option(
+            names = "--window",
+            paramLabel = "TIME",
+            description = "How long an answer can be challenged (default: ${DEFAULT-VALUE}).")
+    String window = "10m";
+
+    MarketCreateCommand(CliContext context) {
+        this.context = context;
+    }
+
+    @Override
+    public Integer call() {
+        new GivenFlags(output.command).onlyWith("--royalty", "--to");
+        long share = MarketCommands.share("--royalty", royalty);
+        long answerMillis = Parse.time("--answer-time", answerTime).toMillis();
+        long windowMillis = Parse.time("--window", window).toMillis();
+        Optional<Bytes> address =
+                Optional.ofNullable(to).filter(text -> text.startsWith("0x")).map(ChainOptions::address);
+        SigningKey key = signer.key(context.keyFiles());
+        Hash beneficiary =
+                to == null || address.isPresent() ? key.identity().address() : signer.owner(context, gateway, to);
+        try (Session session = gateway.open(context.connector())) {
+            session.requireRulesVersion2(MarketRules.FEATURE);
+            ProcessId projectId = session.process(Kind.PROJECT, project);
+            if (session.created(projectId, ProjectState.Founded.class).isEmpty()) {
+                throw CliException.users("NO_SUCH_PROCESS", "there is no " + projectId, "see project list");
+            }
+            ProcessId courtId = session.process(Kind.COURT, court);
+            var terms = new MarketTerms(
+                    projectId,
+                    courtId,
+                    share,
+                    beneficiary,
+                    address.map(
+                            token -> new ChainBeneficiary(bridge.find(session).id(), token)),
+                    deterrentStake(session, courtId),
+                    answerMillis,
+                    windowMillis);
+            output.print(MarketReport.of(MarketClient.create(session.client(), key, terms)));
+        }
+        return 0;
+    }
+
+    /** The stake at which half a slash repays a challenger's fees. */
+    private Amount deterrentStake(Session session, ProcessId id) {
+        CourtState.Founded state = session.created(id, CourtState.Founded.class)
+                .orElseThrow(() -> CliException.users("NO_SUCH_PROCESS", "there is no " + id, "see court list"));
+        CourtTerms terms = state.terms();
+        if (terms.models() > 0) {
+            throw CliException.users(
+                    "COURT_UNFIT",
+                    "language models judge at " + state.name(),
+                    "choose a court created without --models");
+        }
+        if (state.jurors().size() < terms.seats()) {
+            output.progress("warning: the court has fewer than " + terms.seats() + " jurors, so it cannot convict yet");
+        }
+        long slash = session.await(session.client().law()).get(Parameter.FORGERY_SLASH);
+        return slash == 0 ? Amount.ZERO : terms.fee().share(2 * Law.WHOLE * terms.seats(), slash);
+    }
+}

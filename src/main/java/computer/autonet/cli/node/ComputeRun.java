@@ -1,0 +1,115 @@
+package computer.autonet.cli.node;
+
+import computer.autonet.adapter.keystore.Pkcs12KeyFiles;
+import computer.autonet.adapter.sandbox.Bubblewrap;
+import computer.autonet.cli.progress.Stopping;
+import computer.autonet.client.RefusedException;
+import computer.autonet.client.Timer;
+import computer.autonet.client.UnreachableException;
+import computer.autonet.client.Witness;
+import computer.autonet.engine.governance.CertifiedPast;
+import computer.autonet.port.file.OwnedFile;
+import computer.autonet.port.workload.Sandbox;
+import computer.autonet.protocol.crypto.SigningKey;
+import computer.autonet.service.cloud.CheckpointFindings;
+import computer.autonet.service.cloud.CloudClient;
+import computer.autonet.service.cloud.ComputeProvider;
+import computer.autonet.service.cloud.ReplicaIngress;
+import computer.autonet.terminal.CliException;
+import computer.autonet.terminal.GatewayAddress;
+import computer.autonet.terminal.OutputOptions;
+import computer.autonet.terminal.Report;
+import computer.autonet.terminal.SignerOptions;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+
+/** Runs {@code provider run --compute} until Ctrl-C, or until the gateway contradicts a checkpoint. */
+record ComputeRun(ComputeOptions options, GatewayAddress gateway, SignerOptions signer, OutputOptions output) {
+    void run() throws IOException, InterruptedException {
+        Sandbox sandbox = Bubblewrap.detect();
+        SigningKey key = signer.key(new Pkcs12KeyFiles());
+        Path folder =
+                Files.createDirectories(options.workDir.resolve(key.identity().brief()));
+        options.requireHidden(signer.keystore.keystore);
+        Path password = output.command.findOption("--password-file").getValue();
+        if (password != null && Files.isRegularFile(password)) {
+            options.requireHidden(password);
+        }
+        options.requireHidden(folder);
+        if (options.tls != null) {
+            options.requireHidden(options.tls.resolve("tls.key"));
+        }
+        OwnedFile lock = OwnedFile.take(folder, "lock")
+                .orElseThrow(() -> CliException.users(
+                        "DATA_DIR_IN_USE", "another provider uses " + folder, "stop it, or use another key"));
+        var seen = new KnownCertificate(folder);
+        var unreliable = new LinkedBlockingQueue<String>();
+        try (lock;
+                var past = new CertifiedPast(
+                        options.certificate == null
+                                ? seen.read()
+                                : Optional.of(KnownCertificate.parse("--certificate", options.certificate)),
+                        Timer.MACHINE::millis,
+                        new CheckpointFindings(seen::write, unreliable::add, this::say));
+                var node = RemoteNode.connect(gateway, options.trustGateway ? Witness.NONE : past.witness());
+                var ingress = new ReplicaIngress(options.listen(), Optional.ofNullable(options.tls))) {
+            if (!options.trustGateway) {
+                past.follow(node.client());
+            }
+            serve(
+                    new ComputeProvider.Setup(
+                            new CloudClient(node.client()),
+                            key,
+                            sandbox,
+                            ingress,
+                            options.address(ingress.port()),
+                            options.offer(gateway),
+                            folder,
+                            options.trustGateway ? Optional.empty() : Optional.of(past::certifiedEntries),
+                            this::say),
+                    unreliable);
+        }
+    }
+
+    private void serve(ComputeProvider.Setup setup, BlockingQueue<String> unreliable) throws InterruptedException {
+        say("provider " + setup.key().identity().brief() + " at " + setup.address() + "; limits by "
+                + setup.endpoint().limits());
+        if (Bubblewrap.runsAsRoot()) {
+            output.progress("warning: running as root weakens the sandbox; use an unprivileged user");
+        }
+        if (options.circles.isEmpty()) {
+            output.progress("warning: this runs the code of any circle; choose with --circle");
+        }
+        if (!options.trustGateway && !setup.cloud().hasValidators()) {
+            output.progress(
+                    "warning: the network has no validators, so nothing can start; with a node of your own, use --trust-gateway");
+        }
+        var provider = new ComputeProvider(setup).start();
+        var stopping = new Stopping(System.err, () -> leave(provider));
+        try (provider;
+                stopping) {
+            throw CliException.users(
+                    "NODE_UNRELIABLE",
+                    "the node at " + gateway.address() + " does not match the validators' checkpoints: "
+                            + unreliable.take(),
+                    "use another gateway, or pass a trusted --certificate");
+        }
+    }
+
+    private static String leave(ComputeProvider provider) {
+        try {
+            provider.leave();
+            return "stopped; the leases have ended";
+        } catch (UnreachableException | RefusedException e) {
+            return "stopped; the leases end after three silent periods";
+        }
+    }
+
+    private void say(String line) {
+        output.line(line, new Report().with("event", line));
+    }
+}

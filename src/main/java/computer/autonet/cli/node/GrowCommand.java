@@ -1,0 +1,142 @@
+package computer.autonet.cli.node;
+
+import com.typesafe.config.ConfigUtil;
+import computer.autonet.audit.ExportException;
+import computer.autonet.audit.Spore;
+import computer.autonet.base.HostPort;
+import computer.autonet.client.RefusedException;
+import computer.autonet.client.RemoteGateway;
+import computer.autonet.client.UnreachableException;
+import computer.autonet.service.settings.Settings;
+import computer.autonet.service.settings.UserError;
+import computer.autonet.terminal.CliException;
+import computer.autonet.terminal.GatewayAddress;
+import computer.autonet.terminal.GatewayLogSource;
+import computer.autonet.terminal.GrpcConnector;
+import computer.autonet.terminal.OutputOptions;
+import computer.autonet.terminal.Program;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code ./autonet spore grow}: an empty machine becomes the first node of a network that goes on from a spore (AUDIT-13). */
+@Command(
+        name = "grow",
+        mixinStandardHelpOptions = true,
+        description = {
+            "Restore a network from a spore: fetch its logs and blobs, replay them, and start a node.",
+            "The new node gets no updates from the original nodes, so use this only if they are gone.",
+            "If interrupted, run the same command again."
+        },
+        footer = {
+            "Example: autonet spore grow network.spore --out grown",
+            "         autonet spore grow network.spore --out grown --config ports.conf --seed node-a:9090"
+        })
+public final class GrowCommand implements Callable<Integer> {
+    /** For one answer. */
+    private static final Duration PATIENCE = Duration.ofMinutes(5);
+
+    @Mixin
+    OutputOptions output = new OutputOptions();
+
+    @Parameters(paramLabel = "FILE", description = "A file written by autonet spore make.")
+    Path file = Path.of("");
+
+    @Option(
+            names = "--out",
+            required = true,
+            paramLabel = "DIR",
+            description = "A new folder for the node's settings and all its data.")
+    Path out = Path.of("");
+
+    @Option(
+            names = "--config",
+            paramLabel = "FILE",
+            description = "Additional node settings, such as ports. The generated configuration includes this file.")
+    @Nullable
+    Path settings;
+
+    @Option(
+            names = "--seed",
+            paramLabel = "HOST:PORT",
+            description = "Gateway to try before those listed in the spore; repeatable.")
+    List<String> seeds = List.of();
+
+    @Option(
+            names = "--ca",
+            paramLabel = "FILE",
+            defaultValue = "${env:AUTONET_CA:-}",
+            description = "CA certificate for gateways that use TLS (AUTONET_CA).")
+    String authority = "";
+
+    @Option(names = "--only-write", description = "Write settings and data, and do not start the node.")
+    boolean onlyWrite;
+
+    @Override
+    public Integer call() throws IOException {
+        Path folder = out.toAbsolutePath().resolve("spore");
+        Spore spore = Spore.open(file, folder);
+        String own = Program.hash();
+        if (spore.program().filter(made -> !own.isEmpty() && !made.equals(own)).isPresent()) {
+            output.progress("this spore was made by another build; entries that replay differently will be rejected");
+        }
+        if (!spore.isWhole()) {
+            fetch(spore);
+        }
+        output.progress("replaying " + folder);
+        Path node = write(folder);
+        output.print(EmptyJournal.restore(output, folder, spore.backup(), node).with("settings", node));
+        return onlyWrite ? 0 : NodeCommand.run(Settings.parseFile(node), Map::of, output);
+    }
+
+    private Path write(Path folder) throws IOException {
+        Path node = out.toAbsolutePath().resolve("node.conf");
+        String further = settings == null
+                ? ""
+                : "include required(file(" + ConfigUtil.quoteString(settings.toAbsolutePath() + "") + "))\n";
+        return Files.writeString(
+                node,
+                "# Start this node with: autonet node --config " + Program.word(node + "") + "\n" + further
+                        + "autonet.genesis = "
+                        + ConfigUtil.quoteString(folder.resolve("genesis.json") + "") + "\n"
+                        + "autonet.data-dir = "
+                        + ConfigUtil.quoteString(out.toAbsolutePath().resolve("data") + "") + "\n");
+    }
+
+    /** From one after the other: each may lack something, and what one has given stays. */
+    private void fetch(Spore spore) {
+        List<HostPort> all = new ArrayList<>();
+        for (String seed : seeds) {
+            try {
+                all.add(HostPort.parse(seed));
+            } catch (IllegalArgumentException e) {
+                throw new UserError("GATEWAY_INVALID", "--seed " + seed, String.valueOf(e.getMessage()), e);
+            }
+        }
+        all.addAll(spore.seeds());
+        List<String> failed = new ArrayList<>();
+        for (HostPort seed : all) {
+            output.progress("fetching from " + seed);
+            try (RemoteGateway gateway = GrpcConnector.open(GatewayAddress.of(seed, authority), PATIENCE)) {
+                spore.fetch(GatewayLogSource.of(gateway));
+                return;
+            } catch (ExportException | CliException | RefusedException | UnreachableException e) {
+                failed.add(seed + ": " + e.getMessage());
+            }
+        }
+        throw CliException.ours(
+                "SPORE_INCOMPLETE",
+                "no node supplied all data listed in the spore (" + String.join("; ", failed) + ")",
+                "name another node with --seed, or make a spore with --whole");
+    }
+}

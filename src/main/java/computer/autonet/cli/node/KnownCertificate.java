@@ -1,0 +1,53 @@
+package computer.autonet.cli.node;
+
+import computer.autonet.base.Hash;
+import computer.autonet.port.file.IoFailure;
+import computer.autonet.service.settings.UserError;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.Optional;
+
+/** The last certificate that a worker saw, in a file of its folder: a node that shows another past later is found out. */
+record KnownCertificate(Path folder) {
+    private static final String DIGITS = "[0-9a-f]{64}";
+
+    private Path file() {
+        return folder.resolve("certificate");
+    }
+
+    Optional<Hash> read() {
+        try {
+            String text = Files.exists(file()) ? Files.readString(file()).strip() : "";
+            if (text.isEmpty()) {
+                return Optional.empty();
+            }
+            return Optional.of(parse(file().toString(), text));
+        } catch (IOException e) {
+            throw new UserError(
+                    "FILE_UNREADABLE", file() + " cannot be read", "make it readable, or name another --work-dir");
+        }
+    }
+
+    static Hash parse(String where, String text) {
+        if (!text.matches(DIGITS)) {
+            throw new UserError(
+                    "CERTIFICATE_INVALID",
+                    where + " has '" + text + "', which is not a checkpoint id",
+                    "use the 64-digit id from committee show on a trusted node");
+        }
+        return Hash.ofHex(text);
+    }
+
+    void write(Hash certificate) {
+        try {
+            Path next = folder.resolve("certificate.new");
+            Files.createDirectories(folder);
+            Files.writeString(next, certificate + "\n");
+            Files.move(next, file(), StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+        } catch (IOException e) {
+            throw new UserError("DIR_NOT_WRITABLE", IoFailure.of(e, folder) + ", or name another --work-dir", e);
+        }
+    }
+}

@@ -1,0 +1,108 @@
+package computer.autonet.cli.node;
+
+import computer.autonet.base.HostPort;
+import computer.autonet.client.NetworkClient;
+import computer.autonet.client.RemoteGateway;
+import computer.autonet.client.Witness;
+import computer.autonet.protocol.crypto.SigningKey;
+import computer.autonet.terminal.GatewayAddress;
+import computer.autonet.terminal.GrpcConnector;
+import java.time.Duration;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+
+/** A connection to a node's gateway from outside the cluster, with what the node says about its own health. */
+final class RemoteNode implements AutoCloseable {
+    private static final Duration LOOK = Duration.ofSeconds(1);
+
+    /** The largest blob may take as long. */
+    private static final Duration ANSWER = Duration.ofMinutes(1);
+
+    /** A node that takes longer to say how it is does not serve this worker now. */
+    private static final Duration HEALTH = Duration.ofSeconds(5);
+
+    /** A node that starts with the worker's key is noticed after so long. */
+    private static final Duration KEY_LOOK = Duration.ofSeconds(5);
+
+    private final RemoteGateway gateway;
+    private final NetworkClient client;
+    private final ScheduledExecutorService looks = Executors.newSingleThreadScheduledExecutor(look -> {
+        var thread = new Thread(look, "autonet-health");
+        thread.setDaemon(true);
+        return thread;
+    });
+    private final AtomicBoolean looking = new AtomicBoolean();
+    private volatile boolean serving;
+
+    private RemoteNode(RemoteGateway gateway, Witness witness) {
+        this.gateway = gateway;
+        this.client = new NetworkClient(gateway, witness);
+        var unused = looks.scheduleWithFixedDelay(this::look, 0, LOOK.toMillis(), TimeUnit.MILLISECONDS);
+    }
+
+    /** @throws computer.autonet.terminal.CliException if nothing listens there */
+    static RemoteNode connect(HostPort address) {
+        return connect(GatewayAddress.of(address), Witness.NONE);
+    }
+
+    /**
+     * @param witness hears what the node shows of logs
+     * @throws computer.autonet.terminal.CliException if nothing listens there
+     */
+    static RemoteNode connect(GatewayAddress place, Witness witness) {
+        return new RemoteNode(GrpcConnector.open(place, ANSWER), witness);
+    }
+
+    /** One at a time: a node that does not answer is not asked ever more often. */
+    private void look() {
+        if (!looking.compareAndSet(false, true)) {
+            return;
+        }
+        var unused = gateway.serves()
+                .toCompletableFuture()
+                .orTimeout(HEALTH.toMillis(), TimeUnit.MILLISECONDS)
+                .whenComplete((answer, failure) -> {
+                    serving = failure == null && answer;
+                    looking.set(false);
+                });
+    }
+
+    /**
+     * Asks now and then, as long as this connection lasts, whether a node runs with the worker's key (LEASE-10).
+     *
+     * @param alone runs once, when the first answer is no
+     * @param taken gets HOST:PORT of the node that has the key, at once or later
+     */
+    void watchKey(SigningKey key, Runnable alone, Consumer<String> taken) {
+        var known = new AtomicBoolean();
+        var unused = looks.scheduleWithFixedDelay(
+                () -> client.node(key).thenAccept(node -> {
+                    if (node.isPresent()) {
+                        taken.accept(node.get());
+                    } else if (known.compareAndSet(false, true)) {
+                        alone.run();
+                    }
+                }),
+                0,
+                KEY_LOOK.toMillis(),
+                TimeUnit.MILLISECONDS);
+    }
+
+    /** Whether the node said so when it was last asked: a worker senses the network through it. */
+    boolean serving() {
+        return serving;
+    }
+
+    NetworkClient client() {
+        return client;
+    }
+
+    @Override
+    public void close() {
+        looks.shutdownNow();
+        gateway.close();
+    }
+}

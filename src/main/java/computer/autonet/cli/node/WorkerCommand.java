@@ -1,0 +1,447 @@
+package computer.autonet.cli.node;
+
+import computer.autonet.adapter.keystore.Pkcs12KeyFiles;
+import computer.autonet.adapter.work.SnapshotFile;
+import computer.autonet.adapter.work.WorkFolder;
+import computer.autonet.base.Amount;
+import computer.autonet.base.Hash;
+import computer.autonet.base.Identity;
+import computer.autonet.base.Kind;
+import computer.autonet.base.ProcessId;
+import computer.autonet.client.NetworkClient;
+import computer.autonet.client.Timer;
+import computer.autonet.engine.governance.CertifiedPast;
+import computer.autonet.engine.governance.Certifier;
+import computer.autonet.engine.work.Stake;
+import computer.autonet.engine.work.WorkEngine;
+import computer.autonet.port.keys.KeyFiles;
+import computer.autonet.protocol.crypto.NativeBulk;
+import computer.autonet.protocol.crypto.SigningKey;
+import computer.autonet.protocol.project.Earning;
+import computer.autonet.protocol.project.Member;
+import computer.autonet.protocol.project.MemberKey;
+import computer.autonet.protocol.project.ProjectState;
+import computer.autonet.protocol.project.RoundSummary;
+import computer.autonet.protocol.role.Role;
+import computer.autonet.service.log.TerminalLog;
+import computer.autonet.service.settings.UserError;
+import computer.autonet.service.work.AutoJoiner;
+import computer.autonet.service.work.Console;
+import computer.autonet.service.work.JoinPolicy;
+import computer.autonet.service.work.ParticipantConfig;
+import computer.autonet.service.work.ProjectWork;
+import computer.autonet.service.work.WorkReporter;
+import computer.autonet.terminal.GatewayAddress;
+import computer.autonet.terminal.OutputOptions;
+import computer.autonet.terminal.SignerOptions;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+
+/** {@code ./autonet worker}: one participant outside the cluster, with the engine of a node (NODE-06). */
+@Command(
+        name = "worker",
+        mixinStandardHelpOptions = true,
+        description =
+                "Work for a project through a node's gateway until it is complete, or with --auto for any project that pays.",
+        footer = {
+            "Example: autonet worker --gateway 127.0.0.1:9090 --role solver --project project:HEX \\",
+            "           --keystore me.p12 --password-file me.password --as me --data digits --share 6/7",
+            "         autonet worker --gateway 127.0.0.1:9090 --as bob --auto --min-pay 1 --max-stake 500"
+        })
+public final class WorkerCommand implements Callable<Integer> {
+    private static final int SHOWN_DECIMALS = 4;
+    private static final int MAX_THREADS = 64;
+
+    @Mixin
+    OutputOptions output = new OutputOptions();
+
+    @Mixin
+    GatewayAddress gateway = new GatewayAddress();
+
+    @Mixin
+    SignerOptions signer = new SignerOptions();
+
+    @Mixin
+    DataOptions data = new DataOptions();
+
+    @Mixin
+    EngineOption compute = new EngineOption();
+
+    @Option(
+            names = "--role",
+            paramLabel = "ROLE",
+            description = "proposer, solver, coordinator or aggregator (default: ${DEFAULT-VALUE}).")
+    String role = "solver";
+
+    @Option(names = "--project", paramLabel = "ID", description = "The project to work for.")
+    String project = "";
+
+    @Option(
+            names = "--auto",
+            description =
+                    "Instead of --project: join funded projects that supply their own data and that this machine can compute in time, and leave idle ones.")
+    boolean auto;
+
+    @Option(
+            names = "--min-pay",
+            paramLabel = "ATN",
+            description = "With --auto: the least that a project must pay for one update. Default: anything.")
+    String minPay = "0";
+
+    @Option(
+            names = "--approved-by",
+            paramLabel = "COURT",
+            description =
+                    "With --auto: join only projects whose description this court has approved (see judge review).")
+    String approvedBy = "";
+
+    @Option(
+            names = "--max-stake",
+            paramLabel = "ATN",
+            description = "With --auto: the most to have staked in all. Default: the whole balance.")
+    String maxStake = "";
+
+    @Option(
+            names = "--keep-data-private",
+            description = "Refuse a project in which examples from --data would leave this machine.")
+    boolean keepDataPrivate;
+
+    @Option(
+            names = "--accept-court",
+            paramLabel = "ID",
+            description =
+                    "A court that may slash your stake, by its full id; repeatable. Projects that name another court are not joined.")
+    List<String> acceptedCourts = List.of();
+
+    @Option(
+            names = "--threads",
+            paramLabel = "N",
+            description = "Threads for training; results do not depend on them (default: ${DEFAULT-VALUE}).")
+    int trainingThreads = 1;
+
+    @Spec
+    CommandSpec spec = CommandSpec.create();
+
+    @Option(names = "--stake", paramLabel = "ATN", description = "Stake to lock; default: twice the role's minimum.")
+    @Nullable
+    String stake;
+
+    @Option(
+            names = "--work-dir",
+            paramLabel = "DIR",
+            defaultValue = ".autonet/worker",
+            description = "Folder that stores unfinished work for crash recovery (default: ${DEFAULT-VALUE}).")
+    Path workDir = Path.of(".autonet", "worker");
+
+    @Option(
+            names = "--certificate",
+            paramLabel = "HEX",
+            description = "Id of a checkpoint from a trusted source (committee show); the node's history must "
+                    + "contain it. Default: the last checkpoint seen with this --work-dir.")
+    @Nullable
+    String certificate;
+
+    @Override
+    public Integer call() {
+        ParticipantConfig job = job();
+        job.requireReadable();
+        JoinPolicy policy = JoinPolicy.parse(minPay, maxStake)
+                .withApproval(
+                        approvedBy.isEmpty()
+                                ? ""
+                                : gateway.process(Kind.COURT, approvedBy).toString());
+        List<ProcessId> courts = JoinPolicy.courts(acceptedCourts);
+        Optional<ProcessId> target = auto ? Optional.empty() : Optional.of(gateway.process(Kind.PROJECT, project));
+        KeyFiles.Store keys = signer.open(new Pkcs12KeyFiles());
+        SigningKey key = keys.signer(signer.name());
+        Identity me = key.identity();
+        var trainer = compute.trainer(trainingThreads);
+        ExecutorService threads = Executors.newFixedThreadPool(2, run -> {
+            var thread = new Thread(run, "autonet-work");
+            thread.setDaemon(true);
+            return thread;
+        });
+        var console = new Console(output);
+        var doings = new WorkReporter(console, true);
+        var ending = new Ending(console, new AtomicBoolean(), new CompletableFuture<>());
+        var seen = new KnownCertificate(workDir);
+        var past = new CertifiedPast(
+                certificate == null ? seen.read() : Optional.of(KnownCertificate.parse("--certificate", certificate)),
+                Timer.MACHINE::millis,
+                new Findings(seen, console, ending.over()));
+        try (var outside = RemoteNode.connect(gateway, past.witness());
+                past) {
+            var client = outside.client();
+            compute.checkProject(() -> client.project(target.orElseThrow())
+                    .toCompletableFuture()
+                    .join()
+                    .state());
+            NativeBulk.useForSealing();
+            var engine = new WorkEngine(client, trainer, new WorkFolder(workDir), threads, outside::serving, doings);
+            engine.acceptCourts(courts);
+            past.follow(client);
+            // Workers may share the folder.
+            var snapshot =
+                    new SnapshotFile(workDir.resolve(keys.signer(job.identity()).identity() + ".snapshot"));
+            try (var certifier = new Certifier(client, engine::members, outside::serving, snapshot).start();
+                    var work = new ProjectWork(client, engine, keys, List.of(job), threads, auto ? console : ending);
+                    var joiner = auto ? new AutoJoiner(client, work, keys, List.of(job), policy, console) : null) {
+                var stopped = new AtomicBoolean();
+                Runtime.getRuntime()
+                        .addShutdownHook(new Thread(() -> stop(work, stopped, ending.over(), console), "autonet-stop"));
+                console.say(
+                        "worker",
+                        me + " at " + gateway.address(),
+                        event -> event.with("identity", me).with("gateway", gateway.address()));
+                outside.watchKey(
+                        key,
+                        joiner != null ? joiner::start : () -> work.project(target.orElseThrow()),
+                        node -> ending.over().completeExceptionally(inUse(node)));
+                String why = ending.why();
+                if (stopped.get()) {
+                    return 0;
+                }
+                if (!why.isEmpty()) {
+                    throw new UserError("WORK_IMPOSSIBLE", why, "fix that and start again");
+                }
+                // A coordinator also sits on the network's committee, whose next beacon would wait for it and charge
+                // it.
+                RunningNode.leave(work, console);
+                if (!ending.joined().get()) {
+                    throw new UserError(
+                            "PROJECT_COMPLETE",
+                            target.orElseThrow() + " had published its last round before this worker started",
+                            "name a project that is still running");
+                }
+                conclude(console, client, target.orElseThrow(), new MemberKey(job.role(), me), doings.rounds());
+                return 0;
+            }
+        } finally {
+            threads.shutdownNow();
+        }
+    }
+
+    /** CERT-12: who works for a node that shows another past earns nothing, and may sign what it is charged for. */
+    final class Findings implements CertifiedPast.Findings {
+        private static final String ASK_FOR_NEWER =
+                "get a newer checkpoint from a trusted source (committee show) and pass --certificate";
+
+        private final KnownCertificate seen;
+        private final Console console;
+        private final CompletableFuture<String> over;
+
+        Findings(KnownCertificate seen, Console console, CompletableFuture<String> over) {
+            this.seen = seen;
+            this.console = console;
+            this.over = over;
+        }
+
+        @Override
+        public void certified(Hash id) {
+            try {
+                seen.write(id);
+            } catch (UserError e) {
+                over.completeExceptionally(e);
+            }
+        }
+
+        @Override
+        public void differs(String why) {
+            over.completeExceptionally(new UserError(
+                    "NODE_UNRELIABLE",
+                    "the node at " + gateway.address() + " does not match the validators' checkpoint: " + why,
+                    "work through another node (--gateway HOST:PORT)"));
+        }
+
+        @Override
+        public void lostTrack(String why) {
+            over.completeExceptionally(new UserError(
+                    "NODE_UNRELIABLE",
+                    "the node at " + gateway.address() + " may be serving a forged network: " + why,
+                    ASK_FOR_NEWER));
+        }
+
+        /** CERT-16: a halt of the committee looks the same, and work has to go on after it. */
+        @Override
+        public void unconfirmed(long sinceMillis, String why) {
+            Instant since = Instant.ofEpochSecond(sinceMillis / 1_000);
+            console.say(
+                    "unchecked",
+                    "what the node at " + gateway.address() + " has shown since " + since + " may be forged: " + why
+                            + "; if the network still produces checkpoints, " + ASK_FOR_NEWER
+                            + ", or use another --gateway",
+                    event -> event.with("since", since.toString()).with("why", why));
+        }
+
+        @Override
+        public void confirmed() {
+            console.say("checked", "checkpoints confirm the node's data again", event -> event);
+        }
+    }
+
+    /** LEASE-10: two programs with one key would use up each other's nonces. */
+    private UserError inUse(String node) {
+        return new UserError(
+                "IDENTITY_IN_USE",
+                "the node at " + node + " runs with the key of '" + signer.name() + "'",
+                "give this worker a key of its own (key create), or let that node do the work (autonet.work)");
+    }
+
+    /** What became of it, when the project is complete. */
+    private static void conclude(Console console, NetworkClient client, ProcessId project, MemberKey key, int rounds) {
+        var state = client.project(project).toCompletableFuture().join().state();
+        Member member =
+                state instanceof ProjectState.Founded founded ? founded.roster().get(key) : null;
+        String text;
+        if (rounds > 0) {
+            text = "worked in " + rounds + (rounds == 1 ? " round" : " rounds");
+        } else if (member == null) {
+            text = "never worked: the last round had begun before its stake arrived";
+        } else {
+            text = "never worked: not selected for any round";
+        }
+        Amount earned = member == null ? Amount.ZERO : member.earned();
+        Amount charged = member == null ? Amount.ZERO : member.charged();
+        if (state instanceof ProjectState.Founded founded
+                && !founded.nonFinal().pending().isEmpty()) {
+            Amount held = founded.nonFinal().pending().stream()
+                    .flatMap(round -> round.earnings().stream())
+                    .filter(earning -> earning.member().equals(key))
+                    .map(Earning::amount)
+                    .reduce(Amount.ZERO, Amount::plus);
+            console.say(
+                    "held",
+                    held.toTokens(SHOWN_DECIMALS) + " ATN will be paid when the challenge windows close",
+                    event -> event.with("held", held));
+        }
+        console.say(
+                "done",
+                text + ", earned " + earned.toTokens(SHOWN_DECIMALS) + " ATN, charged "
+                        + charged.toTokens(SHOWN_DECIMALS) + " ATN",
+                event -> event.with("rounds", rounds)
+                        .with("what", text)
+                        .with("earned", earned)
+                        .with("charged", charged));
+    }
+
+    private static void stop(ProjectWork work, AtomicBoolean stopped, CompletableFuture<String> over, Console console) {
+        SecondSignal.ends();
+        TerminalLog.silenceLibraries();
+        // Also if its project has just ended: the program ends with this hook, whatever else is under way.
+        if (!over.isCompletedExceptionally()) {
+            RunningNode.leave(work, console);
+        }
+        stopped.set(true);
+        if (over.complete("")) {
+            work.close();
+            RunningNode.end(console);
+        }
+    }
+
+    private ParticipantConfig job() {
+        Role parsed = ParticipantConfig.role(role);
+        compute.checkRole(parsed, auto);
+        Stake locked = stake == null ? Stake.USUAL : ParticipantConfig.stake(stake);
+        if (auto != project.isEmpty()) {
+            throw new ParameterException(spec.commandLine(), "give either --project or --auto");
+        }
+        if (auto && (data.set != null || parsed == Role.PROPOSER)) {
+            throw new UserError(
+                    "FLAG_INVALID",
+                    "--auto joins only projects that supply their own data",
+                    "leave out --data and --role proposer, or name a --project");
+        }
+        if (!auto && !approvedBy.isEmpty()) {
+            throw new UserError("FLAG_INVALID", "--approved-by applies only to --auto", "leave it out");
+        }
+        if (!auto && !(minPay.equals("0") && maxStake.isEmpty())) {
+            throw new UserError("FLAG_INVALID", "--min-pay and --max-stake apply only to --auto", "leave them out");
+        }
+        if (trainingThreads < 1 || trainingThreads > MAX_THREADS) {
+            throw new UserError(
+                    "FLAG_INVALID", "--threads " + trainingThreads + " is out of range", "give 1 to " + MAX_THREADS);
+        }
+        // Only the project's terms say whether a solver needs data.
+        return parsed == Role.SOLVER
+                ? new ParticipantConfig(parsed, signer.name(), locked, data.data(keepDataPrivate))
+                : ParticipantConfig.of(parsed, signer.name(), locked, data.data(keepDataPrivate));
+    }
+
+    /** Prints events, and ends the worker with its project. */
+    private record Ending(Console console, AtomicBoolean joined, CompletableFuture<String> over)
+            implements ProjectWork.Listener {
+        /** Waits for the end: empty if nothing is wrong. */
+        String why() {
+            try {
+                return over.join();
+            } catch (CompletionException e) {
+                throw e.getCause() instanceof UserError error ? error : e;
+            }
+        }
+
+        @Override
+        public void joined(ProcessId project, String name) {
+            joined.set(true);
+            console.joined(project, name);
+        }
+
+        @Override
+        public void ended(ProcessId project, RoundSummary round) {
+            console.ended(project, round);
+        }
+
+        /** A paused project may go on. */
+        @Override
+        public void stopped(ProcessId project, String why) {
+            console.stopped(project, why);
+            if (why.isEmpty()) {
+                over.complete("");
+            }
+        }
+
+        @Override
+        public void resumed(ProcessId project) {
+            console.resumed(project);
+        }
+
+        @Override
+        public void waiting(ProcessId project, String why) {
+            console.waiting(project, why);
+        }
+
+        @Override
+        public void discloses(ProcessId project, String identity, String what) {
+            console.discloses(project, identity, what);
+        }
+
+        @Override
+        public void moved(ProcessId holder, MemberKey member, ProjectWork.Flow flow, Amount amount) {
+            console.moved(holder, member, flow, amount);
+        }
+
+        @Override
+        public void failed(ProcessId project, Throwable cause) {
+            String why = String.valueOf(cause.getMessage());
+            if (cause instanceof UserError && why.startsWith("DATA_MISSING")) {
+                over.completeExceptionally(cause);
+            } else {
+                over.complete(why);
+            }
+        }
+    }
+}

@@ -1,0 +1,25 @@
+package computer.autonet.cli.progress;
+
+import java.io.PrintStream;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+
+/** Keeps a {@link Screen} saying what a command is waiting for. */
+public final class ProgressTicker implements AutoCloseable {
+    private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(tick -> {
+        var thread = new Thread(tick, "autonet-progress");
+        thread.setDaemon(true);
+        return thread;
+    });
+
+    /** Without a terminal, the reports go to {@code log}. */
+    public ProgressTicker(Screen screen, PrintStream log) {
+        var unused = timer.scheduleWithFixedDelay(() -> screen.tick(log), 1, 1, TimeUnit.SECONDS);
+    }
+
+    @Override
+    public void close() {
+        timer.shutdownNow();
+    }
+}

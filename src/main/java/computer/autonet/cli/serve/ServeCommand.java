@@ -1,0 +1,138 @@
+package computer.autonet.cli.serve;
+
+import computer.autonet.service.serve.ModelServer;
+import computer.autonet.service.serve.RemoteModel;
+import computer.autonet.service.serve.ServedModel;
+import computer.autonet.service.serve.ServedModelLoader;
+import computer.autonet.service.settings.UserError;
+import computer.autonet.terminal.GatewayOptions;
+import computer.autonet.terminal.GivenFlags;
+import computer.autonet.terminal.GrpcConnector;
+import computer.autonet.terminal.OutputOptions;
+import computer.autonet.terminal.Report;
+import computer.autonet.terminal.Session;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.Callable;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code autonet serve}: serves models over HTTP until it is stopped. */
+@Command(
+        name = "serve",
+        mixinStandardHelpOptions = true,
+        description = "Serve models over an OpenAI-compatible HTTP API.",
+        footer = {
+            "Example: autonet serve model --port 8000",
+            "         autonet serve --project HEX",
+            "         autonet serve --market HEX --budget 5 --as alice"
+        })
+public final class ServeCommand implements Callable<Integer> {
+    /** One request is too small to keep more threads busy. */
+    private static final int MAX_THREADS = 8;
+
+    @Mixin
+    OutputOptions output = new OutputOptions();
+
+    @Mixin
+    ListenOptions listen = new ListenOptions();
+
+    @Mixin
+    GatewayOptions gateway = new GatewayOptions();
+
+    @Mixin
+    ServeMarketOptions market = new ServeMarketOptions();
+
+    @Parameters(
+            paramLabel = "MODEL",
+            arity = "0..*",
+            description = "A folder that train wrote, or a Hugging Face model by folder or name.")
+    List<String> sources = new ArrayList<>();
+
+    @Option(names = "--project", paramLabel = "ID", description = "Download a project's model and serve it.")
+    @Nullable
+    String project;
+
+    @Option(names = "--round", paramLabel = "N", description = "The model's round; 0, the default, is the latest.")
+    int round;
+
+    @Option(
+            names = "--name",
+            paramLabel = "NAME",
+            description = "The model's name in requests. Default: the folder's name, or the name or id as given.")
+    @Nullable
+    String name;
+
+    private final List<ServedModel> models = new ArrayList<>();
+
+    @Override
+    public Integer call() {
+        ModelServer server = start();
+        Runtime.getRuntime().addShutdownHook(new Thread(server::close, "autonet-stopping"));
+        for (ServedModel model : models) {
+            output.line(
+                    "model      " + model.name() + ": " + String.join(", ", model.endpoints()),
+                    new Report().with("model", model.name()).with("endpoints", (Object) model.endpoints()));
+        }
+        output.line("listening  " + server.url(), new Report().with("listening", server.url()));
+        server.awaitTermination();
+        return 0;
+    }
+
+    public ModelServer start() {
+        new GivenFlags(output.command)
+                .onlyWith(market.id == null ? "--project" : "--market", "--round")
+                .onlyWith("--market", "--as", "--budget", "--max-price");
+        if (Stream.of(!sources.isEmpty(), project != null, market.id != null)
+                        .filter(given -> given)
+                        .count()
+                != 1) {
+            throw new UserError(
+                    "OPTIONS_INVALID",
+                    "serve needs exactly one source of models",
+                    "give model folders, --project or --market");
+        }
+        if (sources.stream().map(this::nameOf).distinct().count() < sources.size()) {
+            throw new UserError(
+                    "OPTIONS_INVALID",
+                    "two models would have the same name",
+                    "use folders with different names, and no --name");
+        }
+        try {
+            ModelServer server = listen.start(this::load);
+            server.afterClose(() -> market.close(output::progress));
+            return server;
+        } catch (RuntimeException e) {
+            market.close(output::progress);
+            throw e;
+        }
+    }
+
+    private List<ServedModel> load() {
+        var loader = new ServedModelLoader(
+                Math.min(MAX_THREADS, Runtime.getRuntime().availableProcessors()), output::progress);
+        sources.forEach(source -> models.add(loader.local(nameOf(source), source)));
+        if (project != null) {
+            try (Session session = gateway.openPatiently(new GrpcConnector())) {
+                models.add(loader.published(nameOf(project), RemoteModel.find(session, project, round)));
+            }
+        }
+        if (market.id != null) {
+            models.add(market.open(nameOf(market.id), round, gateway, output::progress));
+        }
+        return models;
+    }
+
+    private String nameOf(String source) {
+        Path folder = Path.of(source).toAbsolutePath().normalize();
+        return Objects.requireNonNullElse(
+                name, Files.isDirectory(folder) ? Objects.toString(folder.getFileName(), source) : source);
+    }
+}

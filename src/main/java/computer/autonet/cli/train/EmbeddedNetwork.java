@@ -1,0 +1,201 @@
+package computer.autonet.cli.train;
+
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigFactory;
+import computer.autonet.adapter.work.SnapshotFile;
+import computer.autonet.adapter.work.WorkFolder;
+import computer.autonet.base.Amount;
+import computer.autonet.base.Hash;
+import computer.autonet.base.HostPort;
+import computer.autonet.base.Identity;
+import computer.autonet.base.ProcessId;
+import computer.autonet.base.Tables;
+import computer.autonet.cli.progress.Screen;
+import computer.autonet.engine.governance.Certifier;
+import computer.autonet.engine.work.Stake;
+import computer.autonet.engine.work.WorkEngine;
+import computer.autonet.engine.work.training.Duties;
+import computer.autonet.engine.work.training.WorkListener;
+import computer.autonet.ml.training.DispatchingTrainer;
+import computer.autonet.port.training.Trainer;
+import computer.autonet.protocol.crypto.Ed25519Key;
+import computer.autonet.protocol.crypto.NativeBulk;
+import computer.autonet.protocol.crypto.SigningKey;
+import computer.autonet.protocol.genesis.Genesis;
+import computer.autonet.protocol.law.Law;
+import computer.autonet.protocol.law.Parameter;
+import computer.autonet.protocol.project.OwnerData;
+import computer.autonet.protocol.project.PhaseTimes;
+import computer.autonet.protocol.role.Role;
+import computer.autonet.service.node.Node;
+import computer.autonet.service.settings.Settings;
+import computer.autonet.service.settings.UserError;
+import computer.autonet.terminal.Session;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** A private one-node network with every role, inside this JVM. Its keys are well known, so it opens no gateway. */
+final class EmbeddedNetwork implements AutoCloseable {
+    /** A phase ends as soon as everyone has acted. No deadline may pass, or the model would depend on the machine's speed. */
+    private static final Duration PHASE = Duration.ofDays(7);
+
+    private static final Duration PATIENCE = Duration.ofDays(1);
+    private static final Amount FUNDS = Amount.ofTokens(1_000_000);
+    private static final long REWARD_ATN = 100;
+    private static final SigningKey OWNER = key("owner");
+
+    private record LocalWorker(Role role, SigningKey key) {}
+
+    private final List<LocalWorker> workers = new ArrayList<>();
+    private final ExecutorService threads = Executors.newFixedThreadPool(2, work -> {
+        var thread = new Thread(work, "autonet-work");
+        thread.setDaemon(true);
+        return thread;
+    });
+    private final TrainingJob job;
+    private final Node node;
+    private final Session session;
+    private final Function<Role, WorkEngine> engineFor;
+    private final Map<Trainer, WorkEngine> engines = new ConcurrentHashMap<>();
+    private final Certifier certifier;
+
+    /** Participants that get the same trainer share one engine, and so compute identical work only once. */
+    EmbeddedNetwork(Path folder, TrainingJob job, Function<Role, Trainer> trainers, WorkListener listener) {
+        this.job = job;
+        add(Role.SOLVER, job.solvers());
+        add(Role.COORDINATOR, job.coordinators());
+        add(Role.AGGREGATOR, 1);
+        Hash fingerprint = job.fingerprint();
+        claim(folder, fingerprint);
+        node = Node.start(config(folder), genesis(fingerprint), DispatchingTrainer.withThreads(1));
+        NativeBulk.useForSealing();
+        session = new Session(node.api(), new HostPort("localhost", 0), PATIENCE, () -> {});
+        var store = new WorkFolder(folder.resolve("work"));
+        engineFor = role -> engines.computeIfAbsent(
+                trainers.apply(role),
+                trainer -> new WorkEngine(node.client(), trainer, store, threads, node.awareness()::fresh, listener));
+        certifier = new Certifier(
+                        node.client(),
+                        () -> engines.values().stream()
+                                .flatMap(engine -> engine.members().stream())
+                                .toList(),
+                        node.awareness()::fresh,
+                        new SnapshotFile(folder.resolve("certified.snapshot")))
+                .start();
+    }
+
+    private void add(Role role, int count) {
+        for (int i = 1; i <= count; i++) {
+            workers.add(new LocalWorker(role, key(role.label() + "-" + i)));
+        }
+    }
+
+    private static SigningKey key(String name) {
+        return Ed25519Key.ofSeed(Hash.digest("autonet/train/" + name).toArray());
+    }
+
+    /** The marker is an empty file, so a kill cannot leave it half written. */
+    private static void claim(Path folder, Hash fingerprint) {
+        Path marker = folder.resolve("job-" + fingerprint.brief());
+        if (Files.exists(marker)) {
+            return;
+        }
+        try (Stream<Path> files = Files.list(Files.createDirectories(folder))) {
+            if (files.findAny().isPresent()) {
+                throw new UserError(
+                        "DATA_DIR_IN_USE",
+                        folder + " holds another training run or other files",
+                        "use the same data and options, or another --data-dir");
+            }
+            Files.createFile(marker);
+        } catch (IOException e) {
+            throw new UserError("DATA_DIR_UNUSABLE", folder + " cannot be written", "name another --data-dir", e);
+        }
+    }
+
+    /** Ignores the environment, whose settings are meant for a real node. A lone node hands nothing over when it stops. */
+    private static Config config(Path folder) {
+        return ConfigFactory.parseString("""
+                pekko.coordinated-shutdown.phases.cluster-sharding-shutdown-region.timeout = 500 ms
+                pekko.coordinated-shutdown.phases.cluster-exiting.timeout = 500 ms
+                """)
+                .withFallback(Settings.load(
+                        null,
+                        Map.of(
+                                "journal",
+                                "embedded",
+                                "data-dir",
+                                folder.toAbsolutePath().toString(),
+                                "gateway.port",
+                                -1,
+                                "operator.port",
+                                -1,
+                                "gateway.messages-per-signer",
+                                0),
+                        Map.of()));
+    }
+
+    /** Names its rules version, so that a run can be resumed after an upgrade. */
+    private Genesis genesis(Hash fingerprint) {
+        SortedMap<Identity, Amount> allocations = new TreeMap<>();
+        allocations.put(OWNER.identity(), FUNDS);
+        workers.forEach(worker -> allocations.put(worker.key().identity(), FUNDS));
+        Law law = Law.FIRST
+                .with(Parameter.RULES_VERSION, OwnerData.RULES_VERSION)
+                .with(Parameter.BEACON_TIME, PATIENCE.toMillis());
+        return new Genesis(
+                "train-" + fingerprint.brief(),
+                law,
+                1,
+                allocations,
+                Tables.empty(),
+                key("treasury").identity(),
+                List.of(OWNER.identity()));
+    }
+
+    /** Creates the job's project, unless the journal has it already, and starts all participants. */
+    ProcessId start(Screen screen) {
+        node.joined().toCompletableFuture().join();
+        var offer = new ProjectLauncher.Offer(
+                Amount.ofTokens(REWARD_ATN * job.rounds()),
+                List.of(),
+                PhaseTimes.each(PHASE.toMillis()),
+                true,
+                Optional.empty());
+        ProcessId project = new ProjectLauncher(session, OWNER, screen).launch(job, offer);
+        for (LocalWorker worker : workers) {
+            WorkEngine engine = engineFor.apply(worker.role());
+            var unused = switch (worker.role()) {
+                case SOLVER -> engine.solver(worker.key(), project, Stake.USUAL, Duties.OWED);
+                case COORDINATOR -> engine.coordinator(worker.key(), project, Stake.USUAL, Duties.OWED);
+                default -> engine.aggregator(worker.key(), project, Stake.USUAL, Duties.OWED);
+            };
+        }
+        return project;
+    }
+
+    Session session() {
+        return session;
+    }
+
+    @Override
+    public void close() {
+        certifier.close();
+        engines.values().forEach(WorkEngine::close);
+        node.close();
+        threads.shutdownNow();
+    }
+}

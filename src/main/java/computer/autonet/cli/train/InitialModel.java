@@ -1,0 +1,128 @@
+package computer.autonet.cli.train;
+
+import computer.autonet.ml.data.dataset.DataAnalysis;
+import computer.autonet.ml.data.dataset.DataImporter;
+import computer.autonet.ml.data.folder.ModelFolder;
+import computer.autonet.ml.data.hub.PretrainedDecoder;
+import computer.autonet.ml.data.hub.PretrainedModel;
+import computer.autonet.ml.model.jepa.JepaFamily;
+import computer.autonet.ml.model.onnx.OnnxFamily;
+import computer.autonet.port.training.BlobRef;
+import computer.autonet.port.training.EncodedExamples;
+import computer.autonet.port.training.ExampleSchema;
+import computer.autonet.port.training.ModelDesigner;
+import computer.autonet.port.training.ModelFamily;
+import computer.autonet.port.training.SavedModel;
+import computer.autonet.protocol.learning.Parameters;
+import computer.autonet.service.settings.UserError;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+
+/** Chooses the model that a project starts from: a new one that suits the data, a pretrained one, or an earlier result. */
+public final class InitialModel {
+    private final ModelDesigner.Choice choice;
+    private final Consumer<String> progress;
+    private final Optional<SavedModel> earlier;
+    private final Optional<ModelFamily> namedFamily;
+    private final Optional<GraphChoice> graph;
+    private Optional<Path> pretrained = Optional.empty();
+
+    InitialModel(ModelDesigner.Choice choice, Consumer<String> progress) {
+        if (choice.from().isPresent() && (choice.model().isPresent() || choice.loraRank() != 0)) {
+            throw new UserError("FLAG_INVALID", "--from already fixes the model", "leave out --model and --lora");
+        }
+        this.choice = choice;
+        this.progress = progress;
+        this.earlier = choice.from().map(ModelFolder::read);
+        this.namedFamily = ModelFamily.installed().stream()
+                .filter(family -> choice.model().equals(Optional.of(family.name())))
+                .findFirst();
+        this.graph = GraphChoice.of(choice, namedFamily.isPresent());
+    }
+
+    /** Implements {@link ModelDesigner}. */
+    public static ModelDesigner.Designed design(
+            ModelDesigner.SampleData sample, ModelDesigner.Choice choice, Consumer<String> progress) {
+        try (var importer = new DataImporter(ReadingFlags.optionsFor(sample), progress)) {
+            var initial = new InitialModel(choice, progress);
+            DataAnalysis analysis = initial.analyze(importer, sample.path());
+            analysis.description().forEach(progress);
+            EncodedExamples examples = importer.whole(analysis);
+            SavedModel model = initial.create(analysis, examples, examples.count());
+            return new ModelDesigner.Designed(
+                    model,
+                    ModelFamily.named(model.manifest().family()).defaults(model.manifest(), examples.count(), 1));
+        }
+    }
+
+    DataAnalysis analyze(DataImporter importer, Path data) {
+        if (graph.isPresent()) {
+            return graph.get().analyze(importer, data);
+        }
+        if (choice.model().isPresent() && namedFamily.isEmpty() && importer.isCorpus(data)) {
+            return importer.analyzeCorpus(data, this::fetchDecoder);
+        }
+        if (choice.model().equals(Optional.of(JepaFamily.NAME))) {
+            return importer.analyzeUnlabelled(data);
+        }
+        return earlier.isPresent()
+                ? importer.analyze(data, earlier.get().preprocessing())
+                : importer.analyze(data, this::fetchPretrained);
+    }
+
+    private PretrainedDecoder fetchDecoder() {
+        PretrainedDecoder decoder = PretrainedDecoder.fetch(choice.model().orElseThrow(), progress);
+        pretrained = Optional.of(decoder.folder());
+        return decoder;
+    }
+
+    private Path fetchPretrained() {
+        String name = choice.model().filter(given -> namedFamily.isEmpty()).orElse(PretrainedModel.DEFAULT);
+        Path folder = PretrainedModel.fetch(name, progress);
+        pretrained = Optional.of(folder);
+        return folder;
+    }
+
+    /** The model for the result of {@link #analyze}. */
+    SavedModel create(DataAnalysis analysis, EncodedExamples sample, long exampleCount) {
+        if (earlier.isPresent()) {
+            return earlier.get();
+        }
+        if (pretrained.isEmpty() && choice.loraRank() != 0) {
+            throw new UserError(
+                    "FLAG_INVALID",
+                    "--lora adapts a pretrained text model",
+                    "name the text column with --text, or leave out --lora");
+        }
+        Map<String, BlobRef> preprocessing = new TreeMap<>();
+        analysis.files().forEach((name, content) -> preprocessing.put(name, BlobRef.of(content)));
+        var request = new ModelFamily.Request(preprocessing, sample, exampleCount, pretrained, choice.loraRank());
+        ModelFamily.Design design = graph.isPresent()
+                ? new OnnxFamily().design(request, graph.get().graph())
+                : family(analysis.schema()).design(request);
+        float[] parameters = ModelFamily.named(design.manifest().family())
+                .open(design.manifest(), design.frozen(), 1)
+                .initial(choice.seed());
+        return new SavedModel(design.manifest(), design.frozen(), analysis.files(), Parameters.of(parameters));
+    }
+
+    private ModelFamily family(ExampleSchema schema) {
+        List<ModelFamily> suitable = ModelFamily.installed().stream()
+                .filter(family -> family.supports(schema))
+                .toList();
+        boolean any = namedFamily.isEmpty() && (choice.model().isEmpty() || pretrained.isPresent());
+        return suitable.stream()
+                .filter(family -> any || choice.model().equals(Optional.of(family.name())))
+                .findFirst()
+                .orElseThrow(() -> new UserError(
+                        "MODEL_UNSUPPORTED",
+                        choice.model()
+                                        .map(name -> "--model " + name + " cannot")
+                                        .orElse("no model can") + " read " + schema.input(),
+                        "use mlp for a table, cnn for images, or a pretrained BERT-family encoder with --text COLUMN"));
+    }
+}

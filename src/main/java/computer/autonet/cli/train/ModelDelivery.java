@@ -1,0 +1,127 @@
+package computer.autonet.cli.train;
+
+import computer.autonet.audit.Exporter;
+import computer.autonet.base.BlobId;
+import computer.autonet.cli.progress.Screen;
+import computer.autonet.ml.data.folder.ModelFolder;
+import computer.autonet.ml.language.LanguageModels;
+import computer.autonet.port.file.Folders;
+import computer.autonet.port.training.BlobSource;
+import computer.autonet.port.training.EncodedExamples;
+import computer.autonet.port.training.ModelDefinition;
+import computer.autonet.port.training.ModelManifest;
+import computer.autonet.port.training.SavedModel;
+import computer.autonet.port.training.Trainer;
+import computer.autonet.protocol.learning.Parameters;
+import computer.autonet.protocol.project.ProjectTerms;
+import computer.autonet.protocol.project.RoundSummary;
+import computer.autonet.protocol.task.RoundReport;
+import computer.autonet.service.settings.UserError;
+import computer.autonet.terminal.GatewayLogSource;
+import computer.autonet.terminal.Session;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+
+/** Turns a finished project into local files: the model folder, and an export of the logs that {@code verify} checks. */
+record ModelDelivery(Session session, Trainer trainer, Screen screen, Path out, Path runFolder) {
+    /**
+     * What the owner's machine knows of a project.
+     *
+     * @param data lines that describe the training data
+     * @param test empty without test data
+     * @param validation empty if this machine did not split the data
+     */
+    record LocalInputs(
+            SavedModel initial,
+            List<String> data,
+            List<EncodedExamples> test,
+            List<EncodedExamples> validation,
+            Optional<EncoderMonitor> encoder) {}
+
+    /** Downloads the model that a project started from. */
+    static SavedModel fetchInitial(Session session, ProjectTerms terms) {
+        if (!(ModelDefinition.of(terms.recipe()) instanceof ModelManifest manifest)) {
+            throw new UserError(
+                    "MODEL_UNSUPPORTED",
+                    "this project trains a built-in grey-image network",
+                    "use project watch and model get");
+        }
+        BlobSource blobs = blob -> session.client().getBlob(blob.id(), blob.size());
+        return new SavedModel(
+                manifest,
+                blobs.readAll(manifest.frozen()).toCompletableFuture().join(),
+                blobs.readAll(manifest.preprocessing()).toCompletableFuture().join(),
+                parameters(session, manifest, terms.initialModel()));
+    }
+
+    private static Parameters parameters(Session session, ModelManifest manifest, BlobId id) {
+        return Parameters.decode(
+                session.await(session.client().getBlob(id, Parameters.size(manifest.parameterCount()))));
+    }
+
+    TrainingResult deliver(ProjectFollower.Finished run, LocalInputs inputs) throws IOException {
+        if (run.rounds().isEmpty()) {
+            throw new UserError(
+                    "NO_SUCH_MODEL",
+                    "the project was closed before it published a model, or all its models were withdrawn",
+                    "train again");
+        }
+        RoundSummary last = run.rounds().get(run.rounds().size() - 1);
+        SavedModel initial = inputs.initial();
+        var model = new SavedModel(
+                initial.manifest(),
+                initial.frozen(),
+                initial.preprocessing(),
+                parameters(session, initial.manifest(), last.model().orElseThrow()));
+        if (model.id().equals(initial.id())) {
+            screen.line("warning    no update improved the model, so it is unchanged; try a smaller --learning-rate");
+        }
+        Path export = runFolder.resolve("export-" + run.project().hash().brief());
+        Optional<Double> baseline = baselineLoss(inputs);
+        TrainingResult result = inputs.test().isEmpty()
+                ? new TrainingResult(
+                        run, model, last.report().map(RoundReport::value), baseline, "validation", out, export)
+                : new TrainingResult(
+                        run,
+                        model,
+                        Optional.of(measure("the model on the test set", model, inputs.test())),
+                        baseline,
+                        "test",
+                        out,
+                        export);
+        screen.status("writing the model");
+        ModelFolder.write(out, model, result.card(inputs.data()));
+        screen.status("the model is saved; exporting the project's logs");
+        if (Files.exists(export)) {
+            Folders.delete(export);
+        }
+        var unused = new Exporter(new GatewayLogSource(session), note -> {}).write(export, List.of(run.project()));
+        screen.endStatus();
+        return result;
+    }
+
+    /** A language model's loss before training, on the data on which the result is measured. */
+    private Optional<Double> baselineLoss(LocalInputs inputs) {
+        return Optional.of(inputs.test().isEmpty() ? inputs.validation() : inputs.test())
+                .filter(sets -> !sets.isEmpty()
+                        && LanguageModels.generatesText(inputs.initial().manifest()))
+                .map(sets -> measure("the loss before training", inputs.initial(), sets));
+    }
+
+    private double measure(String what, SavedModel model, List<EncodedExamples> test) {
+        screen.status("measuring %s", what);
+        Trainer local = trainer.withBlobs(BlobSource.of(model.frozen().values()));
+        return model.manifest()
+                .schema()
+                .metric()
+                .over(test.stream()
+                        .map(part -> local.measure(
+                                        model.manifest(), model.parameters().toArray(), part)
+                                .toCompletableFuture()
+                                .join())
+                        .toList());
+    }
+}

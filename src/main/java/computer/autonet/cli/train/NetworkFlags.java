@@ -1,0 +1,86 @@
+package computer.autonet.cli.train;
+
+import computer.autonet.base.Amount;
+import computer.autonet.service.settings.UserError;
+import computer.autonet.terminal.Parse;
+import computer.autonet.terminal.TimeConverters;
+import computer.autonet.terminal.Topic;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** The flags of {@code train} for a network that others run. */
+@Topic("Training on a network")
+final class NetworkFlags {
+    @Option(
+            names = "--as",
+            paramLabel = "NAME",
+            description = "The identity that owns and pays for the project: its name in the keystore.")
+    @Nullable
+    String owner;
+
+    @Option(names = "--budget", paramLabel = "ATN", description = "The most that all rounds together cost.")
+    @Nullable
+    String budget;
+
+    @Option(
+            names = "--publish-data",
+            description = "Upload the training data unencrypted. Anyone with access to the network can read it.")
+    boolean publishData;
+
+    @Option(
+            names = "--member",
+            paramLabel = "ID",
+            arity = "1..*",
+            split = ",",
+            description =
+                    "Encrypt the data to these participants, and admit only them. Column names, labels and the model stay public.")
+    List<String> members = new ArrayList<>();
+
+    @Option(
+            names = "--phase-seconds",
+            paramLabel = "SECONDS",
+            converter = TimeConverters.Seconds.class,
+            description = "The deadline of each phase of a round. Default: from this machine's speed, at least 60.")
+    @Nullable
+    Long phaseSeconds;
+
+    @Option(names = "--detach", description = "Exit once the project is funded; the network continues without you.")
+    boolean detach;
+
+    @Option(
+            names = "--resume",
+            paramLabel = "PROJECT",
+            description = "Follow an existing project and save its model. Needs no data and no key.")
+    @Nullable
+    String resume;
+
+    /** Refuses to create a project without an owner, a budget and consent to share the data. */
+    void checkNewProject() {
+        if (publishData && !members.isEmpty()) {
+            throw new UserError(
+                    "FLAG_INVALID", "--publish-data and --member contradict each other", "give one of them");
+        }
+        if (!publishData && members.isEmpty()) {
+            throw new UserError(
+                    "CONSENT_MISSING",
+                    "the participants of a network must read your data to train on it",
+                    "add --publish-data to let anyone read it, or --member ID... to encrypt it to named participants");
+        }
+        if (owner == null || budget == null) {
+            throw new UserError(
+                    "FLAG_MISSING",
+                    "a network is paid for training",
+                    "name your identity with --as and the most to spend with --budget");
+        }
+        if (budget().isZero()) {
+            throw new UserError("FLAG_INVALID", "--budget 0 pays nobody", "give a positive amount of ATN");
+        }
+    }
+
+    Amount budget() {
+        return Parse.amount(Objects.requireNonNull(budget));
+    }
+}

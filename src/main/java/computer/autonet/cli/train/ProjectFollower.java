@@ -1,0 +1,189 @@
+package computer.autonet.cli.train;
+
+import computer.autonet.base.Amount;
+import computer.autonet.base.Identity;
+import computer.autonet.base.ProcessId;
+import computer.autonet.cli.progress.Screen;
+import computer.autonet.cli.training.ProjectReport;
+import computer.autonet.client.Observed;
+import computer.autonet.client.Subscription;
+import computer.autonet.client.UnreachableException;
+import computer.autonet.codec.RefusalWording;
+import computer.autonet.codec.SealedEntry;
+import computer.autonet.port.training.Metric;
+import computer.autonet.port.training.ModelDefinition;
+import computer.autonet.protocol.process.Event;
+import computer.autonet.protocol.project.MemberKey;
+import computer.autonet.protocol.project.ProjectEvent;
+import computer.autonet.protocol.project.ProjectState;
+import computer.autonet.protocol.project.ProjectTerms;
+import computer.autonet.protocol.project.RoundSummary;
+import computer.autonet.protocol.project.Stage;
+import computer.autonet.service.work.RoundRemarks;
+import computer.autonet.terminal.CliException;
+import computer.autonet.terminal.Session;
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+
+/** Follows a project's log to its end, and prints each round. */
+final class ProjectFollower {
+    private static final long POLL_MILLIS = 1_000;
+
+    /** A finished project: its published rounds in order, each participant's total pay, and what measured an encoder's rounds. */
+    record Finished(
+            ProcessId project,
+            ProjectTerms terms,
+            List<RoundSummary> rounds,
+            SortedMap<MemberKey, Amount> pay,
+            Optional<EncoderMonitor> encoder) {}
+
+    private final Session session;
+    private final ProcessId project;
+    private final Screen screen;
+    private final TrainingProgress progress;
+    private final String afterPause;
+    private final List<RoundSummary> rounds = new ArrayList<>();
+    private final SortedMap<MemberKey, Amount> pay = new TreeMap<>();
+    private boolean complete;
+    private int pendingRounds;
+    private int withdrawnRounds;
+
+    /** The text {@code afterPause} tells the user what to do if the project pauses. */
+    ProjectFollower(Session session, ProcessId project, Screen screen, TrainingProgress progress, String afterPause) {
+        this.session = session;
+        this.project = project;
+        this.screen = screen;
+        this.progress = progress;
+        this.afterPause = afterPause;
+    }
+
+    Finished follow(ProjectTerms terms, Optional<EncoderMonitor> encoder) throws InterruptedException {
+        Metric metric = ModelDefinition.of(terms.recipe()).schema().metric();
+        screen.line("");
+        screen.line("round%s     loss  updates  paid ATN  model", metricCell(metric, metric.label()));
+        var entries = new LinkedBlockingQueue<SealedEntry>();
+        try (Subscription watch = session.client().watch(project, 0, entries::add)) {
+            long nextSlot = 0;
+            while (!isOver()) {
+                SealedEntry entry = entries.poll(POLL_MILLIS, TimeUnit.MILLISECONDS);
+                if (entry != null) {
+                    nextSlot++;
+                    entry.draft().events().forEach(event -> take(event, metric, encoder));
+                }
+                if (entries.isEmpty() && !isOver()) {
+                    try {
+                        showState(nextSlot);
+                    } catch (UnreachableException | CliException e) {
+                        if (e instanceof CliException known && !known.isUnanswered()) {
+                            throw e;
+                        }
+                        screen.status(
+                                "waiting for the gateway to answer again; the project does not depend on this command");
+                    }
+                }
+            }
+        }
+        if (withdrawnRounds > 0 && !rounds.isEmpty()) {
+            screen.line(
+                    "warning    challenges withdrew %d of %d rounds, which are not repeated; --from continues from the saved model",
+                    withdrawnRounds, withdrawnRounds + rounds.size());
+        }
+        return new Finished(project, terms, rounds, pay, encoder);
+    }
+
+    /** A model is delivered only when it can no longer be withdrawn. */
+    private boolean isOver() {
+        return complete && pendingRounds == 0;
+    }
+
+    private void takeFinality(Event event) {
+        if (event instanceof ProjectEvent.PayHeld) {
+            pendingRounds++;
+        } else if (event instanceof ProjectEvent.RoundSettled settled) {
+            pendingRounds--;
+            settled.earnings().forEach(earning -> pay.merge(earning.member(), earning.amount(), Amount::plus));
+        } else if (event instanceof ProjectEvent.ModelsWithdrawn withdrawn) {
+            withdrawnRounds += withdrawn.rounds().size();
+            rounds.removeIf(round -> withdrawn.rounds().contains(round.round()));
+            withdrawn
+                    .rounds()
+                    .forEach(round -> screen.line(
+                            "%5d  withdrawn by %s", round, withdrawn.trial().brief()));
+        }
+    }
+
+    private void take(Event event, Metric metric, Optional<EncoderMonitor> encoder) {
+        complete |= event instanceof ProjectEvent.Completed;
+        takeFinality(event);
+        if (!(event instanceof ProjectEvent.AttemptEnded ended)) {
+            return;
+        }
+        ended.earnings().forEach(earning -> pay.merge(earning.member(), earning.amount(), Amount::plus));
+        RoundSummary round = ended.summary();
+        String remarks = RoundRemarks.in(round).text(Identity::brief);
+        if (round.voided().isPresent()) {
+            screen.line("%5d  failed: %s%s", round.round(), round.voided().get().meaning(), remarks);
+            return;
+        }
+        rounds.add(round);
+        screen.line(
+                "%5d%s  %7s  %7d  %8s  %s%s",
+                round.round(),
+                metricCell(
+                        metric,
+                        round.report()
+                                .map(report -> metric.format(report.value()))
+                                .orElse("-")),
+                round.report()
+                        .map(report -> String.format(Locale.ROOT, "%.4f", report.loss()))
+                        .orElse("-"),
+                round.accepted().size(),
+                rounded(round.earned()),
+                round.model().orElseThrow().hash().brief(),
+                remarks);
+        if (round.report().filter(report -> !report.diverged().isEmpty()).isPresent()) {
+            screen.line("warning    training diverged: its numbers overflowed; use a smaller --learning-rate");
+        } else if (!round.accepted().isEmpty() && round.unaveraged().containsAll(round.accepted())) {
+            screen.line(
+                    "warning    training diverged or overfitted, so no update was used; use a smaller --learning-rate");
+        }
+        encoder.ifPresent(monitor -> monitor.printRound(session, round, screen));
+    }
+
+    /** The loss has a column already. */
+    private static String metricCell(Metric metric, String text) {
+        return metric == Metric.LOSS ? "" : String.format(Locale.ROOT, "  %10s", text);
+    }
+
+    /** ATN to two decimals. */
+    static String rounded(Amount amount) {
+        return String.format(Locale.ROOT, "%.2f", new BigDecimal(amount.toString()));
+    }
+
+    private void showState(long nextSlot) {
+        Observed<ProjectState> seen = session.await(session.client().project(project));
+        if (seen.nextSlot() > nextSlot || !(seen.state() instanceof ProjectState.Founded state)) {
+            return;
+        }
+        if (state.stage() instanceof Stage.Paused paused) {
+            throw CliException.ours("PROJECT_PAUSED", RefusalWording.plain(paused.reason()), afterPause);
+        }
+        progress.update(state, describe(state));
+    }
+
+    private String describe(ProjectState.Founded state) {
+        if (state.stage() instanceof Stage.Running running && running.vacancy().isEmpty()) {
+            return running.committees() == 0 ? "solvers are training" : "coordinators are replaying and measuring";
+        }
+        return state.stage() instanceof Stage.Averaging
+                ? "averaging the updates"
+                : ProjectReport.stage(state, session.await(session.client().law()));
+    }
+}

@@ -1,0 +1,105 @@
+package computer.autonet.cli.train;
+
+import computer.autonet.ml.data.DataException;
+import computer.autonet.ml.data.DataException.Reason;
+import computer.autonet.ml.data.dataset.LearningTask;
+import computer.autonet.ml.data.dataset.ReadOptions;
+import computer.autonet.ml.data.image.PixelGrid;
+import computer.autonet.ml.data.table.DecimalMark;
+import computer.autonet.ml.data.text.TextTokenizer;
+import computer.autonet.port.training.ExampleSchema;
+import computer.autonet.port.training.ModelDesigner;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** The flags that say how training data is read. */
+public final class ReadingFlags {
+    @Option(names = "--label", paramLabel = "COLUMN", description = "The column of a table to predict.")
+    @Nullable
+    String label;
+
+    @Option(
+            names = "--text",
+            paramLabel = "COLUMN",
+            description = "Learn from this column of free text, and from no other.")
+    @Nullable
+    String text;
+
+    @Option(
+            names = "--task",
+            paramLabel = "TASK",
+            description =
+                    "classification, regression, or generation for a language model. Default: inferred from the label's values.")
+    @Nullable
+    LearningTask task;
+
+    @Option(names = "--ignore", paramLabel = "COLUMN", split = ",", description = "Columns to leave out.")
+    List<String> ignored = new ArrayList<>();
+
+    @Option(
+            names = "--categorical",
+            paramLabel = "COLUMN",
+            split = ",",
+            description = "Columns to read as categories, such as postal codes.")
+    List<String> categorical = new ArrayList<>();
+
+    @Option(
+            names = "--decimal",
+            paramLabel = "MARK",
+            description = "The decimal mark: point or comma. Default: inferred from the numbers.")
+    @Nullable
+    DecimalMark decimal;
+
+    @Option(
+            names = "--image-size",
+            paramLabel = "PIXELS",
+            description =
+                    "The side to which images are scaled, from 8 to 256. Default: 32, or less if all are smaller.")
+    @Nullable
+    Integer imageSize;
+
+    @Option(
+            names = "--max-tokens",
+            paramLabel = "N",
+            description =
+                    "The tokens of one example: 8 to 512, or to 8192 for a language model. Default: 128; for a language model 64, or 512 for chats.")
+    @Nullable
+    Integer maxTokens;
+
+    public ReadOptions options() {
+        return new ReadOptions(
+                Optional.ofNullable(label),
+                Optional.ofNullable(text),
+                Optional.ofNullable(task),
+                List.copyOf(ignored),
+                List.copyOf(categorical),
+                Optional.ofNullable(decimal),
+                inRange("--image-size", imageSize, PixelGrid.MIN_TRAINING_SIDE, PixelGrid.MAX_SIDE),
+                inRange(
+                        "--max-tokens",
+                        maxTokens,
+                        TextTokenizer.MIN_TOKENS,
+                        label == null ? ExampleSchema.MAX_TOKENS : TextTokenizer.MAX_TOKENS));
+    }
+
+    /** The options for a new project's sample, with the same checks. */
+    public static ReadOptions optionsFor(ModelDesigner.SampleData sample) {
+        var flags = new ReadingFlags();
+        flags.label = sample.label().orElse(null);
+        flags.text = sample.text().orElse(null);
+        flags.imageSize = sample.imageSize().orElse(null);
+        flags.maxTokens = sample.maxTokens().orElse(null);
+        return flags.options();
+    }
+
+    private static Optional<Integer> inRange(String flag, @Nullable Integer value, int min, int max) {
+        if (value != null && (value < min || value > max)) {
+            throw new DataException(
+                    Reason.OPTIONS_INVALID, flag + " " + value + " is out of range", "give " + min + " to " + max);
+        }
+        return Optional.ofNullable(value);
+    }
+}

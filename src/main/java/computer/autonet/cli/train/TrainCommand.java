@@ -1,0 +1,264 @@
+package computer.autonet.cli.train;
+
+import computer.autonet.adapter.keystore.Pkcs12KeyFiles;
+import computer.autonet.base.Identity;
+import computer.autonet.base.Kind;
+import computer.autonet.base.ProcessId;
+import computer.autonet.cli.progress.ProgressTicker;
+import computer.autonet.cli.progress.Screen;
+import computer.autonet.cli.progress.Stopping;
+import computer.autonet.ml.data.dataset.DataImporter;
+import computer.autonet.ml.data.folder.ModelFolder;
+import computer.autonet.ml.training.DispatchingTrainer;
+import computer.autonet.protocol.challenge.ChallengeTerms;
+import computer.autonet.protocol.crypto.SigningKey;
+import computer.autonet.protocol.project.PhaseTimes;
+import computer.autonet.service.settings.UserError;
+import computer.autonet.terminal.GatewayOptions;
+import computer.autonet.terminal.GrpcConnector;
+import computer.autonet.terminal.KeystoreOptions;
+import computer.autonet.terminal.OutputOptions;
+import computer.autonet.terminal.Program;
+import computer.autonet.terminal.Report;
+import computer.autonet.terminal.Session;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/** {@code autonet train}: trains a model on the user's data, on an embedded network or through a gateway. */
+@Command(
+        name = "train",
+        mixinStandardHelpOptions = true,
+        abbreviateSynopsis = true,
+        description = {
+            "Train a model on your own table, text or images.",
+            "Without --gateway, this command runs a network with every role, and no data leaves the machine.",
+            "After an interruption, the same command continues."
+        },
+        footer = {
+            "Example: autonet train examples/penguins.csv --label species --out model",
+            "         autonet train train.csv --text text --label category --test test.csv --out intents",
+            "         autonet train corpus.txt --model HuggingFaceTB/SmolLM2-135M-Instruct --out tuned",
+            "         autonet train photos/ --out photos-model",
+            "         autonet train data.csv --label y --gateway HOST:PORT --as alice --budget 500 --publish-data"
+        })
+public final class TrainCommand implements Callable<Integer> {
+    private static final int INTERRUPTED = 130;
+    private static final int MAX_THREADS = 64;
+    private static final int MAX_DEFAULT_THREADS = 8;
+    private static final List<String> NETWORK_ONLY = List.of(
+            "--as", "--budget", "--member", "--detach", "--resume", "--phase-seconds", "--court", "--challenge-window");
+
+    @Spec
+    CommandSpec spec = CommandSpec.create();
+
+    @Mixin
+    OutputOptions output = new OutputOptions();
+
+    @Mixin
+    ReadingFlags reading = new ReadingFlags();
+
+    @Mixin
+    RecipeFlags recipe = new RecipeFlags();
+
+    @Mixin
+    NetworkFlags network = new NetworkFlags();
+
+    @Mixin
+    GatewayOptions gateway = new GatewayOptions();
+
+    @Mixin
+    KeystoreOptions keystore = new KeystoreOptions();
+
+    @CommandLine.Parameters(
+            arity = "0..1",
+            paramLabel = "DATA",
+            description =
+                    "A text, CSV, TSV or JSON Lines file, a folder with one folder of images per class, or a folder of IDX files.")
+    @Nullable
+    Path data;
+
+    @Option(
+            names = "--test",
+            paramLabel = "DATA",
+            description =
+                    "Measure the final model on this data, which is never uploaded. Default: the validation split.")
+    @Nullable
+    Path test;
+
+    @Option(
+            names = "--probe",
+            paramLabel = "DATA",
+            description =
+                    "With --model jepa: labelled images on which a linear classifier tests each round's embeddings. They are never uploaded.")
+    @Nullable
+    Path probe;
+
+    @Option(names = "--out", paramLabel = "DIR", description = "The model folder to write (default: ${DEFAULT-VALUE}).")
+    Path out = Path.of("model");
+
+    @Option(
+            names = "--data-dir",
+            paramLabel = "DIR",
+            description = "Holds the embedded network's journal and the exported logs. Default: a folder in .autonet.")
+    @Nullable
+    Path dataDir;
+
+    @Option(
+            names = "--threads",
+            paramLabel = "N",
+            description = "Threads for training; the model does not depend on them. Default: one per core, at most 8.")
+    int threads = Math.min(MAX_DEFAULT_THREADS, Runtime.getRuntime().availableProcessors());
+
+    @Override
+    public Integer call() throws Exception {
+        check();
+        System.setProperty("autonet.terminal.level", "ERROR");
+        var screen =
+                new Screen(output.json() ? System.err : System.out, Boolean.getBoolean("autonet.terminal"), () -> {});
+        PrintStream errors = System.err;
+        try (var ticker = new ProgressTicker(screen, errors);
+                var stopping = new Stopping(errors, () -> {
+                    screen.close();
+                    return "stopped; run the same command to continue"
+                            + (isRemote() ? ". A funded project keeps running meanwhile" : "");
+                })) {
+            try (var importer = new DataImporter(reading.options(), screen::note)) {
+                var workflow = new TrainWorkflow(
+                        screen,
+                        importer,
+                        DispatchingTrainer.withThreads(threads),
+                        new TrainWorkflow.Locations(
+                                out,
+                                Optional.ofNullable(test),
+                                Optional.ofNullable(dataDir),
+                                Optional.ofNullable(probe)));
+                Report result =
+                        isRemote() ? remote(workflow, screen) : workflow.embedded(Objects.requireNonNull(data), recipe);
+                if (output.json()) {
+                    output.print(result);
+                }
+                return 0;
+            } catch (Exception e) { // Includes checked exceptions that Scala code throws undeclared.
+                if (stopping.begun()) {
+                    return INTERRUPTED;
+                }
+                throw e;
+            } finally {
+                screen.close();
+            }
+        }
+    }
+
+    private Report remote(TrainWorkflow workflow, Screen screen) throws IOException, InterruptedException {
+        if (network.resume != null) {
+            try (Session session = gateway.open(new GrpcConnector())) {
+                return workflow.resume(session, session.process(Kind.PROJECT, network.resume));
+            }
+        }
+        var keyFiles = new Pkcs12KeyFiles();
+        SigningKey owner = keystore.signer(keyFiles, Objects.requireNonNull(network.owner));
+        List<Identity> members = network.members.stream()
+                .map(member -> new Identity(keystore.owner(keyFiles, member)))
+                .distinct()
+                .sorted()
+                .toList();
+        try (Session session = gateway.open(new GrpcConnector())) {
+            Optional<ChallengeTerms> challenges =
+                    recipe.safeguards.challenges(session, false, warning -> screen.line("warning    %s", warning));
+            TrainWorkflow.Prepared prepared = workflow.prepare(Objects.requireNonNull(data), recipe);
+            PhaseTimes phases = network.phaseSeconds == null
+                    ? workflow.deadlines(prepared.job())
+                    : PhaseTimes.each(network.phaseSeconds * 1_000L);
+            ProcessId project = new ProjectLauncher(session, owner, screen)
+                    .launch(
+                            prepared.job(),
+                            new ProjectLauncher.Offer(network.budget(), members, phases, false, challenges));
+            screen.line(
+                    "funded     %s ATN; the data is %s",
+                    network.budget(),
+                    members.isEmpty() ? "public" : "encrypted to " + Report.count(members.size(), "member"));
+            screen.note("resume     " + resumeCommand(project));
+            return network.detach
+                    ? workflow.detach(session, project)
+                    : workflow.follow(session, project, prepared.inputs());
+        }
+    }
+
+    private String resumeCommand(ProcessId project) {
+        var command = new StringBuilder(Program.called() + " train --resume " + project);
+        for (String flag : List.of("--gateway", "--ca", "--client-certificate", "--test", "--probe", "--out")) {
+            if (isGiven(flag)) {
+                command.append(' ')
+                        .append(flag)
+                        .append(' ')
+                        .append(Program.word(
+                                spec.findOption(flag).stringValues().get(0)));
+            }
+        }
+        return command.toString();
+    }
+
+    private boolean isGiven(String flag) {
+        return spec.commandLine().getParseResult().hasMatchedOption(flag);
+    }
+
+    /** AUTONET_GATEWAY alone does not send data to a network. */
+    private boolean isRemote() {
+        return isGiven("--gateway") || NETWORK_ONLY.stream().anyMatch(this::isGiven);
+    }
+
+    private void check() {
+        if (data == null && network.resume == null) {
+            throw new UserError(
+                    "DATA_MISSING",
+                    "no training data is named",
+                    "give a file or folder, as in train examples/penguins.csv --label species");
+        }
+        if (isRemote() && !isGiven("--gateway") && System.getenv("AUTONET_GATEWAY") == null) {
+            throw new UserError(
+                    "FLAG_INVALID",
+                    NETWORK_ONLY.stream().filter(this::isGiven).findFirst().orElseThrow() + " needs a network",
+                    "add --gateway HOST:PORT; a local run needs no such flag, and continues when its command is repeated");
+        }
+        if (network.resume != null) {
+            boolean changesProject = data != null
+                    || network.detach
+                    || network.budget != null
+                    || !network.members.isEmpty()
+                    || network.phaseSeconds != null
+                    || CommandSpec.forAnnotatedObject(new RecipeFlags()).options().stream()
+                            .anyMatch(option -> isGiven(option.longestName()));
+            if (changesProject) {
+                throw new UserError(
+                        "FLAG_INVALID",
+                        "--resume follows a project whose data and options are fixed",
+                        "give only --gateway, --out, --test and --probe with it");
+            }
+        } else if (isRemote()) {
+            network.checkNewProject();
+        }
+        if (network.publishData && !isRemote()) {
+            throw new UserError(
+                    "FLAG_INVALID",
+                    "--publish-data has no effect on a local run",
+                    "add --gateway HOST:PORT, or remove it");
+        }
+        recipe.check();
+        RecipeFlags.requireRange("--threads", threads, 1, MAX_THREADS);
+        if (!network.detach) {
+            ModelFolder.requireWritable(out);
+        }
+    }
+}

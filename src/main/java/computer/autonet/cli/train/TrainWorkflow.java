@@ -1,0 +1,206 @@
+package computer.autonet.cli.train;
+
+import computer.autonet.base.Hash;
+import computer.autonet.base.ProcessId;
+import computer.autonet.cli.progress.Screen;
+import computer.autonet.ml.data.dataset.DataAnalysis;
+import computer.autonet.ml.data.dataset.DataImporter;
+import computer.autonet.ml.data.dataset.ImportedData;
+import computer.autonet.ml.language.LanguageModels;
+import computer.autonet.port.training.BlobSource;
+import computer.autonet.port.training.EncodedExamples;
+import computer.autonet.port.training.SavedModel;
+import computer.autonet.port.training.Trainer;
+import computer.autonet.protocol.project.PhaseTimes;
+import computer.autonet.protocol.project.ProjectState;
+import computer.autonet.protocol.project.ProjectTerms;
+import computer.autonet.service.settings.UserError;
+import computer.autonet.terminal.Report;
+import computer.autonet.terminal.Session;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** The steps of {@code train}: import the data, run or follow the project, and deliver the model. Returns the JSON result. */
+record TrainWorkflow(Screen screen, DataImporter importer, Trainer trainer, Locations locations) {
+    /** The user's {@code --out}, {@code --test}, {@code --data-dir} and {@code --probe}. */
+    record Locations(Path out, Optional<Path> test, Optional<Path> dataDir, Optional<Path> probe) {
+        /** Runs with different output folders get different journals, so they can run side by side. */
+        Path runFolder(Hash job) {
+            return dataDir.orElse(Path.of(
+                    ".autonet",
+                    "train-" + Hash.digest(job + " " + out.normalize()).brief()));
+        }
+    }
+
+    record Prepared(TrainingJob job, ModelDelivery.LocalInputs inputs) {}
+
+    Prepared prepare(Path path, RecipeFlags flags) {
+        screen.status("reading the data");
+        var chooser = new InitialModel(flags.choice(), screen::note);
+        DataAnalysis analysis = chooser.analyze(importer, path);
+        analysis.description().forEach(screen::note);
+        ImportedData data = importer.split(analysis, locations.test(), flags.seed, flags.solvers);
+        String split = String.format(
+                Locale.ROOT,
+                "split      %,d examples for training in %s, %,d for validation%s",
+                data.trainingCount(),
+                Report.count(data.shards().size(), "shard"),
+                data.validation().count(),
+                data.test().isEmpty() ? "" : String.format(Locale.ROOT, ", %,d for testing", data.testCount()));
+        screen.note(split);
+        screen.status("building the model");
+        SavedModel initial = chooser.create(analysis, data.shards().get(0), data.trainingCount());
+        trainer.withBlobs(BlobSource.of(initial.frozen().values()))
+                .warmUp(initial.manifest())
+                .toCompletableFuture()
+                .join();
+        screen.line(
+                "model      %s, %,d trainable parameters",
+                initial.manifest().family(), initial.manifest().parameterCount());
+        TrainingJob job = flags.job(initial, data);
+        if (job.rounds() * job.solvers() < data.shards().size()) {
+            screen.line(
+                    "warning    only %d of the shards will be used; --rounds %d uses all",
+                    job.rounds() * job.solvers(), data.shards().size() / job.solvers());
+        }
+        long seen = (long) job.rounds()
+                * job.solvers()
+                * job.plan().steps()
+                * job.plan().batch();
+        if (LanguageModels.generatesText(initial.manifest()) && seen < data.trainingCount()) {
+            screen.line("note       this run samples %,d of the examples; more --steps or --rounds learn more", seen);
+        }
+        return new Prepared(
+                job,
+                new ModelDelivery.LocalInputs(
+                        initial,
+                        Stream.concat(analysis.description().stream(), Stream.of(split))
+                                .toList(),
+                        data.test(),
+                        List.of(data.validation()),
+                        monitor(initial, flags.seed, Optional.of(data.validation()))));
+    }
+
+    /** Empty unless the model is a self-supervised encoder and this machine has images to measure it on. */
+    private Optional<EncoderMonitor> monitor(SavedModel initial, long seed, Optional<EncodedExamples> heldOut) {
+        if (!initial.manifest().schema().learnsEmbeddings()) {
+            if (locations.probe().isPresent()) {
+                throw new UserError(
+                        "FLAG_INVALID", "--probe tests the embeddings of --model jepa", "use --test for this model");
+            }
+            return Optional.empty();
+        }
+        Optional<LinearProbe> probe = locations
+                .probe()
+                .map(path -> LinearProbe.of(importer.split(
+                        importer.analyzeProbe(path, initial.preprocessing()), Optional.empty(), seed, 1)));
+        Optional<EncodedExamples> images = heldOut.or(() -> probe.map(LinearProbe::test));
+        if (images.isEmpty()) {
+            screen.line("warning    without --probe or --test, a collapse of the encoder goes unnoticed");
+        }
+        screen.status("measuring the untrained encoder");
+        return images.map(sample -> new EncoderMonitor(initial.open(1), seed, sample, probe));
+    }
+
+    PhaseTimes deadlines(TrainingJob job) {
+        screen.status("timing a training step");
+        return job.deadlines(trainer.stepTime(job.plan()).toCompletableFuture().join());
+    }
+
+    Report embedded(Path path, RecipeFlags flags) throws IOException, InterruptedException {
+        Prepared prepared = prepare(path, flags);
+        Path folder = locations.runFolder(prepared.job().fingerprint());
+        screen.note("network    embedded, paid in test tokens; journal in " + folder);
+        screen.status("starting the embedded network");
+        var progress = new TrainingProgress(screen, System::currentTimeMillis);
+        try (var network = new EmbeddedNetwork(folder, prepared.job(), role -> trainer, progress)) {
+            ProcessId project = network.start(screen);
+            Session session = network.session();
+            var follower = new ProjectFollower(
+                    session,
+                    project,
+                    screen,
+                    progress,
+                    "train again with other options, such as a smaller --learning-rate");
+            return deliver(
+                    session,
+                    follower.follow(
+                            announce(session, project), prepared.inputs().encoder()),
+                    prepared.inputs(),
+                    folder);
+        }
+    }
+
+    Report detach(Session session, ProcessId project) {
+        ProjectTerms terms = announce(session, project);
+        screen.endStatus();
+        return new Report()
+                .with("project", project)
+                .with("detached", true)
+                .with("escape probability", terms.escapeProbability());
+    }
+
+    Report resume(Session session, ProcessId project) throws IOException, InterruptedException {
+        screen.status("downloading the initial model");
+        SavedModel initial = ModelDelivery.fetchInitial(session, terms(session, project));
+        List<EncodedExamples> test =
+                locations.test().map(path -> importer.whole(importer.analyze(path, initial.preprocessing()))).stream()
+                        .toList();
+        return follow(
+                session,
+                project,
+                new ModelDelivery.LocalInputs(
+                        initial,
+                        List.of(initial.manifest().schema().toString()),
+                        test,
+                        List.of(),
+                        monitor(
+                                initial,
+                                terms(session, project).recipe().seed(),
+                                test.stream().findFirst())));
+    }
+
+    /** Follows a project on a remote network. */
+    Report follow(Session session, ProcessId project, ModelDelivery.LocalInputs inputs)
+            throws IOException, InterruptedException {
+        var follower = new ProjectFollower(
+                session,
+                project,
+                screen,
+                new TrainingProgress(screen, System::currentTimeMillis),
+                "continue with project resume, or get the rest of the budget back with project close");
+        return deliver(
+                session,
+                follower.follow(announce(session, project), inputs.encoder()),
+                inputs,
+                locations.runFolder(project.hash()));
+    }
+
+    private ProjectTerms announce(Session session, ProcessId project) {
+        screen.line("project    %s", project);
+        ProjectTerms terms = terms(session, project);
+        TrainingResult.describe(terms).forEach((name, text) -> screen.line("%-10s %s", name, text));
+        return terms;
+    }
+
+    private static ProjectTerms terms(Session session, ProcessId project) {
+        return session.created(project, ProjectState.Founded.class)
+                .orElseThrow(() -> new UserError(
+                        "NO_SUCH_PROJECT",
+                        "there is no " + project,
+                        "check the id and the gateway, then repeat the command"))
+                .terms();
+    }
+
+    private Report deliver(Session session, ProjectFollower.Finished run, ModelDelivery.LocalInputs inputs, Path folder)
+            throws IOException {
+        TrainingResult result =
+                new ModelDelivery(session, trainer, screen, locations.out(), folder).deliver(run, inputs);
+        result.print(screen);
+        return result.json();
+    }
+}

@@ -1,0 +1,115 @@
+package computer.autonet.cli.train;
+
+import computer.autonet.base.Identity;
+import computer.autonet.cli.progress.Screen;
+import computer.autonet.engine.work.training.WorkEvent;
+import computer.autonet.engine.work.training.WorkListener;
+import computer.autonet.protocol.project.ProjectState;
+import computer.autonet.protocol.project.Stage;
+import computer.autonet.protocol.role.Role;
+import computer.autonet.service.settings.UserError;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.function.LongSupplier;
+
+/** The status line of {@code train}: the current activity and the time left. Embedded participants add their details. */
+final class TrainingProgress implements WorkListener {
+    /** The share of a round that is assumed to be training; verification and averaging take the rest. */
+    private static final double TRAINING_SHARE = 0.8;
+
+    private final Screen screen;
+    private final LongSupplier clockMillis;
+    private final Map<Identity, Double> trained = new HashMap<>();
+    private final Set<String> troubles = new HashSet<>();
+    private Optional<String> refusal = Optional.empty();
+    private int round;
+    private int rounds;
+    private int solvers = 1;
+    private String stage = "";
+    private String activity = "";
+    private int firstRound;
+    private long beganMillis;
+    private OptionalLong expectedEndMillis = OptionalLong.empty();
+
+    TrainingProgress(Screen screen, LongSupplier clockMillis) {
+        this.screen = screen;
+        this.clockMillis = clockMillis;
+    }
+
+    /** Shows the project's state. Throws if an embedded participant has refused the project, which then could never start. */
+    synchronized void update(ProjectState.Founded project, String description) {
+        if (refusal.isPresent()) {
+            throw new UserError("WORK_IMPOSSIBLE", refusal.get(), "use fewer --steps or --samples, or a smaller model");
+        }
+        rounds = project.terms().rounds();
+        solvers = project.terms().solvers();
+        if (round == 0 || project.stage() instanceof Stage.Gathering) {
+            firstRound = project.round();
+            beganMillis = clockMillis.getAsLong();
+            expectedEndMillis = OptionalLong.empty();
+        }
+        if (round != project.round()) {
+            round = project.round();
+            trained.clear();
+            if (round == firstRound + 1) {
+                beganMillis = clockMillis.getAsLong();
+                expectedEndMillis = OptionalLong.empty();
+            }
+            estimate();
+        }
+        if (!stage.equals(description)) {
+            stage = description;
+            activity = description;
+        }
+        show();
+    }
+
+    @Override
+    public synchronized void on(Identity who, Role role, WorkEvent event) {
+        if (event instanceof WorkEvent.Training step && step.round() == round) {
+            trained.put(who, (double) step.step() / step.steps());
+            activity = String.format(
+                    Locale.ROOT,
+                    "solver %d of %d, step %d of %d, loss %.3f",
+                    trained.size(),
+                    solvers,
+                    step.step(),
+                    step.steps(),
+                    step.lossNats());
+            estimate();
+            show();
+        } else if (event instanceof WorkEvent.Troubled trouble && troubles.add(trouble.what())) {
+            screen.line("retrying   %s %s: %s", role.label(), who.brief(), trouble.what());
+            if (trouble.what().startsWith("INVALID_ARGUMENT")) {
+                refusal = Optional.of(trouble.what());
+            }
+        }
+    }
+
+    /** The first round does not predict the others: a frozen encoder computes all its embeddings in it. */
+    private void estimate() {
+        int from = Math.min(round, firstRound + 1);
+        int last = round == firstRound ? round : rounds;
+        double done = round
+                - from
+                + TRAINING_SHARE
+                        * trained.values().stream().mapToDouble(share -> share).sum()
+                        / solvers;
+        if (done > 0) {
+            expectedEndMillis = OptionalLong.of(
+                    beganMillis + Math.round((clockMillis.getAsLong() - beganMillis) * (last + 1.0 - from) / done));
+        }
+    }
+
+    private void show() {
+        long seconds = (expectedEndMillis.orElse(0) - clockMillis.getAsLong()) / 1_000;
+        String left = seconds < 120 ? seconds + " s" : seconds / 60 + " min";
+        String scope = round == firstRound ? " left in this round" : " left";
+        screen.status("round %d of %d%s: %s", round, rounds, seconds > 0 ? ", about " + left + scope : "", activity);
+    }
+}

@@ -1,0 +1,177 @@
+package computer.autonet.cli.train;
+
+import computer.autonet.base.TerminalText;
+import computer.autonet.cli.progress.Screen;
+import computer.autonet.ml.data.dataset.Preprocessing;
+import computer.autonet.ml.data.folder.ModelCard;
+import computer.autonet.port.training.Metric;
+import computer.autonet.port.training.SavedModel;
+import computer.autonet.protocol.law.Unit;
+import computer.autonet.protocol.learning.Aggregation;
+import computer.autonet.protocol.project.ProjectTerms;
+import computer.autonet.protocol.project.Recipe;
+import computer.autonet.protocol.project.RoundSummary;
+import computer.autonet.protocol.task.RoundReport;
+import computer.autonet.terminal.Program;
+import computer.autonet.terminal.Report;
+import java.math.BigDecimal;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The outcome of {@code train}, as text, JSON and a model card.
+ *
+ * @param value the final metric; empty if there is neither test data nor a committee's report
+ * @param baselineLoss a language model's loss before training
+ * @param measuredOn {@code test} or {@code validation}
+ */
+record TrainingResult(
+        ProjectFollower.Finished run,
+        SavedModel model,
+        Optional<Double> value,
+        Optional<Double> baselineLoss,
+        String measuredOn,
+        Path out,
+        Path export) {
+    /** A project's settings for people, by name. */
+    static Map<String, String> describe(ProjectTerms terms) {
+        Recipe recipe = terms.recipe();
+        Map<String, String> lines = new LinkedHashMap<>();
+        lines.put(
+                "training",
+                String.format(
+                        Locale.ROOT,
+                        "%s, %s, %s of %d examples, learning rate %s, seed %d",
+                        Report.count(terms.rounds(), "round"),
+                        Report.count(terms.solvers(), "solver"),
+                        Report.count(recipe.steps(), "step"),
+                        recipe.batch(),
+                        BigDecimal.valueOf(recipe.learningRateMicros(), 6)
+                                .stripTrailingZeros()
+                                .toPlainString(),
+                        recipe.seed()));
+        lines.put("replay", replay(terms));
+        if (terms.safeguardsOrNone().aggregation() != Aggregation.FEDAVG) {
+            lines.put("aggregate", terms.aggregationRule().name());
+        }
+        terms.challenges()
+                .ifPresent(challenges -> lines.put(
+                        "challenges",
+                        "at " + challenges.court().brief() + ", for " + Unit.TIME.write(challenges.windowMillis())
+                                + " after each round"));
+        return lines;
+    }
+
+    private static String replay(ProjectTerms terms) {
+        if (terms.privateData()) {
+            return "none, because the solvers' data is private";
+        }
+        return terms.escapeProbability() == 0
+                ? "every step; the chance that a forged segment escapes is 0%"
+                : String.format(
+                        Locale.ROOT,
+                        "%d of %d segments; the chance that one forged segment escapes is %.0f%% (--samples 0 replays all)",
+                        terms.samples(),
+                        terms.recipe().segments(),
+                        100 * terms.escapeProbability());
+    }
+
+    private Metric metric() {
+        return model.manifest().schema().metric();
+    }
+
+    private String score() {
+        return value.map(known -> metric().format(known) + " on the " + measuredOn + " set")
+                        .orElse("not measured")
+                + baselineLoss
+                        .map(before -> "; " + metric().format(before) + " before training")
+                        .orElse("");
+    }
+
+    private String verifyCommand() {
+        return Program.called() + " verify " + Program.word(export.toString());
+    }
+
+    ModelCard card(List<String> data) {
+        return new ModelCard(
+                run.project().toString(),
+                data,
+                describe(run.terms()),
+                run.rounds().stream()
+                        .flatMap(
+                                round -> round
+                                        .report()
+                                        .map(report -> new ModelCard.RoundMetric(round.round(), report.value()))
+                                        .stream())
+                        .toList(),
+                metric().label() + " " + score()
+                        + run.encoder()
+                                .map(monitor -> "; " + monitor.describe(model.parameters()))
+                                .orElse(""),
+                run.pay().entrySet().stream()
+                        .map(paid -> new ModelCard.Contributor(
+                                paid.getKey().identity().toString(),
+                                paid.getKey().role().label(),
+                                paid.getValue().toTokens(4) + " ATN"))
+                        .toList(),
+                verifyCommand());
+    }
+
+    void print(Screen screen) {
+        screen.line("");
+        run.pay()
+                .forEach((member, amount) -> screen.line(
+                        "paid       %-11s %s  %s ATN",
+                        member.role().label(), member.identity().brief(), ProjectFollower.rounded(amount)));
+        screen.line("%-10s %s", metric().label(), score());
+        run.encoder().ifPresent(monitor -> monitor.printResult(model.parameters(), screen));
+        screen.line("saved      model %s in %s", model.id().hash().brief(), TerminalText.escape(out.toString()));
+        screen.line(
+                "predict    %s predict %s %s",
+                Program.called(), TerminalText.escape(Program.word(out.toString())), ModelCard.predictArguments(model));
+        screen.line("verify     %s", TerminalText.escape(verifyCommand()));
+    }
+
+    private Report json(RoundSummary round) {
+        var report = new Report().with("round", round.round());
+        run.encoder().ifPresent(monitor -> monitor.addRound(report, round));
+        return report;
+    }
+
+    Report json() {
+        Report metrics = new Report().with(metric().label(), value);
+        baselineLoss.ifPresent(before -> metrics.with("baseline loss", before));
+        run.encoder().ifPresent(monitor -> monitor.addResult(metrics, model.parameters()));
+        return new Report()
+                .with("task", Preprocessing.from(model.preprocessing()).task())
+                .with("model", model.id())
+                .with("metrics", metrics)
+                .with("measured on", measuredOn)
+                .with(
+                        "rounds",
+                        run.rounds().stream()
+                                .map(round -> json(round)
+                                        .with(metric().label(), round.report().map(RoundReport::value))
+                                        .with("loss", round.report().map(RoundReport::loss))
+                                        .with("accepted", round.accepted().size())
+                                        .with("earned", round.earned())
+                                        .with("model", round.model()))
+                                .toList())
+                .with(
+                        "participants",
+                        run.pay().entrySet().stream()
+                                .map(paid -> new Report()
+                                        .with("identity", paid.getKey().identity())
+                                        .with("role", paid.getKey().role().label())
+                                        .with("earned", paid.getValue()))
+                                .toList())
+                .with("escape probability", run.terms().escapeProbability())
+                .with("project", run.project())
+                .with("out", out)
+                .with("export", export);
+    }
+}

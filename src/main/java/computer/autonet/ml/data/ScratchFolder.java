@@ -1,0 +1,64 @@
+package computer.autonet.ml.data;
+
+import computer.autonet.port.file.PrivateFolder;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/** Numbered temporary files in a {@link PrivateFolder}. */
+public final class ScratchFolder implements AutoCloseable {
+    private final PrivateFolder folder;
+    private int files;
+
+    private ScratchFolder(PrivateFolder folder) {
+        this.folder = folder;
+    }
+
+    /** A folder in {@code java.io.tmpdir}. */
+    public static ScratchFolder create() {
+        return in(Path.of(System.getProperty("java.io.tmpdir")));
+    }
+
+    /** A hidden folder in {@code parent}, so that its files can be renamed into {@code parent}. */
+    public static ScratchFolder in(Path parent) {
+        try {
+            return new ScratchFolder(PrivateFolder.in(parent, ".autonet-"));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** An unused name in this folder. */
+    public Path newPath() {
+        return folder.path().resolve("part-" + files++);
+    }
+
+    /** Copies a stream that cannot be read twice, such as a pipe, to a file. */
+    public Path spool(InputStream in, String name, long limit) throws IOException {
+        Path file = newPath();
+        try (OutputStream out = Files.newOutputStream(file)) {
+            byte[] buffer = new byte[1 << 16];
+            long size = 0;
+            for (int count = in.read(buffer); count >= 0; count = in.read(buffer)) {
+                size += count;
+                if (size > limit) {
+                    throw DataLimits.exceeded(name, limit, "bytes", "save it to a file first");
+                }
+                out.write(buffer, 0, count);
+            }
+        }
+        return file;
+    }
+
+    @Override
+    public void close() {
+        try {
+            folder.close();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

@@ -1,0 +1,70 @@
+package computer.autonet.ml.data.dataset;
+
+import computer.autonet.ml.data.DataException;
+import computer.autonet.ml.data.hub.PretrainedDecoder;
+import computer.autonet.ml.data.table.CorpusFile;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/** Opens text or chats for a new or an existing language model. */
+record CorpusOpener(ReadOptions options, Consumer<String> progress) {
+    DataAnalysis infer(Path path, DataPath data, Supplier<PretrainedDecoder> pretrained) {
+        CorpusFile file = file(data);
+        var profile = new CorpusProfile(file);
+        PretrainedDecoder model = pretrained.get();
+        int context = model.shape().positions();
+        int maxTokens = options.maxTokens().orElse(Math.min(context, profile.defaultMaxTokens()));
+        if (maxTokens > context) {
+            throw new DataException(
+                    DataException.Reason.OPTIONS_INVALID,
+                    "the model reads at most " + context + " tokens",
+                    "lower --max-tokens");
+        }
+        return analysis(path, file, profile, Preprocessing.CorpusInput.files(model, maxTokens));
+    }
+
+    DataAnalysis open(Path path, DataPath data, Map<String, byte[]> files, SourceOpener.Purpose purpose) {
+        if (purpose == SourceOpener.Purpose.PREDICTION) {
+            throw new DataException(
+                    DataException.Reason.DATA_MISMATCH,
+                    "a language model continues a prompt, and does not classify " + data.name(),
+                    "use predict MODEL --prompt TEXT");
+        }
+        CorpusFile file = file(data);
+        return analysis(path, file, new CorpusProfile(file), files);
+    }
+
+    DataSummary inspect(DataPath data) {
+        var profile = new CorpusProfile(file(data));
+        return profile.summary(options.maxTokens().orElse(profile.defaultMaxTokens()));
+    }
+
+    private CorpusFile file(DataPath data) {
+        if (data.hasImages()) {
+            throw new DataException(
+                    DataException.Reason.DATA_MISMATCH,
+                    data.name() + " is not a text file",
+                    "give a language model one file of text or chats");
+        }
+        if (options.columns().size() > options.text().stream().count()
+                || options.decimal().isPresent()
+                || options.imageSize().isPresent()
+                || options.task()
+                        .filter(task -> task != LearningTask.GENERATION)
+                        .isPresent()) {
+            throw new DataException(
+                    DataException.Reason.OPTIONS_INVALID,
+                    "a language model learns from text alone",
+                    "leave out --label, --task, --ignore, --categorical, --decimal and --image-size");
+        }
+        return new CorpusFile(data.file(), data.name(), options.text());
+    }
+
+    private DataAnalysis analysis(Path path, CorpusFile file, CorpusProfile profile, Map<String, byte[]> files) {
+        var input = (Preprocessing.CorpusInput) Preprocessing.from(files).input();
+        return new DataAnalysis(
+                path, CorpusEncoder.source(file, files, input, progress), files, profile.summary(input.maxTokens()));
+    }
+}

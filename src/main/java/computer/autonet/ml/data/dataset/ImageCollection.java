@@ -1,0 +1,142 @@
+package computer.autonet.ml.data.dataset;
+
+import computer.autonet.ml.data.DataException;
+import computer.autonet.ml.data.DataSets;
+import computer.autonet.ml.data.image.ImageDecoder;
+import computer.autonet.ml.data.image.ImageFolder;
+import computer.autonet.ml.data.image.PixelGrid;
+import computer.autonet.port.training.GreyImages;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/** Images from a folder, from IDX files or from a built-in set, before their size is chosen. */
+sealed interface ImageCollection {
+    /** The side to which photos are scaled unless all are smaller. */
+    int DEFAULT_SIDE = 32;
+
+    /** The training part of {@code path}, which is all of it unless it has a {@code train} folder or IDX files. */
+    static ImageCollection training(Path path) {
+        return DataSets.isIdx(path)
+                ? new Idx(path, DataSets.at(path).examples())
+                : new Photos(ImageFolder.list(ImageFolder.isSplit(path) ? path.resolve("train") : path));
+    }
+
+    /** The test part of {@code path}, if it has one. */
+    static Optional<ImageCollection> test(Path path) {
+        if (DataSets.isIdx(path)) {
+            return DataSets.at(path).test().map(images -> new Idx(path, images));
+        }
+        return ImageFolder.heldOut(path).stream()
+                .map(path::resolve)
+                .map(ImageFolder::list)
+                .filter(part -> part.images().stream()
+                        .noneMatch(image -> part.classOf(image).isEmpty()))
+                .findFirst()
+                .map(Photos::new);
+    }
+
+    /** The test part of {@code path}, or else all of it. */
+    static ImageCollection forTesting(Path path) {
+        return test(path).orElseGet(() -> training(path));
+    }
+
+    /** The names of the classes; throws if an image has none. */
+    Set<String> classes();
+
+    PixelGrid grid(Optional<Integer> side);
+
+    String summary();
+
+    ExampleSource scaledTo(PixelGrid grid);
+
+    /** PNG and JPEG files. */
+    record Photos(ImageFolder folder) implements ImageCollection {
+        @Override
+        public Set<String> classes() {
+            Set<String> classes = new TreeSet<>();
+            for (Path image : folder.images()) {
+                if (folder.classOf(image).isEmpty()) {
+                    throw DataException.malformed(
+                            image + " is not in a class folder",
+                            "give a folder with one subfolder of images per class; only --model jepa trains without classes");
+                }
+                classes.add(folder.classOf(image));
+            }
+            return classes;
+        }
+
+        @Override
+        public PixelGrid grid(Optional<Integer> side) {
+            int chosen = side.orElseGet(this::defaultSide);
+            return new PixelGrid(3, chosen, chosen);
+        }
+
+        private int defaultSide() {
+            int side = PixelGrid.MIN_TRAINING_SIDE;
+            for (int i = 0; i < folder.images().size() && side < DEFAULT_SIDE; i++) {
+                side = Math.max(side, ImageDecoder.longerSide(folder.images().get(i)));
+            }
+            return Math.min(side, DEFAULT_SIDE);
+        }
+
+        @Override
+        public String summary() {
+            return String.format(Locale.ROOT, "%,d images", folder.images().size())
+                    + (folder.skipped() == 0 ? "" : " (other files left out: " + folder.skipped() + ")");
+        }
+
+        @Override
+        public ExampleSource scaledTo(PixelGrid grid) {
+            return sink -> folder.images()
+                    .forEach(image -> sink.accept(new RawExample(
+                            image.toString(),
+                            image::toString,
+                            folder.classOf(image),
+                            ImageDecoder.decode(image, grid))));
+        }
+    }
+
+    /** Grey images with numbered classes. */
+    record Idx(Path path, GreyImages images) implements ImageCollection {
+        @Override
+        public Set<String> classes() {
+            return IntStream.range(0, images.count())
+                    .mapToObj(i -> Integer.toString(images.label(i)))
+                    .collect(Collectors.toSet());
+        }
+
+        @Override
+        public PixelGrid grid(Optional<Integer> side) {
+            return new PixelGrid(1, side.orElse(images.rows()), side.orElse(images.cols()));
+        }
+
+        @Override
+        public String summary() {
+            return String.format(Locale.ROOT, "%,d images", images.count());
+        }
+
+        @Override
+        public ExampleSource scaledTo(PixelGrid grid) {
+            return sink -> IntStream.range(0, images.count()).forEach(i -> {
+                String name = path + ":" + i;
+                sink.accept(new RawExample(name, () -> name, Integer.toString(images.label(i)), pixels(i, grid)));
+            });
+        }
+
+        private byte[] pixels(int index, PixelGrid grid) {
+            float[] values = new float[images.rows() * images.cols()];
+            images.copyImage(index, values, 0);
+            return grid.resize(images.rows(), images.cols(), y -> {
+                int[] row = new int[images.cols()];
+                Arrays.setAll(row, x -> Math.round(values[y * row.length + x] * 255) * 0x010101);
+                return row;
+            });
+        }
+    }
+}

@@ -1,0 +1,71 @@
+package computer.autonet.ml.data.dataset;
+
+import computer.autonet.ml.data.ScratchFolder;
+import computer.autonet.ml.data.image.PixelGrid;
+import computer.autonet.ml.data.table.NumberRows;
+import computer.autonet.port.training.EncodedExamples;
+import computer.autonet.port.training.ExampleSchema;
+import computer.autonet.port.training.InputBatch;
+import computer.autonet.port.training.ModelSpec;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+
+/** Reads inputs to predict. They keep their order, and need no labels. */
+public final class PredictionInputs {
+    private PredictionInputs() {}
+
+    /** Streams the inputs for a model with the given preprocessing files. */
+    public static void read(
+            Path path,
+            ReadOptions options,
+            Map<String, byte[]> preprocessing,
+            Consumer<String> progress,
+            Consumer<InputBatch> batches) {
+        try (var scratch = ScratchFolder.create()) {
+            DataAnalysis data = new SourceOpener(scratch, options, progress)
+                    .open(path, preprocessing, SourceOpener.Purpose.PREDICTION);
+            ExampleSchema schema = data.schema();
+            var counter = new ProgressCounter("predicting", progress);
+            List<RawExample> pending = new ArrayList<>();
+            data.source.forEach(example -> {
+                if (pending.size() == InputBatch.capacity(schema.input())) {
+                    batches.accept(batch(schema, pending));
+                    pending.clear();
+                }
+                pending.add(example);
+                counter.increment();
+            });
+            batches.accept(batch(schema, pending));
+        }
+    }
+
+    private static InputBatch batch(ExampleSchema schema, List<RawExample> examples) {
+        var inputs = EncodedExamples.builder(schema);
+        examples.forEach(example -> RawExample.append(example.toRecord(0), schema.input(), inputs));
+        return new InputBatch(
+                inputs.build(),
+                examples.stream().map(example -> example.name).toList(),
+                examples.stream().map(example -> example.label).toList());
+    }
+
+    /** Streams the inputs for a built-in network: rows of numbers, or images scaled to its size in grey. */
+    public static void readPixels(Path path, ModelSpec model, Consumer<float[]> rows) {
+        try (var scratch = ScratchFolder.create()) {
+            DataPath data = DataPath.of(path, scratch);
+            if (!data.hasImages()) {
+                NumberRows.read(data.file(), data.name(), rows);
+                return;
+            }
+            ImageCollection.forTesting(data.file())
+                    .scaledTo(new PixelGrid(1, model.rows(), model.cols()))
+                    .forEach(image -> {
+                        float[] values = new float[model.pixels()];
+                        batch(model.schema(), List.of(image)).inputs().copyImage(0, values, 0);
+                        rows.accept(values);
+                    });
+        }
+    }
+}

@@ -1,0 +1,58 @@
+package computer.autonet.ml.data.dataset;
+
+import computer.autonet.port.training.EncodedExamples;
+import computer.autonet.port.training.ExampleSchema;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.function.Supplier;
+
+/** An example whose input is encoded and whose label is not yet. */
+final class RawExample {
+    /** The image's path below its folder, or the row's line. */
+    final String name;
+
+    /** Where the label is, for messages. */
+    final Supplier<String> place;
+
+    /** A class name or a number in Java's syntax; empty if there is none. */
+    final String label;
+
+    private final byte[] input;
+
+    /** Takes the input as big-endian floats followed by ints, or as pixels. */
+    RawExample(String name, Supplier<String> place, String label, byte[] input) {
+        this.name = name;
+        this.place = place;
+        this.label = label;
+        this.input = input;
+    }
+
+    /** The bytes by which examples are shuffled on disk. */
+    byte[] toRecord(float target) {
+        return ByteBuffer.allocate(Float.BYTES + input.length)
+                .putFloat(target)
+                .put(input)
+                .array();
+    }
+
+    /** Adds a record to a set whose inputs have the given shape. */
+    static void append(byte[] record, ExampleSchema.Input shape, EncodedExamples.Builder set) {
+        ByteBuffer in = ByteBuffer.wrap(record);
+        float target = in.getFloat();
+        if (shape instanceof ExampleSchema.Features features) {
+            float[] numbers = new float[features.numeric()];
+            in.asFloatBuffer().get(numbers);
+            set.addFeatures(numbers, remainingInts(in.position(Float.BYTES * (1 + numbers.length))), target);
+        } else if (shape instanceof ExampleSchema.Tokens) {
+            set.addTokens(remainingInts(in), target);
+        } else {
+            set.addImage(Arrays.copyOfRange(record, Float.BYTES, record.length), target);
+        }
+    }
+
+    private static int[] remainingInts(ByteBuffer in) {
+        int[] values = new int[in.remaining() / Integer.BYTES];
+        in.asIntBuffer().get(values);
+        return values;
+    }
+}

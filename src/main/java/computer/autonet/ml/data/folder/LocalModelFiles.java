@@ -1,0 +1,69 @@
+package computer.autonet.ml.data.folder;
+
+import computer.autonet.ml.data.DataException;
+import computer.autonet.ml.data.DataException.Reason;
+import computer.autonet.ml.data.dataset.PredictionInputs;
+import computer.autonet.ml.data.dataset.Preprocessing;
+import computer.autonet.ml.data.dataset.ReadOptions;
+import computer.autonet.ml.data.table.DecimalMark;
+import computer.autonet.ml.model.onnx.UserGraph;
+import computer.autonet.port.training.GraphReport;
+import computer.autonet.port.training.InputBatch;
+import computer.autonet.port.training.ModelFiles;
+import computer.autonet.port.training.ModelManifest;
+import computer.autonet.port.training.ModelSpec;
+import computer.autonet.port.training.SavedModel;
+import computer.autonet.protocol.learning.Parameters;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/** Gives client commands the readers and writers that {@code train} uses. */
+public final class LocalModelFiles implements ModelFiles {
+    @Override
+    public List<String> labels(ModelManifest manifest, Map<String, byte[]> files) {
+        Preprocessing preprocessing = Preprocessing.from(files);
+        if (!preprocessing.schema().equals(manifest.schema())) {
+            throw new DataException(
+                    Reason.MODEL_MALFORMED,
+                    "the model's preprocessing does not match its manifest",
+                    "use a model that train created");
+        }
+        return preprocessing.labels();
+    }
+
+    @Override
+    public void readInputs(
+            InputFile file,
+            Map<String, byte[]> preprocessing,
+            Consumer<String> progress,
+            Consumer<InputBatch> batches) {
+        var options = ReadOptions.of(
+                Optional.empty(),
+                file.text(),
+                file.decimalComma().map(comma -> comma ? DecimalMark.COMMA : DecimalMark.POINT));
+        PredictionInputs.read(file.path(), options, preprocessing, progress, batches);
+    }
+
+    @Override
+    public void readPixels(Path path, ModelSpec model, Consumer<float[]> rows) {
+        PredictionInputs.readPixels(path, model, rows);
+    }
+
+    @Override
+    public GraphReport checkGraph(Path file, GraphReport.Intent intent) {
+        return UserGraph.read(file, intent.patterns()).report(intent.batch(), intent.dynamicSize());
+    }
+
+    @Override
+    public byte[] safetensors(SavedModel model) {
+        return ModelWeights.write(model, model.open(1).tensors());
+    }
+
+    @Override
+    public byte[] safetensors(ModelSpec model, List<ModelSpec.Layer> layers, Parameters parameters) {
+        return ModelWeights.write(model, layers, parameters);
+    }
+}

@@ -1,0 +1,242 @@
+package computer.autonet.ml.data.folder;
+
+import computer.autonet.base.BlobId;
+import computer.autonet.ml.data.DataException;
+import computer.autonet.ml.data.DataException.Reason;
+import computer.autonet.ml.data.ScratchFolder;
+import computer.autonet.ml.data.dataset.LearningTask;
+import computer.autonet.ml.data.dataset.Preprocessing;
+import computer.autonet.ml.data.hub.ModelHub;
+import computer.autonet.ml.weights.Safetensors;
+import computer.autonet.port.file.BoundedInput;
+import computer.autonet.port.file.FileAccess;
+import computer.autonet.port.file.FileFormat;
+import computer.autonet.port.file.FileTooLargeException;
+import computer.autonet.port.file.IoFailure;
+import computer.autonet.port.file.WholeFile;
+import computer.autonet.port.training.BlobRef;
+import computer.autonet.port.training.ModelFamily;
+import computer.autonet.port.training.ModelManifest;
+import computer.autonet.port.training.SavedModel;
+import computer.autonet.port.training.TrainableModel;
+import computer.autonet.port.training.TrainingException;
+import computer.autonet.protocol.learning.Parameters;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Writes and reads a model folder (DATA-12). Reading checks every file that affects predictions against its hash. */
+public final class ModelFolder {
+    private static final String CONFIG = ModelHub.CONFIG;
+    private static final String WEIGHTS = ModelHub.WEIGHTS;
+    private static final String ONNX = "model.onnx";
+    private static final String CARD = "README.md";
+
+    /** The subfolder with the frozen weights of a pretrained model. */
+    private static final String BASE = "base";
+
+    private static final List<String> ENTRIES = Stream.concat(
+                    Stream.of(CONFIG, CARD, ONNX, ModelHub.TOKENIZER, BASE, WEIGHTS), PeftAdapter.FILES.stream())
+            .toList();
+
+    private static final int MAX_CONFIG_BYTES = 32 << 20;
+
+    private ModelFolder() {}
+
+    /** Throws unless a model can be written to {@code folder} without replacing anything but an earlier model. */
+    public static void requireWritable(Path folder) {
+        Path existing = folder.toAbsolutePath();
+        while (!Files.exists(existing, LinkOption.NOFOLLOW_LINKS)) {
+            existing = Objects.requireNonNull(existing.getParent());
+        }
+        if (!Files.isDirectory(existing)) {
+            throw notWritten(existing + " is not a folder");
+        }
+        try {
+            Files.delete(Files.createTempDirectory(existing, ".autonet-"));
+        } catch (IOException e) {
+            throw notWritten(folder + " cannot be written: " + IoFailure.reason(e));
+        }
+        Optional<ModelManifest> earlier = config(folder).map(ModelConfig::manifest);
+        for (String entry : ENTRIES) {
+            if (earlier.isEmpty() && Files.exists(folder.resolve(entry), LinkOption.NOFOLLOW_LINKS)) {
+                throw notWritten(folder.resolve(entry) + " would be replaced, and is not part of an Autonet model");
+            }
+        }
+    }
+
+    /** Writes all files under a temporary name and renames them last. Other files in an existing folder are kept. */
+    public static void write(Path folder, SavedModel model, ModelCard card) {
+        requireWritable(folder);
+        Map<String, byte[]> files = contents(model, card);
+        boolean exists = Files.isDirectory(folder);
+        Path parent =
+                exists ? folder : Objects.requireNonNull(folder.toAbsolutePath().getParent());
+        try (var scratch = ScratchFolder.in(Files.isDirectory(parent) ? parent : Files.createDirectories(parent))) {
+            Path draft = scratch.newPath();
+            for (var file : files.entrySet()) {
+                WholeFile.replace(withParent(draft.resolve(file.getKey())), ByteBuffer.wrap(file.getValue()));
+            }
+            if (exists) {
+                replace(folder, draft, files.keySet());
+            } else {
+                Files.move(draft, folder, StandardCopyOption.ATOMIC_MOVE);
+            }
+            WholeFile.sync(parent);
+        } catch (IOException e) {
+            throw notWritten(folder + " cannot be written: " + IoFailure.reason(e));
+        }
+    }
+
+    private static Map<String, byte[]> contents(SavedModel model, ModelCard card) {
+        TrainableModel opened = model.open(1);
+        Map<String, byte[]> files = new LinkedHashMap<>();
+        files.put(CONFIG, ModelConfig.of(model).toJson().getBytes(StandardCharsets.UTF_8));
+        files.put(CARD, card.render(model).getBytes(StandardCharsets.UTF_8));
+        opened.toOnnx(model.parameters().toArray()).ifPresent(onnx -> files.put(ONNX, onnx));
+        Optional.ofNullable(model.preprocessing().get(ModelHub.TOKENIZER))
+                .ifPresent(json -> files.put(ModelHub.TOKENIZER, json));
+        model.frozen().forEach((name, content) -> files.put(BASE + "/" + name, content));
+        byte[] weights = ModelWeights.write(model, opened.tensors());
+        files.putAll(PeftAdapter.files(model, weights));
+        files.put(WEIGHTS, weights);
+        return files;
+    }
+
+    private static void replace(Path folder, Path draft, Set<String> names) throws IOException {
+        Set<String> stale = new HashSet<>(Set.of(ONNX, ModelHub.TOKENIZER));
+        config(folder)
+                .ifPresent(
+                        earlier -> earlier.manifest().frozen().keySet().forEach(name -> stale.add(BASE + "/" + name)));
+        if (config(folder)
+                .filter(earlier -> earlier.preprocessing().task() == LearningTask.GENERATION)
+                .isPresent()) {
+            stale.addAll(PeftAdapter.FILES);
+        }
+        stale.removeAll(names);
+        for (String name : names) {
+            FileAccess.copy(folder.resolve(name), draft.resolve(name));
+        }
+        var update = new FolderUpdate(folder);
+        update.commit(draft);
+        update.finish();
+        for (String name : stale) {
+            Files.deleteIfExists(folder.resolve(name));
+        }
+    }
+
+    private static Path withParent(Path file) throws IOException {
+        Path parent = Objects.requireNonNull(file.toAbsolutePath().getParent());
+        if (!Files.isDirectory(parent)) {
+            Files.createDirectories(parent);
+        }
+        return file;
+    }
+
+    /** Whether the folder has the config of an Autonet model. */
+    public static boolean holdsModel(Path folder) {
+        return config(folder).isPresent();
+    }
+
+    /** Reads what {@link #write} wrote. */
+    public static SavedModel read(Path folder) {
+        if (!Files.isRegularFile(locate(folder, CONFIG))) {
+            throw new DataException(
+                    Reason.MODEL_NOT_FOUND,
+                    folder + " is not a folder with a " + CONFIG,
+                    "give the folder that train wrote with --out");
+        }
+        ModelConfig config = config(folder)
+                .orElseThrow(() -> damaged(locate(folder, CONFIG), "is not the config of an Autonet model"));
+        ModelManifest manifest = config.manifest();
+        Map<String, byte[]> preprocessing = new HashMap<>();
+        manifest.preprocessing()
+                .forEach((name, blob) -> preprocessing.put(
+                        name,
+                        name.equals(Preprocessing.FILE)
+                                ? verified(
+                                        locate(folder, CONFIG),
+                                        config.preprocessing().toBytes(),
+                                        blob.id())
+                                : readBlob(locate(folder, name), blob)));
+        Map<String, byte[]> frozen = new HashMap<>();
+        manifest.frozen().forEach((name, blob) -> frozen.put(name, readBlob(locate(folder, BASE + "/" + name), blob)));
+        var layout =
+                ModelFamily.named(manifest.family()).open(manifest, frozen, 1).tensors();
+        Path weights = locate(folder, WEIGHTS);
+        try {
+            Parameters parameters = ModelWeights.read(
+                    bytes(weights, MAX_CONFIG_BYTES + (long) Float.BYTES * manifest.parameterCount()), layout);
+            verified(weights, parameters.encode(), config.model());
+            return new SavedModel(manifest, frozen, preprocessing, parameters);
+        } catch (TrainingException | IllegalArgumentException e) {
+            throw damaged(
+                    weights,
+                    FileFormat.of(weights)
+                            .map(format -> "is " + format.description())
+                            .orElse("is damaged or belongs to another model"
+                                    + (e instanceof TrainingException known ? ": " + known.problem() : "")));
+        }
+    }
+
+    private static Path locate(Path folder, String name) {
+        return new FolderUpdate(folder).locate(name);
+    }
+
+    private static Optional<ModelConfig> config(Path folder) {
+        return Optional.of(locate(folder, CONFIG))
+                .filter(Files::isRegularFile)
+                .flatMap(file -> ModelConfig.parse(bytes(file, MAX_CONFIG_BYTES)));
+    }
+
+    private static byte[] readBlob(Path file, BlobRef blob) {
+        byte[] content = bytes(file, blob.size());
+        if (content.length < blob.size() && file.toString().endsWith(".safetensors")) {
+            try {
+                Safetensors.read(ByteBuffer.wrap(content));
+            } catch (TrainingException e) {
+                throw damaged(file, "is damaged: " + e.problem());
+            }
+        }
+        return verified(file, content, blob.id());
+    }
+
+    private static byte[] bytes(Path file, long limit) {
+        try {
+            return BoundedInput.read(file, limit, "this part of a model");
+        } catch (FileTooLargeException e) {
+            throw damaged(file, "is larger than the model declares");
+        } catch (IOException e) {
+            throw damaged(file, "cannot be read: " + IoFailure.reason(e));
+        }
+    }
+
+    private static byte[] verified(Path file, byte[] content, BlobId expected) {
+        if (!BlobId.of(content).equals(expected)) {
+            throw damaged(file, "was changed after training: its hash differs");
+        }
+        return content;
+    }
+
+    private static DataException damaged(Path file, String problem) {
+        return new DataException(
+                Reason.MODEL_MALFORMED, file + " " + problem, "use the whole folder as train wrote it");
+    }
+
+    private static DataException notWritten(String problem) {
+        return new DataException(Reason.FILE_NOT_WRITTEN, problem, "choose another --out");
+    }
+}

@@ -1,0 +1,44 @@
+package computer.autonet.ml.data.folder;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import computer.autonet.ml.data.dataset.Preprocessing;
+import computer.autonet.ml.data.text.ChatTokenizer;
+import computer.autonet.ml.model.llama.LlamaFamily;
+import computer.autonet.port.training.SavedModel;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+
+/** The files that make a language model's folder an adapter for Hugging Face's {@code peft}. */
+final class PeftAdapter {
+    private static final String CONFIG = "adapter_config.json";
+    private static final String WEIGHTS = "adapter_model.safetensors";
+
+    static final List<String> FILES = List.of(CONFIG, WEIGHTS, ChatTokenizer.CONFIG);
+
+    private PeftAdapter() {}
+
+    /** The files by name; none for other families. The tensors in {@code weights} have PEFT's names already. */
+    static Map<String, byte[]> files(SavedModel model, byte[] weights) {
+        if (!(Preprocessing.from(model.preprocessing()).input() instanceof Preprocessing.CorpusInput input)) {
+            return Map.of();
+        }
+        int rank = LlamaFamily.loraRank(model.manifest());
+        String config = new ObjectMapper()
+                .createObjectNode()
+                .put("peft_type", "LORA")
+                .put("task_type", "CAUSAL_LM")
+                .put("base_model_name_or_path", input.baseModel().isEmpty() ? null : input.baseModel())
+                .put("r", rank)
+                .put("lora_alpha", LlamaFamily.LORA_SCALE * rank)
+                .putPOJO("target_modules", List.of("q_proj", "v_proj"))
+                .toPrettyString();
+        return Map.of(
+                CONFIG,
+                (config + "\n").getBytes(StandardCharsets.UTF_8),
+                WEIGHTS,
+                weights,
+                ChatTokenizer.CONFIG,
+                model.preprocessing().getOrDefault(ChatTokenizer.CONFIG, new byte[0]));
+    }
+}

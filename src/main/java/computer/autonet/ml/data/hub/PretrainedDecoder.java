@@ -1,0 +1,100 @@
+package computer.autonet.ml.data.hub;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import computer.autonet.ml.data.DataException;
+import computer.autonet.ml.data.text.ChatTokenizer;
+import computer.autonet.ml.model.llama.DecoderCheckpoint;
+import computer.autonet.ml.model.llama.DecoderMemory;
+import computer.autonet.ml.model.llama.DecoderShape;
+import computer.autonet.ml.model.llama.LlamaConfig;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/**
+ * A local folder with a pretrained language model.
+ *
+ * @param hubName empty if the user named the folder, whose path must not become public
+ */
+public record PretrainedDecoder(Path folder, String hubName, DecoderShape shape) {
+    private static final String GENERATION_CONFIG = "generation_config.json";
+    private static final String TEMPLATE = "chat_template.jinja";
+    private static final long MAX_SMALL_FILE_BYTES = 4 << 20;
+    private static final long MAX_WEIGHT_BYTES = 4L << 30;
+
+    /** Downloads the model if necessary. Its architecture and size are checked before its weights are fetched. */
+    public static PretrainedDecoder fetch(String nameOrFolder, Consumer<String> progress) {
+        return fetch(nameOrFolder, new ModelHub(System.getenv(), progress));
+    }
+
+    static PretrainedDecoder fetch(String name, ModelHub hub) {
+        Path config = hub.file(name, ModelHub.CONFIG);
+        DecoderShape shape = LlamaConfig.read(config).shape();
+        DecoderMemory.requireRoom(shape);
+        hub.file(name, ModelHub.TOKENIZER);
+        for (String file : List.of(ChatTokenizer.CONFIG, GENERATION_CONFIG, TEMPLATE)) {
+            hub.optionalFile(name, file, MAX_SMALL_FILE_BYTES);
+        }
+        if (hub.optionalFile(name, ModelHub.WEIGHTS, MAX_WEIGHT_BYTES).isEmpty()) {
+            Path index = hub.optionalFile(name, DecoderCheckpoint.INDEX, MAX_SMALL_FILE_BYTES)
+                    .orElseThrow(() -> new DataException(
+                            DataException.Reason.MODEL_NOT_FOUND,
+                            name + " has neither " + ModelHub.WEIGHTS + " nor " + DecoderCheckpoint.INDEX,
+                            "save the weights as safetensors; pickle and GGUF files are not read"));
+            DecoderCheckpoint.shards(index).forEach(shard -> hub.file(name, shard, MAX_WEIGHT_BYTES));
+        }
+        return new PretrainedDecoder(config.resolveSibling(""), Files.isDirectory(Path.of(name)) ? "" : name, shape);
+    }
+
+    /** The tokenizer and its config, with the chat template inside and without keys that hold local paths. */
+    public Map<String, byte[]> tokenizerFiles() {
+        ObjectNode config =
+                json(ChatTokenizer.CONFIG).remove(List.of("name_or_path", "tokenizer_file", "special_tokens_map_file"));
+        try {
+            if (Files.isRegularFile(folder.resolve(TEMPLATE))) {
+                config.put(
+                        "chat_template",
+                        Files.readString(folder.resolve(TEMPLATE)).replaceFirst("^\uFEFF", ""));
+            }
+            return Map.of(
+                    ModelHub.TOKENIZER,
+                    Files.readAllBytes(folder.resolve(ModelHub.TOKENIZER)),
+                    ChatTokenizer.CONFIG,
+                    config.toString().getBytes(StandardCharsets.UTF_8));
+        } catch (CharacterCodingException e) {
+            throw new DataException(
+                    DataException.Reason.MODEL_MALFORMED,
+                    folder.resolve(TEMPLATE) + " is not UTF-8 text",
+                    "save it as UTF-8",
+                    e);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** The tokens that end a text. */
+    public List<Integer> endTokens() {
+        return Stream.of(ModelHub.CONFIG, GENERATION_CONFIG)
+                .map(file -> json(file).path("eos_token_id"))
+                .flatMap(ids -> ids.isArray() ? ids.valueStream() : Stream.of(ids))
+                .map(id -> id.asInt(-1))
+                .filter(id -> id >= 0 && id < shape.vocabulary())
+                .distinct()
+                .toList();
+    }
+
+    private ObjectNode json(String file) {
+        return Files.isRegularFile(folder.resolve(file))
+                        && DecoderCheckpoint.json(folder.resolve(file)) instanceof ObjectNode object
+                ? object
+                : new ObjectMapper().createObjectNode();
+    }
+}

@@ -1,0 +1,158 @@
+package computer.autonet.ml.data.table;
+
+import computer.autonet.ml.data.DataException;
+import computer.autonet.ml.data.DataLimits;
+import java.io.IOException;
+import java.io.Reader;
+import java.io.StringReader;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.LongConsumer;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import org.apache.commons.csv.CSVException;
+import org.apache.commons.csv.CSVFormat;
+import org.apache.commons.csv.CSVParser;
+import org.apache.commons.csv.CSVRecord;
+
+/** A way to separate cells. When two fit a file equally well, the earlier one is chosen. */
+enum CsvDialect {
+    TAB('\t', "tab-separated"),
+    /** Many TSV files treat a quote as an ordinary character. */
+    UNQUOTED_TAB('\t', "tab-separated"),
+    SEMICOLON(';', "semicolon-separated"),
+    PIPE('|', "pipe-separated"),
+    COMMA(',', "comma-separated"),
+    /** As {@code numpy.savetxt} writes numbers. */
+    SPACE('\0', "space-separated"),
+    SINGLE_COLUMN('\0', "one column");
+
+    private static final int SAMPLE_ROWS = 200;
+    private static final Pattern SPACES = Pattern.compile("\\s+");
+
+    private final char delimiter;
+    private final String description;
+
+    CsvDialect(char delimiter, String description) {
+        this.delimiter = delimiter;
+        this.description = description;
+    }
+
+    String description() {
+        return description;
+    }
+
+    /** The dialect that finds the most expected column names, and then gives the most rows the same width. */
+    static CsvDialect detect(String text, Set<String> expected) {
+        CsvDialect best = SINGLE_COLUMN;
+        long bestScore = 0;
+        for (CsvDialect dialect : values()) {
+            long score = dialect.score(dialect.sample(text), expected);
+            if (score > bestScore && (dialect != UNQUOTED_TAB || TAB.isMisquoted(text))) {
+                best = dialect;
+                bestScore = score;
+            }
+        }
+        return best;
+    }
+
+    /** The sample of a large file may end inside a quoted cell, which is no error. */
+    private boolean isMisquoted(String text) {
+        boolean truncated = text.length() == DataLimits.MAX_ROW_CHARS;
+        return !readSample(text, new ArrayList<>()) && !(truncated && readSample(text + '"', new ArrayList<>()));
+    }
+
+    private long score(List<TableRow> rows, Set<String> expected) {
+        if (this == SPACE && rows.stream().filter(CsvDialect::isNumeric).count() * 2 < rows.size()) {
+            return 0;
+        }
+        long names = rows.stream()
+                .filter(row -> this == SINGLE_COLUMN || row.cells().size() > 1)
+                .mapToLong(row -> matches(row, expected))
+                .max()
+                .orElse(0);
+        int width = commonWidth(rows);
+        long regular = rows.stream()
+                .filter(row -> width > 1 && row.cells().size() == width)
+                .count();
+        return names * (SAMPLE_ROWS + 1) + regular;
+    }
+
+    private static boolean isNumeric(TableRow row) {
+        return row.cells().stream()
+                                .filter(cell -> !Float.isNaN(DecimalMark.POINT.parse(cell)))
+                                .count()
+                        * 2
+                > row.cells().size();
+    }
+
+    /** How many of the expected column keys a row contains. */
+    static long matches(TableRow row, Set<String> expected) {
+        return row.cells().stream()
+                .map(Cells::columnKey)
+                .filter(expected::contains)
+                .distinct()
+                .count();
+    }
+
+    /** The most frequent number of cells; the larger one in a tie. */
+    static int commonWidth(List<TableRow> rows) {
+        Map<Integer, Integer> counts = new HashMap<>();
+        rows.forEach(row -> counts.merge(row.cells().size(), 1, Integer::sum));
+        return counts.entrySet().stream()
+                .max(Map.Entry.<Integer, Integer>comparingByValue().thenComparing(Map.Entry.comparingByKey()))
+                .map(Map.Entry::getKey)
+                .orElse(0);
+    }
+
+    /** The first rows that are not empty, up to the first quoting error. */
+    List<TableRow> sample(String text) {
+        List<TableRow> rows = new ArrayList<>();
+        readSample(text, rows);
+        return rows;
+    }
+
+    private boolean readSample(String text, List<TableRow> rows) {
+        try {
+            read(new StringReader(text), "", line -> {}, row -> rows.add(row) && rows.size() < SAMPLE_ROWS);
+            return true;
+        } catch (DataException | IOException misquoted) {
+            return false;
+        }
+    }
+
+    /** Passes each row that is not empty to {@code more}, until it returns false. */
+    void read(Reader text, String name, LongConsumer rowStarts, Predicate<TableRow> more) throws IOException {
+        CSVFormat format = CSVFormat.RFC4180
+                .builder()
+                .setDelimiter(delimiter)
+                .setQuote(this == UNQUOTED_TAB ? null : Character.valueOf('"'))
+                .setIgnoreSurroundingSpaces(true)
+                .get();
+        long line = 1;
+        try (CSVParser parser = format.parse(text)) {
+            for (CSVRecord record : parser) {
+                String[] cells = this == SPACE ? SPACES.split(record.get(0), -1) : record.values();
+                Arrays.setAll(cells, i -> Cells.clean(cells[i]));
+                var row = new TableRow(line, Arrays.asList(cells));
+                if (row.usedWidth() > 0 && !more.test(row)) {
+                    return;
+                }
+                line = parser.getCurrentLineNumber() + 1;
+                rowStarts.accept(line);
+            }
+        } catch (UncheckedIOException e) {
+            if (e.getCause() instanceof CSVException) {
+                throw DataException.malformed(
+                        name + ", line " + line + ": a quoted cell is not closed, or text follows its closing quote",
+                        "put the whole cell in quotes and double each quote inside it");
+            }
+            throw e.getCause();
+        }
+    }
+}

@@ -1,0 +1,164 @@
+package computer.autonet.ml.data.table;
+
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.JsonToken;
+import computer.autonet.ml.data.DataException;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+
+/**
+ * Reads rows of numbers by position: a JSON array of arrays, or a table whose header is optional. An unnamed index column and
+ * a column called {@code label} are left out. Numbered columns such as {@code pixel7} are read in the order of their numbers.
+ */
+public final class NumberRows {
+    private static final String REMEDY = "give one row of numbers per input, as CSV or as a JSON array of arrays";
+
+    private static final Pattern NUMBERED = Pattern.compile("(\\D*+)(\\d{1,6})");
+
+    private final String name;
+    private final Consumer<float[]> sink;
+    private List<String> header = List.of();
+    private List<Integer> numbered = List.of();
+    private boolean started;
+
+    private NumberRows(String name, Consumer<float[]> sink) {
+        this.name = name;
+        this.sink = sink;
+    }
+
+    /** Streams the rows of {@code file}, which messages call {@code name}. */
+    public static void read(Path file, String name, Consumer<float[]> sink) {
+        var rows = new NumberRows(name, sink);
+        try (TableText text = TableText.open(file, name)) {
+            String sample = TableFile.sample(file, name);
+            if (TableFile.hasJsonObjects(sample)) {
+                var table = new JsonTable(file, name);
+                rows.useHeader(table.columns());
+                table.forEach(rows::emit);
+            } else if (sample.stripLeading().startsWith("[")) {
+                rows.readArrays(text);
+            } else {
+                CsvDialect.detect(sample, Set.of()).read(text, name, text::startRow, row -> {
+                    rows.accept(row);
+                    return true;
+                });
+            }
+        } catch (JsonProcessingException e) {
+            throw JsonTable.syntaxError(name, e, REMEDY);
+        } catch (IOException e) {
+            throw DataException.unreadable(name, e);
+        }
+    }
+
+    private void accept(TableRow row) {
+        if (!started && isHeader(row)) {
+            useHeader(row.cells());
+        } else {
+            started = true;
+            emit(row);
+        }
+    }
+
+    /** Names or a title, or the column numbers 0, 1, 2, ... that pandas writes by default. */
+    private static boolean isHeader(TableRow row) {
+        List<String> cells = row.cells().stream()
+                .filter(cell -> !cell.isEmpty() && !isLabel(cell))
+                .toList();
+        return cells.stream().allMatch(cell -> Float.isNaN(number(cell)) && !Cells.isMissing(cell))
+                || (cells.size() > 2
+                        && IntStream.range(0, cells.size())
+                                .allMatch(i -> cells.get(i).equals("" + i)));
+    }
+
+    private static boolean isLabel(String column) {
+        return column.equalsIgnoreCase("label");
+    }
+
+    private static float number(String cell) {
+        return (cell.contains(",") ? DecimalMark.COMMA : DecimalMark.POINT).parse(cell);
+    }
+
+    private void useHeader(List<String> names) {
+        header = names;
+        Map<String, SortedMap<Integer, Integer>> byPrefix = new HashMap<>();
+        for (int i = 0; i < names.size(); i++) {
+            Matcher column = NUMBERED.matcher(names.get(i));
+            if (column.matches()) {
+                byPrefix.computeIfAbsent(column.group(1), prefix -> new TreeMap<>())
+                        .put(Integer.valueOf(column.group(2)), i);
+            }
+        }
+        numbered = byPrefix.values().stream()
+                .filter(columns -> columns.size() * 2 > names.size())
+                .flatMap(columns -> columns.values().stream())
+                .toList();
+    }
+
+    private List<Integer> valueColumns(TableRow row) {
+        if (!numbered.isEmpty() && row.cells().size() >= header.size() && row.usedWidth() <= header.size()) {
+            return numbered;
+        }
+        return IntStream.range(0, row.usedWidth())
+                .filter(i -> i >= header.size()
+                        || !(isLabel(header.get(i)) || (i == 0 && header.get(0).isEmpty())))
+                .boxed()
+                .toList();
+    }
+
+    private void emit(TableRow row) {
+        List<Integer> columns = valueColumns(row);
+        float[] values = new float[columns.size()];
+        int count = 0;
+        for (int i : columns) {
+            values[count] = number(row.cell(i));
+            if (Float.isNaN(values[count++])) {
+                throw DataException.malformed(
+                        "line " + row.line() + ", column " + (i + 1) + " of " + name + ": " + Cells.quote(row.cell(i))
+                                + " is not a number",
+                        REMEDY);
+            }
+        }
+        sink.accept(values);
+    }
+
+    private void readArrays(TableText text) throws IOException {
+        try (JsonParser json = new JsonFactory().createParser(text)) {
+            json.nextToken();
+            while (json.nextToken() != JsonToken.END_ARRAY) {
+                require(json, json.currentToken() == JsonToken.START_ARRAY, "an array of numbers belongs");
+                long line = json.currentTokenLocation().getLineNr();
+                text.startRow(line);
+                List<String> cells = new ArrayList<>();
+                while (json.nextToken() != JsonToken.END_ARRAY) {
+                    require(json, json.currentToken().isNumeric(), "a number belongs");
+                    cells.add(json.getText());
+                }
+                emit(new TableRow(line, cells));
+            }
+            require(json, json.nextToken() == null, "the input has ended");
+        }
+    }
+
+    private void require(JsonParser json, boolean holds, String expected) throws IOException {
+        if (!holds) {
+            var at = json.currentTokenLocation();
+            throw DataException.malformed(
+                    "line " + at.getLineNr() + " has " + Cells.quote(json.getText()) + " where " + expected + " ("
+                            + name + ", column " + at.getColumnNr() + ")",
+                    REMEDY);
+        }
+    }
+}

@@ -1,0 +1,128 @@
+package computer.autonet.ml.data.table;
+
+import computer.autonet.ml.data.DataException;
+import computer.autonet.ml.data.DataException.Reason;
+import computer.autonet.ml.data.DataLimits;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/** A table with named columns that can be streamed any number of times (DATA-07). */
+public abstract sealed class TableFile permits CsvTable, JsonTable {
+    private static final Pattern JSON_OBJECTS = Pattern.compile("\\s*+(\\[\\s*+)?\\{");
+
+    private final Path file;
+    private final String name;
+
+    TableFile(Path file, String name) {
+        this.file = file;
+        this.name = name;
+    }
+
+    /**
+     * Detects the format and reads the column names.
+     *
+     * @param name what messages call the file
+     * @param expected names of columns that the caller needs, which tell the header from a title above it
+     */
+    public static TableFile open(Path file, String name, Collection<String> expected) {
+        try {
+            String sample = sample(file, name);
+            if (sample.isBlank()) {
+                throw empty(name);
+            }
+            Set<String> keys = expected.stream().map(Cells::columnKey).collect(Collectors.toSet());
+            return hasJsonObjects(sample) ? new JsonTable(file, name) : new CsvTable(file, name, sample, keys);
+        } catch (IOException e) {
+            throw DataException.unreadable(name, e);
+        }
+    }
+
+    static String sample(Path file, String name) throws IOException {
+        try (TableText text = TableText.open(file, name)) {
+            return text.sample();
+        }
+    }
+
+    static boolean hasJsonObjects(String sample) {
+        return JSON_OBJECTS.matcher(sample).lookingAt();
+    }
+
+    static DataException empty(String name) {
+        return new DataException(
+                Reason.DATASET_TOO_SMALL, name + " has no data rows", "give a header and at least one row below it");
+    }
+
+    static void checkWidth(String name, int columns) {
+        if (columns > DataLimits.MAX_COLUMNS) {
+            throw DataLimits.exceeded(name, DataLimits.MAX_COLUMNS, "columns", "remove some columns");
+        }
+    }
+
+    public final String name() {
+        return name;
+    }
+
+    /** The column names as the file spells them; empty for a column without a name. */
+    public abstract List<String> columns();
+
+    /** The detected format, for people. */
+    public abstract String format();
+
+    abstract void read(TableText text, Consumer<TableRow> rows) throws IOException;
+
+    /** Streams the data rows, of which there is at least one. Each has a cell for every column. */
+    public final void forEach(Consumer<TableRow> rows) {
+        var count = new AtomicLong();
+        try (TableText text = TableText.open(file, name)) {
+            read(text, row -> {
+                if (count.incrementAndGet() > DataLimits.MAX_ROWS) {
+                    throw DataLimits.exceeded(name, DataLimits.MAX_ROWS, "rows", "use a sample of them");
+                }
+                rows.accept(row);
+            });
+        } catch (IOException e) {
+            throw DataException.unreadable(name, e);
+        }
+        if (count.get() == 0) {
+            throw empty(name);
+        }
+    }
+
+    abstract Map<String, Integer> indexByKey();
+
+    /** The index of a column, matched by {@link Cells#columnKey}. */
+    public final Optional<Integer> find(String column) {
+        return Optional.ofNullable(indexByKey().get(Cells.columnKey(column)));
+    }
+
+    /** As {@link #find}, but an unknown column is an error that lists the real ones. */
+    public final int require(String column) {
+        return find(column)
+                .orElseThrow(() -> new DataException(
+                        Reason.COLUMN_UNKNOWN,
+                        name + " has no column " + Cells.quote(column),
+                        "its header has " + Cells.list(columns())
+                                + (headerHasNumbers()
+                                        ? " (if that is data, add a line of column names above it)"
+                                        : "")));
+    }
+
+    private boolean headerHasNumbers() {
+        return columns().stream().map(DecimalMark.POINT::parse).anyMatch(Float::isFinite);
+    }
+
+    /** The position of a cell, for messages. */
+    public final String locate(long line, int column) {
+        return name + ", line " + line + ", column " + (column + 1) + " ("
+                + Cells.quote(columns().get(column)) + ")";
+    }
+}

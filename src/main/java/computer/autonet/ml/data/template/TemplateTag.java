@@ -1,0 +1,217 @@
+package computer.autonet.ml.data.template;
+
+import computer.autonet.ml.data.table.Cells;
+import java.util.Deque;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** Compiles the expressions of one tag to closures, by recursive descent with Jinja's precedence. */
+final class TemplateTag {
+    /** Binary operators, from the weakest to the strongest. */
+    private static final List<Set<String>> OPERATORS = List.of(
+            Set.of("==", "!=", "<", ">", "<=", ">=", "in", "not"), Set.of("+", "-"), Set.of("~"), Set.of("*", "%"));
+
+    /** A compiled expression. */
+    interface Expression {
+        Object in(TemplateScope scope);
+
+        default boolean holds(TemplateScope scope) {
+            return TemplateValues.isTrue(in(scope));
+        }
+    }
+
+    private final Deque<String> tokens;
+
+    TemplateTag(Deque<String> tokens) {
+        this.tokens = tokens;
+    }
+
+    private String peek() {
+        return tokens.isEmpty() ? "" : tokens.element();
+    }
+
+    String next() {
+        if (tokens.isEmpty()) {
+            throw ChatTemplate.unsupported("an incomplete tag");
+        }
+        return tokens.remove();
+    }
+
+    boolean accept(String token) {
+        return peek().equals(token) && tokens.remove(token);
+    }
+
+    void expect(String token) {
+        if (!accept(token)) {
+            throw ChatTemplate.unsupported(Cells.quote(peek()) + " in place of '" + token + "'");
+        }
+    }
+
+    void expectEnd() {
+        if (!tokens.isEmpty()) {
+            throw ChatTemplate.unsupported("an unexpected " + Cells.quote(peek()));
+        }
+    }
+
+    /** The expression that fills the rest of the tag. */
+    Expression rest() {
+        Expression value = expression();
+        expectEnd();
+        return value;
+    }
+
+    private Expression expression() {
+        Expression value = disjunction();
+        if (!accept("if")) {
+            return value;
+        }
+        Expression condition = disjunction();
+        Expression otherwise = accept("else") ? expression() : scope -> TemplateValues.Absent.UNDEFINED;
+        return scope -> (condition.holds(scope) ? value : otherwise).in(scope);
+    }
+
+    Expression disjunction() {
+        int before = tokens.size();
+        Expression left = conjunction();
+        Expression value = accept("or") ? shortCircuit(left, true, disjunction()) : left;
+        int cost = before - tokens.size();
+        return scope -> {
+            scope.charge(cost);
+            return value.in(scope);
+        };
+    }
+
+    private Expression conjunction() {
+        Expression left = negation();
+        return accept("and") ? shortCircuit(left, false, conjunction()) : left;
+    }
+
+    private static Expression shortCircuit(Expression left, boolean decisive, Expression right) {
+        return scope -> {
+            Object value = left.in(scope);
+            return TemplateValues.isTrue(value) == decisive ? value : right.in(scope);
+        };
+    }
+
+    private Expression negation() {
+        if (!accept("not")) {
+            return binary(0);
+        }
+        Expression operand = negation();
+        return scope -> !operand.holds(scope);
+    }
+
+    private Expression binary(int level) {
+        if (level == OPERATORS.size()) {
+            return postfix(primary());
+        }
+        Expression result = binary(level + 1);
+        while (OPERATORS.get(level).contains(peek())) {
+            String operator = accept("not") ? "not " + next() : next();
+            Expression left = result;
+            Expression right = binary(level + 1);
+            result = scope -> TemplateValues.binary(scope, operator, left.in(scope), right.in(scope));
+        }
+        return result;
+    }
+
+    private Expression postfix(Expression subject) {
+        if (accept("[")) {
+            return postfix(subscript(subject));
+        }
+        if (accept("is")) {
+            boolean expected = !accept("not");
+            String test = next();
+            return scope -> TemplateFunctions.test(test, subject.in(scope)) == expected;
+        }
+        boolean filter = accept("|");
+        if (!filter && !accept(".")) {
+            return subject;
+        }
+        String name = next();
+        if (!filter && !peek().equals("(")) {
+            return postfix(scope -> TemplateValues.member(subject.in(scope), name));
+        }
+        Map<String, Expression> arguments = accept("(") ? arguments(")") : Map.of();
+        return postfix(scope -> TemplateFunctions.apply(
+                scope,
+                name,
+                subject.in(scope),
+                List.copyOf(evaluate(arguments, scope).values())));
+    }
+
+    private Expression subscript(Expression subject) {
+        Expression start = bound();
+        if (accept("]")) {
+            return scope -> TemplateValues.member(subject.in(scope), start.in(scope));
+        }
+        expect(":");
+        Expression end = bound();
+        expect("]");
+        return scope -> TemplateValues.slice(scope, subject.in(scope), start.in(scope), end.in(scope));
+    }
+
+    private Expression bound() {
+        return peek().equals(":") || peek().equals("]") ? scope -> TemplateValues.Absent.NONE : expression();
+    }
+
+    private Expression primary() {
+        String token = next();
+        if (token.startsWith(TemplateLexer.QUOTE) || token.matches("[0-9]{1,9}")) {
+            Object literal = token.startsWith(TemplateLexer.QUOTE) ? token.substring(1) : Integer.valueOf(token);
+            return scope -> literal;
+        }
+        return switch (token) {
+            case "true", "True" -> scope -> true;
+            case "false", "False" -> scope -> false;
+            case "none", "None" -> scope -> TemplateValues.Absent.NONE;
+            case "-" -> {
+                Expression operand = postfix(primary());
+                yield scope -> -TemplateValues.integer(operand.in(scope));
+            }
+            case "(", "[" -> {
+                Map<String, Expression> items = arguments(token.equals("(") ? ")" : "]");
+                yield token.equals("(") && items.size() == 1
+                        ? items.values().iterator().next()
+                        : scope -> List.copyOf(evaluate(items, scope).values());
+            }
+            default -> variableOrCall(token);
+        };
+    }
+
+    private Expression variableOrCall(String name) {
+        if (!name.matches("[A-Za-z_]\\w*")) {
+            throw ChatTemplate.unsupported("an unexpected " + Cells.quote(name));
+        }
+        if (!accept("(")) {
+            return scope -> scope.get(name);
+        }
+        Map<String, Expression> arguments = arguments(")");
+        return scope -> TemplateFunctions.call(name, evaluate(arguments, scope));
+    }
+
+    /** Arguments in order, by keyword or else by position. */
+    private Map<String, Expression> arguments(String closing) {
+        Map<String, Expression> arguments = new LinkedHashMap<>();
+        while (!accept(closing)) {
+            String key = next();
+            if (!accept("=")) {
+                tokens.push(key);
+                key = Integer.toString(arguments.size());
+            }
+            arguments.put(key, expression());
+            if (!peek().equals(closing)) {
+                expect(",");
+            }
+        }
+        return arguments;
+    }
+
+    private static Map<String, Object> evaluate(Map<String, Expression> arguments, TemplateScope scope) {
+        Map<String, Object> values = new LinkedHashMap<>();
+        arguments.forEach((key, argument) -> values.put(key, argument.in(scope)));
+        return values;
+    }
+}

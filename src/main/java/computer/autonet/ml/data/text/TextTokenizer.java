@@ -1,0 +1,104 @@
+package computer.autonet.ml.data.text;
+
+import ai.djl.engine.EngineException;
+import ai.djl.huggingface.tokenizers.Encoding;
+import ai.djl.huggingface.tokenizers.HuggingFaceTokenizer;
+import computer.autonet.ml.data.DataException;
+import computer.autonet.ml.data.DataException.Reason;
+import computer.autonet.ml.training.PyTorchTrainer;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.util.Arrays;
+import java.util.Map;
+import java.util.Optional;
+
+/** Turns text into token ids, with special tokens and without padding. */
+public final class TextTokenizer implements AutoCloseable {
+    /** The range of lengths that leaves room for special tokens and that BERT models read. */
+    public static final int MIN_TOKENS = 8;
+
+    public static final int MAX_TOKENS = 512;
+
+    static {
+        // Without these DJL sends telemetry, and downloads a CUDA library on a machine with a GPU.
+        System.setProperty("ai.djl.offline", "true");
+        System.setProperty("OPT_OUT_TRACKING", "true");
+        System.setProperty("RUST_FLAVOR", "cpu");
+        System.getProperties()
+                .putIfAbsent("DJL_CACHE_DIR", PyTorchTrainer.defaultCache().toString());
+    }
+
+    private final HuggingFaceTokenizer tokenizer;
+
+    /** Loads the content of a {@code tokenizer.json}. Its own padding and truncation are overridden. */
+    public TextTokenizer(byte[] definition, int maxTokens) {
+        if (maxTokens < MIN_TOKENS || maxTokens > MAX_TOKENS) {
+            throw new DataException(
+                    Reason.MODEL_UNSUPPORTED,
+                    "the model reads texts of " + maxTokens + " tokens",
+                    "use " + MIN_TOKENS + " to " + MAX_TOKENS);
+        }
+        tokenizer = load(
+                definition,
+                Map.of(
+                        "padding",
+                        "false",
+                        "truncation",
+                        "true",
+                        "stride",
+                        "0",
+                        "maxLength",
+                        Integer.toString(maxTokens)));
+    }
+
+    /** Every tokenizer is created here, so that DJL is offline first. */
+    static HuggingFaceTokenizer load(byte[] definition, Map<String, String> options) {
+        try {
+            return HuggingFaceTokenizer.newInstance(new ByteArrayInputStream(definition), options);
+        } catch (EngineException e) {
+            throw new DataException(
+                    Reason.MODEL_UNSUPPORTED,
+                    "the tokenizer's native library cannot be loaded from " + System.getProperty("DJL_CACHE_DIR"),
+                    "set XDG_CACHE_HOME to a writable folder that is not mounted noexec",
+                    e);
+        } catch (IOException | RuntimeException e) {
+            throw unusable(e);
+        }
+    }
+
+    public int[] encode(String text) {
+        return ids(encoding(text));
+    }
+
+    /** Empty if the text would be truncated. */
+    public Optional<int[]> encodeWhole(String text) {
+        return Optional.of(encoding(text))
+                .filter(encoding -> !encoding.exceedMaxLength())
+                .map(TextTokenizer::ids);
+    }
+
+    private static int[] ids(Encoding encoding) {
+        return Arrays.stream(encoding.getIds()).mapToInt(Math::toIntExact).toArray();
+    }
+
+    private Encoding encoding(String text) {
+        try {
+            return tokenizer.encode(text);
+        } catch (RuntimeException e) {
+            throw unusable(e);
+        }
+    }
+
+    static DataException unusable(Exception cause) {
+        return new DataException(
+                Reason.MODEL_MALFORMED,
+                "the model's tokenizer.json is unusable (" + cause.getMessage() + ")",
+                "fetch the model again",
+                cause);
+    }
+
+    @Override
+    public void close() {
+        tokenizer.close();
+    }
+}

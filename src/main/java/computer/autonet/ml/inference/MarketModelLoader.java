@@ -1,0 +1,52 @@
+package computer.autonet.ml.inference;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import computer.autonet.ml.language.LanguageModels;
+import computer.autonet.port.market.MarketModel;
+import computer.autonet.port.training.BlobSource;
+import computer.autonet.port.training.ModelDefinition;
+import computer.autonet.port.training.ModelManifest;
+import computer.autonet.port.training.ModelSpec;
+import computer.autonet.port.training.SavedModel;
+import computer.autonet.port.training.Trainer;
+import computer.autonet.protocol.learning.Parameters;
+import java.util.List;
+
+/** Opens any published model for a market. Built-in networks run on {@code builtIn}. */
+public record MarketModelLoader(Trainer builtIn, int threads) implements MarketModel.Loader {
+    @Override
+    public MarketModel load(ModelDefinition definition, Parameters parameters, BlobSource blobs) {
+        if (definition instanceof ModelSpec spec) {
+            // Fails on a machine whose bits would differ from the jurors'.
+            builtIn.warmUp().toCompletableFuture().join();
+            return builtIn(spec, parameters.toArray());
+        }
+        var manifest = (ModelManifest) definition;
+        var model = new SavedModel(
+                manifest,
+                blobs.readAll(manifest.frozen()).toCompletableFuture().join(),
+                blobs.readAll(manifest.preprocessing()).toCompletableFuture().join(),
+                parameters);
+        return LanguageModels.generatesText(manifest)
+                ? new MarketGenerator(LanguageModels.open(model, threads))
+                : new MarketPredictor(model, threads);
+    }
+
+    private MarketModel builtIn(ModelSpec spec, float[] parameters) {
+        return (request, maxUnits, cancelled) -> {
+            JsonNode samples = MarketJson.requireObject(MarketJson.read(request), "the request", "samples")
+                    .path("samples");
+            float[][] inputs = RequestInputs.batch(samples, maxUnits).stream()
+                    .map(sample -> RequestInputs.pixels(sample, spec.pixels()))
+                    .toArray(float[][]::new);
+            float[][] outputs = builtIn.predict(spec, parameters, inputs)
+                    .toCompletableFuture()
+                    .join()
+                    .probabilities();
+            return new MarketModel.Output(
+                    MarketJson.write(MarketPredictor.describe(
+                            List.of(outputs), spec.schema().target(), List.of())),
+                    inputs.length);
+        };
+    }
+}

@@ -1,0 +1,161 @@
+package computer.autonet.ml.inference;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import computer.autonet.base.Bytes;
+import computer.autonet.base.Tables;
+import computer.autonet.ml.data.folder.LocalModelFiles;
+import computer.autonet.ml.data.hub.ModelHub;
+import computer.autonet.ml.data.text.TextTokenizer;
+import computer.autonet.ml.model.bert.SentenceEncoder;
+import computer.autonet.port.market.MarketModel;
+import computer.autonet.port.training.EncodedExamples;
+import computer.autonet.port.training.ExampleSchema;
+import computer.autonet.port.training.InputBatch;
+import computer.autonet.port.training.SavedModel;
+import computer.autonet.port.training.TrainableModel;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** Answers requests for classes, values and embeddings. A unit is one input. */
+final class MarketPredictor implements MarketModel {
+    /** More numbers do not fit in an answer. */
+    private static final int MAX_OUTPUTS = 60_000;
+
+    private final ExampleSchema schema;
+    private final Map<String, byte[]> preprocessing;
+    private final List<String> labels;
+    private final TrainableModel model;
+    private final float[] parameters;
+    private final Optional<SentenceEncoder> encoder;
+
+    /** By the length at which they truncate. */
+    private final Map<Integer, TextTokenizer> tokenizers = new HashMap<>();
+
+    MarketPredictor(SavedModel saved, int threads) {
+        schema = saved.manifest().schema();
+        preprocessing = saved.preprocessing();
+        labels = preprocessing.isEmpty() ? List.of() : new LocalModelFiles().labels(saved.manifest(), preprocessing);
+        model = saved.open(threads);
+        parameters = saved.parameters().toArray();
+        encoder = SentenceEncoder.of(model, parameters);
+    }
+
+    @Override
+    public Output answer(Bytes json, int maxUnits, BooleanSupplier cancelled) {
+        String raw = schema.input() instanceof ExampleSchema.Pixels
+                ? "images"
+                : schema.input() instanceof ExampleSchema.Tokens ? "texts" : "rows";
+        JsonNode request = MarketJson.requireObject(MarketJson.read(json), "the request", raw, "samples", "embed");
+        MarketJson.require(
+                request.has(raw) != request.has("samples"),
+                "the request needs one list of inputs",
+                "give either " + raw + " or samples");
+        MarketJson.require(
+                request.has("samples") || !preprocessing.isEmpty(), "the model has no preprocessing", "give samples");
+        MarketJson.require(
+                !request.has("embed") || request.get("embed").isBoolean(),
+                "embed is not a boolean",
+                "give true or false");
+        List<JsonNode> inputs = RequestInputs.batch(request.path(request.has(raw) ? raw : "samples"), maxUnits);
+        ObjectNode answer;
+        if (request.path("embed").asBoolean() && !schema.learnsEmbeddings()) {
+            MarketJson.require(
+                    request.has("texts") && encoder.isPresent(),
+                    "the model cannot embed these inputs",
+                    "give texts to a text encoder");
+            answer = embed(encoder.orElseThrow(), inputs);
+        } else if (request.has("texts")) {
+            answer = classify(inputs);
+        } else {
+            answer = predict(
+                    request.has(raw)
+                            ? RequestInputs.raw(inputs, schema, preprocessing)
+                            : RequestInputs.samples(inputs, schema));
+        }
+        return new Output(MarketJson.write(answer), inputs.size());
+    }
+
+    private TextTokenizer tokenizer(int maxTokens) {
+        return tokenizers.computeIfAbsent(
+                maxTokens, length -> new TextTokenizer(Tables.at(preprocessing, ModelHub.TOKENIZER), length));
+    }
+
+    private ObjectNode embed(SentenceEncoder sentences, List<JsonNode> texts) {
+        int maxTokens = Math.min(TextTokenizer.MAX_TOKENS, sentences.maxTokens());
+        List<int[]> sequences = texts.stream()
+                .map(text -> tokenizer(maxTokens)
+                        .encodeWhole(MarketJson.text(text, "a text"))
+                        .orElseThrow(() -> new InvalidRequestException(
+                                "CONTEXT_EXCEEDED", "a text has more than " + maxTokens + " tokens", "split it")))
+                .toList();
+        int tokens = countTokens(sequences.stream());
+        return describe(sentences.embed(sequences, () -> {}), new ExampleSchema.Unlabelled(), List.of())
+                .put("prompt_tokens", tokens);
+    }
+
+    private ObjectNode classify(List<JsonNode> texts) {
+        TextTokenizer tokenizer = tokenizer(((ExampleSchema.Tokens) schema.input()).maxLength());
+        List<int[]> sequences = texts.stream()
+                .map(text -> tokenizer.encode(MarketJson.text(text, "a text")))
+                .toList();
+        var examples = EncodedExamples.builder(schema);
+        sequences.forEach(ids -> examples.addTokens(ids, 0));
+        return predict(examples.build()).put("prompt_tokens", countTokens(sequences.stream()));
+    }
+
+    private static int countTokens(Stream<int[]> sequences) {
+        int tokens = sequences.mapToInt(ids -> ids.length).sum();
+        MarketJson.require(
+                tokens <= InputBatch.MAX_TOKENS,
+                "the request has more than " + InputBatch.MAX_TOKENS + " tokens",
+                "split the batch");
+        return tokens;
+    }
+
+    private ObjectNode predict(EncodedExamples examples) {
+        if (schema.input() instanceof ExampleSchema.Tokens) {
+            var unused = countTokens(IntStream.range(0, examples.count()).mapToObj(examples::tokens));
+        }
+        if (schema.target() instanceof ExampleSchema.Classes classes
+                && classes.count() * examples.count() > MAX_OUTPUTS) {
+            throw new InvalidRequestException("TOO_LARGE", "the answer would not fit in a message", "split the batch");
+        }
+        return describe(List.of(model.predict(parameters, examples)), schema.target(), labels);
+    }
+
+    static ObjectNode describe(List<float[]> outputs, ExampleSchema.Target target, List<String> labels) {
+        ObjectNode answer = MarketJson.object();
+        ArrayNode predictions = answer.putArray("predictions");
+        for (float[] output : outputs) {
+            for (float value : output) {
+                MarketJson.require(
+                        Float.isFinite(value), "the model's output overflows", "check the scale of the inputs");
+            }
+            ObjectNode prediction = predictions.addObject();
+            if (target instanceof ExampleSchema.Classes) {
+                int best = TrainableModel.mostProbable(output);
+                prediction
+                        .put("class", best)
+                        .put("label", labels.isEmpty() ? Integer.toString(best) : labels.get(best))
+                        .putPOJO("probabilities", output);
+            } else if (target instanceof ExampleSchema.Regression) {
+                prediction.put("value", output[0]);
+            } else {
+                prediction.putPOJO("embedding", output);
+            }
+        }
+        return answer;
+    }
+
+    @Override
+    public void close() {
+        tokenizers.values().forEach(TextTokenizer::close);
+    }
+}

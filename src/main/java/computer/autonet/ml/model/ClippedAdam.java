@@ -1,0 +1,56 @@
+package computer.autonet.ml.model;
+
+import computer.autonet.port.training.TrainingPlan;
+import computer.autonet.port.training.TrainingPoint;
+
+/** Adam (Kingma and Ba, 2015) with gradient clipping and warm-up (KERNEL-05). */
+public final class ClippedAdam {
+    private static final float BETA_1 = 0.9f;
+    private static final float BETA_2 = 0.99f;
+    private static final float EPSILON = 1e-8f;
+
+    /** Also keeps honest moments within the bounds that replay accepts (TRAIN-12). */
+    private static final double MAX_GRADIENT_NORM = 5;
+
+    /** The moments restart in every round, and the first steps after that move every parameter by the full rate. */
+    private static final int MAX_WARM_UP_STEPS = 20;
+
+    /** Adding and subtracting this rounds far smaller values to zero; subnormal ones are slow on some processors. */
+    private static final float FLUSH = 0x1p-30f;
+
+    private ClippedAdam() {}
+
+    /** Takes the step after {@code point}, whose arrays it updates and reuses. Overwrites {@code gradient}. */
+    public static TrainingPoint step(TrainingPlan plan, TrainingPoint point, float[] gradient) {
+        int step = point.step() + 1;
+        int warmUpSteps = Math.min(MAX_WARM_UP_STEPS, plan.steps() / 10 + 1);
+        double rate = plan.learningRateMicros() / 1e6 * Math.min(step, warmUpSteps) / warmUpSteps;
+        float size = (float) (rate * Math.sqrt(1 - StrictMath.pow(BETA_2, step)) / (1 - StrictMath.pow(BETA_1, step)));
+        clip(gradient);
+        float[] first = point.first();
+        float[] second = point.second();
+        float[] parameters = point.parameters();
+        // Three short loops, which C2 vectorizes.
+        for (int i = 0; i < first.length; i++) {
+            first[i] = BETA_1 * first[i] + (1 - BETA_1) * gradient[i] + FLUSH - FLUSH;
+        }
+        for (int i = 0; i < second.length; i++) {
+            second[i] = BETA_2 * second[i] + (1 - BETA_2) * gradient[i] * gradient[i] + FLUSH * FLUSH;
+        }
+        for (int i = 0; i < parameters.length; i++) {
+            parameters[i] -= size * first[i] / ((float) Math.sqrt(second[i]) + EPSILON);
+        }
+        return new TrainingPoint(step, parameters, first, second);
+    }
+
+    private static void clip(float[] gradient) {
+        double squares = 0;
+        for (float value : gradient) {
+            squares += (double) value * value;
+        }
+        float scale = (float) Math.min(1, MAX_GRADIENT_NORM / Math.sqrt(squares));
+        for (int i = 0; i < gradient.length; i++) {
+            gradient[i] = gradient[i] * scale + FLUSH - FLUSH;
+        }
+    }
+}

@@ -1,0 +1,142 @@
+package computer.autonet.ml.model;
+
+import computer.autonet.ml.model.ParameterLayout.Slot;
+import computer.autonet.ml.tensor.Backend;
+import computer.autonet.ml.tensor.BackendSwitchable;
+import computer.autonet.ml.tensor.FloatMatrix;
+import computer.autonet.ml.tensor.Ops;
+import computer.autonet.ml.weights.NamedTensor;
+import computer.autonet.port.training.EncodedExamples;
+import computer.autonet.port.training.TrainableModel;
+import computer.autonet.port.training.TrainedSegment;
+import computer.autonet.port.training.Trainer;
+import computer.autonet.port.training.TrainingPlan;
+import computer.autonet.port.training.TrainingPoint;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+
+/**
+ * Trains and evaluates a network, by default on the {@code cpu-2} kernels (KERNEL-05, KERNEL-06).
+ *
+ * @param penalty the coefficient of the L2 penalty
+ */
+public record CpuModel(NeuralNetwork network, Objective objective, float penalty, Backend backend)
+        implements TrainableModel, BackendSwitchable<TrainableModel> {
+    private interface OutputVisitor {
+        void visit(int index, float[] output, float loss);
+    }
+
+    @Override
+    public TrainableModel on(Backend other) {
+        return new CpuModel(network, objective, penalty, other);
+    }
+
+    @Override
+    public List<TensorShape> tensors() {
+        return network.layout().shapes();
+    }
+
+    @Override
+    public float[] initial(long seed) {
+        return network.initial(seed);
+    }
+
+    @Override
+    public TrainedSegment advance(TrainingPlan plan, TrainingPoint from, EncodedExamples examples) {
+        var sampler = new BatchSampler(plan.seed(), examples.count());
+        float[] losses = new float[plan.nextPoint(from.step()) - from.step()];
+        TrainingPoint point = from.copy();
+        for (int i = 0; i < losses.length; i++) {
+            float[] parameters = point.parameters();
+            float[] gradient = new float[parameters.length];
+            double loss = 0;
+            for (int[] part : network.microBatches(examples, sampler.batch(point.step(), plan.batch()))) {
+                loss += backend.run(ops -> addGradient(ops, parameters, examples, part, 1f / plan.batch(), gradient));
+            }
+            // Processors differ in the bits of a NaN that they compute.
+            losses[i] = Double.isNaN(loss) ? Float.NaN : (float) (loss / plan.batch());
+            addPenalty(point.parameters(), penalty * objective.penaltyFactor(losses[i]), gradient);
+            point = ClippedAdam.step(plan, point, gradient);
+        }
+        return new TrainedSegment(point, losses);
+    }
+
+    private void addPenalty(float[] parameters, float coefficient, float[] gradient) {
+        for (Slot slot : network.layout().slots()) {
+            int end = slot.offset() + (slot.penalized() ? slot.size() : 0);
+            for (int i = slot.offset(); i < end; i++) {
+                gradient[i] += coefficient * parameters[i];
+            }
+        }
+    }
+
+    /** Adds {@code share} times the gradient of these examples' total loss to {@code sum}, and returns that loss. */
+    <T> double addGradient(
+            Ops<T> ops, float[] parameters, EncodedExamples examples, int[] indices, float share, float[] sum) {
+        Function<String, T> weights = network.layout().bind(slot -> ops.parameter(slot.read(parameters)));
+        T losses = objective.losses(ops, network.forward(ops, weights, examples, indices), examples, indices);
+        float[] shares = new float[indices.length];
+        Arrays.fill(shares, share);
+        ops.backward(losses, shares);
+        for (Slot slot : network.layout().slots()) {
+            float[] gradient = ops.gradient(weights.apply(slot.name()));
+            for (int i = 0; i < gradient.length; i++) {
+                sum[slot.offset() + i] += gradient[i];
+            }
+        }
+        double total = 0;
+        for (float loss : ops.values(losses)) {
+            total += loss;
+        }
+        return total;
+    }
+
+    @Override
+    public Trainer.Measured evaluate(float[] parameters, EncodedExamples examples) {
+        double[] losses = new double[examples.count()];
+        int[] outcomes = new int[examples.count()];
+        infer(parameters, examples, (index, output, loss) -> {
+            losses[index] = loss < objective.maxLoss() ? loss : objective.maxLoss();
+            outcomes[index] = objective.outcome(output);
+        });
+        return objective.summarize(losses, outcomes, examples);
+    }
+
+    @Override
+    public float[][] predict(float[] parameters, EncodedExamples inputs) {
+        float[][] predictions = new float[inputs.count()][];
+        infer(parameters, inputs, (index, output, loss) -> predictions[index] = objective.prediction(output));
+        return predictions;
+    }
+
+    private void infer(float[] parameters, EncodedExamples examples, OutputVisitor visitor) {
+        Function<String, FloatMatrix> weights = network.layout().bind(slot -> slot.read(parameters));
+        int width = objective.outputs();
+        for (int[] part : network.microBatches(
+                examples, IntStream.range(0, examples.count()).toArray())) {
+            Inferred result = backend.run(ops -> infer(ops, weights, examples, part));
+            for (int i = 0; i < part.length; i++) {
+                visitor.visit(
+                        part[i], Arrays.copyOfRange(result.outputs(), i * width, (i + 1) * width), result.losses()[i]);
+            }
+        }
+    }
+
+    private record Inferred(float[] outputs, float[] losses) {}
+
+    private <T> Inferred infer(
+            Ops<T> ops, Function<String, FloatMatrix> weights, EncodedExamples examples, int[] part) {
+        T outputs = network.infer(ops, weights.andThen(ops::constant), examples, part);
+        return new Inferred(ops.values(outputs), ops.values(objective.losses(ops, outputs, examples, part)));
+    }
+
+    @Override
+    public Optional<byte[]> toOnnx(float[] parameters) {
+        return network.toOnnx(network.layout()
+                .bind(slot -> new NamedTensor(
+                        slot.name(), slot.shape(), slot.read(parameters).values())));
+    }
+}

@@ -1,0 +1,89 @@
+package computer.autonet.ml.model;
+
+import computer.autonet.ml.tensor.FloatMatrix;
+import computer.autonet.ml.weights.NamedTensor;
+import computer.autonet.ml.weights.Safetensors;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.function.BiFunction;
+
+/** The frozen tensors of a network, stored as safetensors blobs that are cut between tensors. */
+public final class FrozenWeights {
+    /** Keeps a blob under 32 MiB, unless one tensor is larger. */
+    public static final int VALUES_PER_BLOB = 8_000_000;
+
+    private final Map<String, int[]> shapes = new LinkedHashMap<>();
+    private final Map<String, FloatMatrix> loaded = new HashMap<>();
+    private final Map<String, byte[]> unread;
+
+    public FrozenWeights(Map<String, byte[]> blobs) {
+        this.unread = new TreeMap<>(blobs);
+    }
+
+    /** Removes the blobs, in the order of their names. A family with a format of its own takes them before {@link #load}. */
+    public List<byte[]> takeBlobs() {
+        List<byte[]> blobs = List.copyOf(unread.values());
+        unread.clear();
+        return blobs;
+    }
+
+    /** Declares tensors that {@link #load} must find. */
+    public void declare(Map<String, int[]> tensors) {
+        shapes.putAll(tensors);
+    }
+
+    public void load() {
+        for (byte[] blob : takeBlobs()) {
+            Safetensors file = Safetensors.read(ByteBuffer.wrap(blob));
+            for (String name : file.names()) {
+                int[] shape = shapes.get(name);
+                if (shape == null || loaded.containsKey(name)) {
+                    throw ModelSettings.invalid("frozen weights have a surplus tensor " + Safetensors.quote(name));
+                }
+                float[] values = file.tensor(name, shape).values();
+                int columns = shape[shape.length - 1];
+                loaded.put(name, new FloatMatrix(values.length / columns, columns, values));
+            }
+        }
+        for (String name : shapes.keySet()) {
+            if (!loaded.containsKey(name)) {
+                throw ModelSettings.invalid("frozen weights lack tensor " + Safetensors.quote(name));
+            }
+        }
+    }
+
+    public FloatMatrix get(String name) {
+        return Objects.requireNonNull(loaded.get(name), name);
+    }
+
+    /** Encodes tensors as blobs by name, asking {@code source} for one tensor at a time. */
+    public static Map<String, byte[]> encode(Map<String, int[]> shapes, BiFunction<String, int[], float[]> source) {
+        Map<String, byte[]> blobs = new TreeMap<>();
+        List<NamedTensor> pending = new ArrayList<>();
+        shapes.forEach((name, shape) -> {
+            var tensor = new NamedTensor(name, shape, source.apply(name, shape));
+            long size =
+                    pending.stream().mapToLong(other -> other.values().length).sum();
+            if (size > 0 && size + tensor.values().length > VALUES_PER_BLOB) {
+                flush(pending, blobs);
+            }
+            pending.add(tensor);
+        });
+        flush(pending, blobs);
+        return blobs;
+    }
+
+    private static void flush(List<NamedTensor> pending, Map<String, byte[]> blobs) {
+        blobs.put(
+                String.format(Locale.ROOT, "base-%03d.safetensors", blobs.size() + 1),
+                Safetensors.write(pending, Map.of()));
+        pending.clear();
+    }
+}

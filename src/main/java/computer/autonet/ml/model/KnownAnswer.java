@@ -1,0 +1,70 @@
+package computer.autonet.ml.model;
+
+import computer.autonet.base.Hash;
+import computer.autonet.ml.tensor.CpuFeatures;
+import computer.autonet.ml.tensor.FloatMatrix;
+import computer.autonet.port.training.EncodedExamples;
+import computer.autonet.port.training.ModelFamily;
+import computer.autonet.port.training.TrainableModel;
+import computer.autonet.port.training.TrainedSegment;
+import computer.autonet.port.training.Trainer;
+import computer.autonet.port.training.TrainingException;
+import computer.autonet.port.training.TrainingException.Reason;
+import computer.autonet.port.training.TrainingPlan;
+import computer.autonet.port.training.TrainingPoint;
+import java.nio.ByteBuffer;
+import java.util.HexFormat;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * A short training run whose result is part of the program (KERNEL-04).
+ *
+ * @param expected the hexadecimal hash that {@link #compute} must give
+ */
+public record KnownAnswer(ModelFamily.Design design, EncodedExamples examples, String expected) {
+    private static final Set<String> PASSED = ConcurrentHashMap.newKeySet();
+
+    /** Tests this machine the first time that a family is used. */
+    public static void requireOnce(ReproducibleFamily family) {
+        if (!CpuFeatures.hasFma()) {
+            throw new TrainingException(
+                    Reason.ENGINE_UNAVAILABLE,
+                    "this processor or JVM has no fused multiply-add (FMA), so training would miss every deadline",
+                    "use an x86-64 processor with FMA3 or a 64-bit ARM one; in a virtual machine, pass the host's CPU features through");
+        }
+        if (!PASSED.contains(family.name())) {
+            family.knownAnswer().require(family);
+            PASSED.add(family.name());
+        }
+    }
+
+    void require(ReproducibleFamily family) {
+        String actual = compute(family, 1);
+        if (!actual.equals(expected)) {
+            throw new TrainingException(
+                    Reason.NOT_REPRODUCIBLE,
+                    "the known-answer test of " + family.name() + " gave " + actual + " instead of " + expected
+                            + ", so others would take this machine's work for forged",
+                    "use another JDK or machine, and report this with the output of java -version");
+        }
+    }
+
+    /** Hashes the state after two steps on all examples, their losses, and the evaluation that follows. */
+    public String compute(ReproducibleFamily family, int threads) {
+        TrainableModel model = family.build(design.manifest(), design.frozen(), threads);
+        // Not the usual initialization, whose zeros would leave some gradients untested.
+        float[] start = FloatMatrix.uniform(1, design.manifest().parameterCount(), 0.3, new SplittableRandom(1))
+                .values();
+        var plan = new TrainingPlan(design.manifest(), 2, 2, examples.count(), 10_000, 2);
+        TrainedSegment segment = model.advance(plan, TrainingPoint.start(start), examples);
+        Trainer.Measured measured = model.evaluate(segment.end().parameters(), examples);
+        ByteBuffer figures = ByteBuffer.allocate(Double.BYTES * (examples.count() + 2));
+        figures.putFloat(segment.losses()[0]).putFloat(segment.losses()[1]).putDouble(measured.metric());
+        figures.asDoubleBuffer().put(measured.losses());
+        return HexFormat.of()
+                .formatHex(Hash.digest(segment.end().toBytes(), figures.array(), measured.predicted())
+                        .toArray());
+    }
+}

@@ -1,0 +1,56 @@
+package computer.autonet.ml.model;
+
+import computer.autonet.port.training.TrainingException;
+import computer.autonet.port.training.TrainingException.Reason;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** Reads the settings of an untrusted manifest, and refuses any that no reader asked for. */
+public final class ModelSettings {
+    private final Map<String, String> unread;
+
+    public ModelSettings(Map<String, String> settings) {
+        this.unread = new TreeMap<>(settings);
+    }
+
+    public int integer(String name, int min, int max) {
+        String text = unread.remove(name);
+        if (text == null
+                || !text.matches("[0-9]{1,9}")
+                || Integer.parseInt(text) < min
+                || Integer.parseInt(text) > max) {
+            throw invalid("setting " + name + " is not a whole number from " + min + " to " + max);
+        }
+        return Integer.parseInt(text);
+    }
+
+    public String text(String name) {
+        String text = unread.remove(name);
+        if (text == null) {
+            throw invalid("setting " + name + " is missing");
+        }
+        return text;
+    }
+
+    /** A number from 0 to 1, written by {@link Float#toHexString}: decimal output differs between JDKs. */
+    public float fraction(String name) {
+        String text = unread.remove(name);
+        if (text == null || !text.matches("0x[01]\\.[0-9a-f]{1,6}p-?[0-9]{1,3}") || Float.parseFloat(text) > 1) {
+            throw invalid("setting " + name + " is not a hexadecimal float from 0 to 1");
+        }
+        return Float.parseFloat(text);
+    }
+
+    public void requireAllRead() {
+        if (!unread.isEmpty()) {
+            throw invalid("settings " + unread.keySet() + " are unknown");
+        }
+    }
+
+    public static TrainingException invalid(String problem) {
+        return new TrainingException(
+                Reason.RECIPE_INVALID,
+                "the model's " + problem,
+                "create the model again with train, or upgrade Autonet");
+    }
+}

@@ -1,0 +1,137 @@
+package computer.autonet.ml.model;
+
+import computer.autonet.ml.tensor.Ops;
+import computer.autonet.port.training.EncodedExamples;
+import computer.autonet.port.training.ExampleSchema;
+import computer.autonet.port.training.Trainer;
+import java.util.Arrays;
+import java.util.stream.IntStream;
+
+/** What a network's outputs mean: their loss, metric and predictions (KERNEL-06). */
+public sealed interface Objective {
+    static Objective of(ExampleSchema schema) {
+        return schema.target() instanceof ExampleSchema.Classes classes
+                ? new Classification(classes.count())
+                : new LeastSquares((ExampleSchema.Regression) schema.target());
+    }
+
+    /** Outputs per example. */
+    int outputs();
+
+    /** The loss of each example. */
+    <T> T losses(Ops<T> ops, T outputs, EncodedExamples examples, int[] indices);
+
+    /** Scales the L2 penalty of a step whose batch has this mean loss. */
+    float penaltyFactor(float loss);
+
+    /** The cap on a measured loss, which keeps means finite whatever the parameters are. */
+    double maxLoss();
+
+    /** An example's result as an integer: the predicted class, or the bits of the predicted value. */
+    int outcome(float[] output);
+
+    Trainer.Measured summarize(double[] losses, int[] outcomes, EncodedExamples examples);
+
+    /** Class probabilities, or the value in its original unit. */
+    float[] prediction(float[] output);
+
+    private static byte[] evidence(int[] outcomes) {
+        byte[] bytes = new byte[outcomes.length];
+        for (int i = 0; i < bytes.length; i++) {
+            int folded = outcomes[i] ^ (outcomes[i] >>> 16);
+            bytes[i] = (byte) (folded ^ (folded >>> 8));
+        }
+        return bytes;
+    }
+
+    /** Cross entropy over {@code outputs} classes. */
+    record Classification(int outputs) implements Objective {
+        @Override
+        public <T> T losses(Ops<T> ops, T logits, EncodedExamples examples, int[] indices) {
+            return ops.crossEntropy(
+                    logits, Arrays.stream(indices).map(examples::label).toArray());
+        }
+
+        @Override
+        public float penaltyFactor(float loss) {
+            return 1;
+        }
+
+        @Override
+        public double maxLoss() {
+            return 64;
+        }
+
+        @Override
+        public int outcome(float[] logits) {
+            return IntStream.range(1, logits.length).reduce(0, (best, i) -> logits[i] > logits[best] ? i : best);
+        }
+
+        @Override
+        public Trainer.Measured summarize(double[] losses, int[] outcomes, EncodedExamples examples) {
+            double correct = (double) IntStream.range(0, outcomes.length)
+                    .filter(i -> outcomes[i] == examples.label(i))
+                    .count();
+            return new Trainer.Measured(losses, correct / outcomes.length, evidence(outcomes));
+        }
+
+        @Override
+        public float[] prediction(float[] logits) {
+            double max = logits[outcome(logits)];
+            double[] weights = IntStream.range(0, outputs)
+                    .mapToDouble(i -> StrictMath.exp(logits[i] - max))
+                    .toArray();
+            double sum = Arrays.stream(weights).reduce(0, Double::sum);
+            float[] probabilities = new float[outputs];
+            for (int i = 0; i < outputs; i++) {
+                probabilities[i] = (float) (Double.isNaN(sum) ? 1.0 / outputs : weights[i] / sum);
+            }
+            return probabilities;
+        }
+    }
+
+    /** Squared error of the standardized target. */
+    record LeastSquares(ExampleSchema.Regression target) implements Objective {
+        @Override
+        public int outputs() {
+            return 1;
+        }
+
+        @Override
+        public <T> T losses(Ops<T> ops, T outputs, EncodedExamples examples, int[] indices) {
+            float[] targets = new float[indices.length];
+            for (int i = 0; i < targets.length; i++) {
+                targets[i] = examples.target(indices[i]);
+            }
+            return ops.squaredError(outputs, targets);
+        }
+
+        /** The loss estimates the variance of the noise, to which the best ridge penalty is proportional. */
+        @Override
+        public float penaltyFactor(float loss) {
+            return Math.min(loss, 1);
+        }
+
+        /** An error of 1,000 standard deviations, so that real outliers count in full towards the RMSE. */
+        @Override
+        public double maxLoss() {
+            return 1e6;
+        }
+
+        @Override
+        public int outcome(float[] output) {
+            return Float.floatToIntBits(output[0]);
+        }
+
+        @Override
+        public Trainer.Measured summarize(double[] losses, int[] outcomes, EncodedExamples examples) {
+            double meanSquare = Arrays.stream(losses).reduce(0, Double::sum) / losses.length;
+            return new Trainer.Measured(losses, 0, evidence(outcomes), target.scale() * Math.sqrt(meanSquare));
+        }
+
+        @Override
+        public float[] prediction(float[] output) {
+            return new float[] {(float) (output[0] * target.scale() + target.mean())};
+        }
+    }
+}

@@ -1,0 +1,20 @@
+package computer.autonet.ml.model;
+
+import computer.autonet.port.training.ModelFamily;
+import computer.autonet.port.training.ModelManifest;
+import computer.autonet.port.training.TrainableModel;
+import java.util.Map;
+
+/** A family of class {@code cpu-2}, which opens models only on a machine that passes its known-answer test (KERNEL-04). */
+public abstract class ReproducibleFamily implements ModelFamily {
+    protected abstract KnownAnswer knownAnswer();
+
+    /** Like {@link #open}, without the test. */
+    protected abstract TrainableModel build(ModelManifest manifest, Map<String, byte[]> frozen, int threads);
+
+    @Override
+    public final TrainableModel open(ModelManifest manifest, Map<String, byte[]> frozen, int threads) {
+        KnownAnswer.requireOnce(this);
+        return build(manifest, frozen, threads);
+    }
+}

@@ -1,0 +1,145 @@
+package computer.autonet.ml.model.bert;
+
+import computer.autonet.ml.model.CpuFamily;
+import computer.autonet.ml.model.FrozenWeights;
+import computer.autonet.ml.model.KnownAnswer;
+import computer.autonet.ml.model.ModelSettings;
+import computer.autonet.ml.model.NeuralNetwork;
+import computer.autonet.ml.model.Objective;
+import computer.autonet.ml.model.RandomExamples;
+import computer.autonet.ml.tensor.FloatMatrix;
+import computer.autonet.port.training.EncodedExamples;
+import computer.autonet.port.training.ExampleSchema;
+import computer.autonet.port.training.ModelManifest;
+import computer.autonet.port.training.TrainingException;
+import computer.autonet.port.training.TrainingException.Reason;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.SplittableRandom;
+import java.util.function.BiFunction;
+import java.util.function.IntToLongFunction;
+import java.util.stream.IntStream;
+
+/** The family {@code bert}: a pretrained text encoder with a trained head, frozen or adapted by LoRA. */
+public final class BertFamily extends CpuFamily {
+    private static final String LORA_RANK = "lora_rank";
+    private static final String TYPICAL_TOKENS = "typical_tokens";
+    private static final int MAX_LORA_RANK = 256;
+
+    @Override
+    public String name() {
+        return "bert";
+    }
+
+    @Override
+    public boolean supports(ExampleSchema schema) {
+        return schema.input() instanceof ExampleSchema.Tokens && !(schema.target() instanceof ExampleSchema.NextToken);
+    }
+
+    @Override
+    public Design design(Request request) {
+        requireSupported(request.sample().schema());
+        var pretrained = new PretrainedEncoder(request.pretrained()
+                .orElseThrow(() -> new TrainingException(
+                        Reason.RECIPE_INVALID,
+                        "text needs a pretrained encoder",
+                        "name one with --model, such as sentence-transformers/all-MiniLM-L6-v2")));
+        return design(request, pretrained.shape(), penalty(request, 0.3, 0.01), pretrained::read);
+    }
+
+    private Design design(
+            Request request, EncoderShape shape, double penalty, BiFunction<String, int[], float[]> weights) {
+        if (request.loraRank() < 0 || request.loraRank() > MAX_LORA_RANK) {
+            throw new TrainingException(
+                    Reason.RECIPE_INVALID,
+                    "LoRA rank " + request.loraRank() + " is out of range",
+                    "use 1 to " + MAX_LORA_RANK + ", or 0 to keep the encoder frozen");
+        }
+        EncodedExamples sample = request.sample();
+        requireFits(shape, (ExampleSchema.Tokens) sample.schema().input(), request.loraRank());
+        Map<String, Object> settings = new HashMap<>(shape.toSettings());
+        settings.put(LORA_RANK, request.loraRank());
+        settings.put(
+                TYPICAL_TOKENS,
+                IntStream.range(0, sample.count())
+                                .mapToLong(i -> sample.tokens(i).length)
+                                .sum()
+                        / sample.count());
+        return assemble(request, settings, penalty, FrozenWeights.encode(shape.tensors(), weights));
+    }
+
+    /** A model with seeded random frozen weights: it costs as much as a pretrained one and needs no download. */
+    public Design withRandomWeights(EncoderShape shape, EncodedExamples sample, int loraRank) {
+        var random = new SplittableRandom(1);
+        return design(RandomExamples.request(sample, loraRank), shape, 0.01, (name, dimensions) -> {
+            int columns = dimensions[dimensions.length - 1];
+            double bound = name.endsWith("LayerNorm.weight") ? 1.5 : Math.sqrt(3.0 / columns);
+            return FloatMatrix.uniform(dimensions.length == 1 ? 1 : dimensions[0], columns, bound, random)
+                    .values();
+        });
+    }
+
+    @Override
+    public Hyperparameters defaults(ModelManifest manifest, long exampleCount, int solvers) {
+        return "0".equals(manifest.settings().get(LORA_RANK))
+                ? schedule(5, 3 * exampleCount / solvers, 32, 50, 2_000, 20_000)
+                : schedule(3, exampleCount / solvers, 16, 12, 500, 5_000);
+    }
+
+    @Override
+    public IntToLongFunction costByLength(ModelManifest manifest) {
+        EncoderShape shape = EncoderShape.read(new ModelSettings(manifest.settings()));
+        return tokens -> shape.cost(tokens) + manifest.parameterCount();
+    }
+
+    @Override
+    protected NeuralNetwork network(ExampleSchema schema, ModelSettings settings, FrozenWeights frozen) {
+        var tokens = (ExampleSchema.Tokens) schema.input();
+        EncoderShape shape = EncoderShape.read(settings);
+        int loraRank = settings.integer(LORA_RANK, 0, MAX_LORA_RANK);
+        requireFits(shape, tokens, loraRank);
+        frozen.declare(shape.tensors());
+        return new BertNetwork(
+                new BertEncoder(shape, frozen, loraRank),
+                settings.integer(TYPICAL_TOKENS, 1, tokens.maxLength()),
+                Objective.of(schema).outputs());
+    }
+
+    /** Checks the texts against the encoder, and an estimate of the encoder's peak memory against the heap. */
+    static void requireFits(EncoderShape shape, ExampleSchema.Tokens tokens, int loraRank) {
+        if (tokens.vocabulary() > shape.vocabulary() || tokens.maxLength() > shape.positions()) {
+            throw new TrainingException(
+                    Reason.RECIPE_INVALID,
+                    "the texts have up to " + tokens.maxLength() + " tokens from a vocabulary of " + tokens.vocabulary()
+                            + ", but the encoder reads " + shape.positions() + " from " + shape.vocabulary(),
+                    "use the tokenizer that belongs to this model");
+        }
+        long weights = shape.tensors().values().stream()
+                .mapToLong(dimensions -> Arrays.stream(dimensions).reduce(1, Math::multiplyExact))
+                .sum();
+        long perToken = 14L * shape.width() + 3L * shape.intermediate() + (long) shape.heads() * tokens.maxLength();
+        long activations = perToken
+                * Math.max(BertNetwork.MICRO_BATCH_TOKENS, tokens.maxLength())
+                * (loraRank > 0 ? shape.layers() + 1 : 1);
+        // Weights are held as blobs, as floats, and packed for each direction in use. A quarter of the heap stays free.
+        long bytes = Float.BYTES * ((loraRank > 0 ? 4 : 3) * weights + activations) * 4 / 3;
+        if (bytes > Runtime.getRuntime().maxMemory()) {
+            throw new TrainingException(
+                    Reason.ENGINE_UNAVAILABLE,
+                    "this encoder needs a heap of about " + (bytes >> 20) + " MiB, and there are "
+                            + (Runtime.getRuntime().maxMemory() >> 20),
+                    "set AUTONET_HEAP=" + ((bytes >> 30) + 2) + "g, or use a smaller model");
+        }
+    }
+
+    @Override
+    protected KnownAnswer knownAnswer() {
+        EncodedExamples examples = RandomExamples.of(
+                new ExampleSchema(new ExampleSchema.Tokens(30, 7), new ExampleSchema.Classes(3)), 2, 1);
+        return new KnownAnswer(
+                withRandomWeights(new EncoderShape(2, 10, 2, 27, 30, 7, 1e-12f), examples, 2),
+                examples,
+                "870a485d4d0715fd321cff918ac81d9dc5906976b353afb1f42fe8db59115ac9");
+    }
+}

@@ -1,0 +1,117 @@
+package computer.autonet.ml.model.bert;
+
+import computer.autonet.ml.model.NeuralNetwork;
+import computer.autonet.ml.model.ParameterLayout;
+import computer.autonet.ml.tensor.FloatMatrix;
+import computer.autonet.ml.tensor.Ops;
+import computer.autonet.ml.weights.NamedTensor;
+import computer.autonet.port.training.EncodedExamples;
+import java.nio.IntBuffer;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+
+/** A linear head on a {@link BertEncoder}. Without LoRA the embeddings never change, so they are cached. */
+final class BertNetwork implements NeuralNetwork {
+    static final int MICRO_BATCH_TOKENS = 512;
+
+    /** A short text counts as this long, which bounds the logits of a micro-batch. */
+    private static final int MIN_TOKENS = 4;
+
+    private static final int CACHE_ENTRY_OVERHEAD = 128;
+
+    private final BertEncoder encoder;
+    private final int typicalTokens;
+    private final ParameterLayout layout = new ParameterLayout();
+    private final Map<IntBuffer, float[]> embeddings = new HashMap<>();
+
+    /** A full cache keeps what it has: training cycles through its data, where evicting old entries would miss always. */
+    private long cacheBytesLeft = Runtime.getRuntime().maxMemory() / 10;
+
+    BertNetwork(BertEncoder encoder, int typicalTokens, int outputs) {
+        this.encoder = encoder;
+        this.typicalTokens = typicalTokens;
+        encoder.addAdapters(layout);
+        layout.addLayer("head", 0, outputs, encoder.shape().width());
+    }
+
+    BertEncoder encoder() {
+        return encoder;
+    }
+
+    @Override
+    public ParameterLayout layout() {
+        return layout;
+    }
+
+    @Override
+    public long costPerExample() {
+        return encoder.shape().cost(typicalTokens) + layout.size();
+    }
+
+    @Override
+    public List<int[]> microBatches(EncodedExamples examples, int[] indices) {
+        return NeuralNetwork.split(
+                indices, index -> Math.max(MIN_TOKENS, examples.tokens(index).length), MICRO_BATCH_TOKENS);
+    }
+
+    @Override
+    public <T> T forward(Ops<T> ops, Function<String, T> parameters, EncodedExamples examples, int[] indices) {
+        List<int[]> sequences =
+                Arrays.stream(indices).mapToObj(examples::tokens).toList();
+        T pooled = encoder.loraRank() > 0
+                ? encoder.encode(ops, parameters, sequences)
+                : ops.constant(cached(sequences, missing -> ops.values(encoder.encode(ops, parameters, missing))));
+        return NeuralNetwork.linear(ops, parameters, "head", pooled);
+    }
+
+    /** A new model's head is zero and ignores the embeddings, so validating it needs no encoder pass (KERNEL-06). */
+    @Override
+    public <T> T infer(Ops<T> ops, Function<String, T> parameters, EncodedExamples examples, int[] indices) {
+        for (float weight : ops.values(parameters.apply("head.weight"))) {
+            if (weight != 0) {
+                return forward(ops, parameters, examples, indices);
+            }
+        }
+        T zeros = ops.constant(FloatMatrix.zeros(indices.length, encoder.shape().width()));
+        return NeuralNetwork.linear(ops, parameters, "head", zeros);
+    }
+
+    private FloatMatrix cached(List<int[]> sequences, Function<List<int[]>, float[]> compute) {
+        int width = encoder.shape().width();
+        FloatMatrix rows = FloatMatrix.zeros(sequences.size(), width);
+        List<Integer> missing = new ArrayList<>();
+        for (int i = 0; i < sequences.size(); i++) {
+            float[] known = embeddings.get(IntBuffer.wrap(sequences.get(i)));
+            if (known == null) {
+                missing.add(i);
+            } else {
+                System.arraycopy(known, 0, rows.values(), i * width, width);
+            }
+        }
+        if (!missing.isEmpty()) {
+            float[] computed =
+                    compute.apply(missing.stream().map(sequences::get).toList());
+            for (int i = 0; i < missing.size(); i++) {
+                System.arraycopy(computed, i * width, rows.values(), missing.get(i) * width, width);
+                remember(sequences.get(missing.get(i)), Arrays.copyOfRange(computed, i * width, (i + 1) * width));
+            }
+        }
+        return rows;
+    }
+
+    private void remember(int[] ids, float[] embedding) {
+        if (cacheBytesLeft > 0 && embeddings.put(IntBuffer.wrap(ids), embedding) == null) {
+            cacheBytesLeft -= CACHE_ENTRY_OVERHEAD + (long) Float.BYTES * (ids.length + embedding.length);
+        }
+    }
+
+    @Override
+    public Optional<byte[]> toOnnx(Function<String, NamedTensor> parameters) {
+        return Optional.empty();
+    }
+}

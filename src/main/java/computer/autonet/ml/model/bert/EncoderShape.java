@@ -1,0 +1,121 @@
+package computer.autonet.ml.model.bert;
+
+import computer.autonet.ml.model.FrozenWeights;
+import computer.autonet.ml.model.ModelSettings;
+import computer.autonet.port.training.ExampleSchema;
+import computer.autonet.port.training.TrainingException;
+import computer.autonet.port.training.TrainingException.Reason;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The dimensions of a BERT encoder.
+ *
+ * @param intermediate width of the feed-forward layers
+ * @param positions the longest sequence, in tokens
+ * @param epsilon of layer normalization
+ */
+public record EncoderShape(
+        int layers, int width, int heads, int intermediate, int vocabulary, int positions, float epsilon) {
+    static final String WORDS = "embeddings.word_embeddings.weight";
+    static final String POSITIONS = "embeddings.position_embeddings.weight";
+    static final String TOKEN_TYPE = "embeddings.token_type_embeddings.weight";
+
+    public EncoderShape {
+        requireRange("layers", layers, 48);
+        requireRange("hidden units", width, 2_048);
+        requireRange("attention heads", heads, 32);
+        requireRange("intermediate units", intermediate, 8_192);
+        requireRange("vocabulary entries", vocabulary, ExampleSchema.MAX_VOCABULARY);
+        requireRange("positions", positions, ExampleSchema.MAX_TOKENS);
+        if (width % heads != 0) {
+            throw unsupported(width + " hidden units, which its " + heads + " attention heads do not divide");
+        }
+        if (!(epsilon > 0 && epsilon <= 1)) {
+            throw unsupported("a layer_norm_eps of " + epsilon);
+        }
+    }
+
+    private static void requireRange(String what, int value, int max) {
+        if (value < 1 || value > max) {
+            throw unsupported(value + " " + what + ", and 1 to " + max + " are supported");
+        }
+    }
+
+    private static TrainingException unsupported(String what) {
+        return new TrainingException(Reason.RECIPE_INVALID, "the encoder has " + what, "choose another model");
+    }
+
+    static EncoderShape read(ModelSettings settings) {
+        int max = ExampleSchema.MAX_VOCABULARY;
+        return new EncoderShape(
+                settings.integer("layers", 1, max),
+                settings.integer("width", 1, max),
+                settings.integer("heads", 1, max),
+                settings.integer("intermediate", 1, max),
+                settings.integer("vocabulary", 1, max),
+                settings.integer("positions", 1, max),
+                settings.fraction("epsilon"));
+    }
+
+    Map<String, Object> toSettings() {
+        return Map.of(
+                "layers",
+                layers,
+                "width",
+                width,
+                "heads",
+                heads,
+                "intermediate",
+                intermediate,
+                "vocabulary",
+                vocabulary,
+                "positions",
+                positions,
+                "epsilon",
+                Float.toHexString(epsilon));
+    }
+
+    /** The word embeddings are stored in parts of this many rows, named {@link #WORDS}, a dot and their number. */
+    int wordsPerPart() {
+        return FrozenWeights.VALUES_PER_BLOB / width;
+    }
+
+    /** Multiply-adds of a forward pass over one sequence. */
+    long cost(int tokens) {
+        return (long) layers * tokens * width * (4L * width + 2L * intermediate + 2L * tokens);
+    }
+
+    static String layer(int index) {
+        return "encoder.layer." + index + ".";
+    }
+
+    /** The shapes of the frozen tensors, under the names of transformers' {@code BertModel}. */
+    Map<String, int[]> tensors() {
+        Map<String, int[]> tensors = new LinkedHashMap<>();
+        for (int first = 0; first < vocabulary; first += wordsPerPart()) {
+            tensors.put(
+                    WORDS + "." + first / wordsPerPart(),
+                    new int[] {Math.min(wordsPerPart(), vocabulary - first), width});
+        }
+        tensors.put(POSITIONS, new int[] {positions, width});
+        tensors.put(TOKEN_TYPE, new int[] {1, width});
+        addLayer(tensors, "embeddings.LayerNorm", width);
+        for (int i = 0; i < layers; i++) {
+            for (String projection : List.of("self.query", "self.key", "self.value", "output.dense")) {
+                addLayer(tensors, layer(i) + "attention." + projection, width, width);
+            }
+            addLayer(tensors, layer(i) + "attention.output.LayerNorm", width);
+            addLayer(tensors, layer(i) + "intermediate.dense", intermediate, width);
+            addLayer(tensors, layer(i) + "output.dense", width, intermediate);
+            addLayer(tensors, layer(i) + "output.LayerNorm", width);
+        }
+        return tensors;
+    }
+
+    private static void addLayer(Map<String, int[]> tensors, String name, int... shape) {
+        tensors.put(name + ".weight", shape);
+        tensors.put(name + ".bias", new int[] {shape[0]});
+    }
+}

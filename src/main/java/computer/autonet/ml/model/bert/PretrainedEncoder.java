@@ -1,0 +1,101 @@
+package computer.autonet.ml.model.bert;
+
+import computer.autonet.ml.weights.Safetensors;
+import computer.autonet.port.training.TrainingException;
+import computer.autonet.port.training.TrainingException.Reason;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** A Hugging Face model folder, read under the tensor names of {@link EncoderShape#tensors} (KERNEL-08). */
+final class PretrainedEncoder {
+    private static final int MAX_CONFIG_BYTES = 4 << 20;
+
+    /** Replacements, in order, that turn a BERT name into DistilBERT's. */
+    private static final List<Map.Entry<String, String>> DISTILBERT_NAMES = List.of(
+            Map.entry("encoder.", "transformer."),
+            Map.entry("self.query", "q_lin"),
+            Map.entry("self.key", "k_lin"),
+            Map.entry("self.value", "v_lin"),
+            Map.entry("attention.output.dense", "attention.out_lin"),
+            Map.entry("attention.output.LayerNorm", "sa_layer_norm"),
+            Map.entry("intermediate.dense", "ffn.lin1"),
+            Map.entry("output.dense", "ffn.lin2"),
+            Map.entry("output.LayerNorm", "output_layer_norm"));
+
+    private final BertConfig config;
+    private final Safetensors file;
+    private final String prefix;
+
+    PretrainedEncoder(Path folder) {
+        ByteBuffer json = map(folder.resolve("config.json"), MAX_CONFIG_BYTES);
+        byte[] text = new byte[json.remaining()];
+        json.get(text);
+        this.config = BertConfig.parse(text);
+        this.file = Safetensors.read(map(folder.resolve("model.safetensors"), Integer.MAX_VALUE));
+        // A model that was saved with a task head has its encoder under such a prefix.
+        this.prefix = Stream.of("bert.", "distilbert.", "roberta.")
+                .filter(candidate -> file.names().contains(candidate + EncoderShape.WORDS))
+                .findFirst()
+                .orElse("");
+    }
+
+    private static ByteBuffer map(Path path, int maxBytes) {
+        String remedy = "use a model folder with config.json and a single model.safetensors";
+        try (FileChannel channel = FileChannel.open(path)) {
+            if (channel.size() > maxBytes) {
+                throw new TrainingException(
+                        Reason.RECIPE_INVALID,
+                        path + " is larger than " + (maxBytes >> 20) + " MiB",
+                        "use a smaller model");
+            }
+            return channel.map(FileChannel.MapMode.READ_ONLY, 0, channel.size());
+        } catch (IOException e) {
+            throw new TrainingException(
+                    Reason.RECIPE_INVALID, path + (Files.exists(path) ? " cannot be read" : " is missing"), remedy, e);
+        }
+    }
+
+    EncoderShape shape() {
+        return config.shape();
+    }
+
+    float[] read(String name, int[] shape) {
+        if (name.startsWith(EncoderShape.WORDS)) {
+            int part = Integer.parseInt(name.substring(EncoderShape.WORDS.length() + 1));
+            return rows(EncoderShape.WORDS, shape().vocabulary(), part * shape().wordsPerPart(), shape[0]);
+        }
+        return switch (name) {
+            case EncoderShape.POSITIONS ->
+                rows(name, config.firstPosition() + shape[0], config.firstPosition(), shape[0]);
+            case EncoderShape.TOKEN_TYPE ->
+                config.tokenTypes() == 0 ? new float[shape[1]] : rows(name, config.tokenTypes(), 0, 1);
+            default -> file.tensor(storedName(name), shape).values();
+        };
+    }
+
+    private float[] rows(String name, int total, int first, int count) {
+        int width = shape().width();
+        return Arrays.copyOfRange(
+                file.tensor(storedName(name), total, width).values(), first * width, (first + count) * width);
+    }
+
+    private String storedName(String name) {
+        String stored = prefix + name;
+        if (config.type().equals("distilbert")) {
+            for (Map.Entry<String, String> replacement : DISTILBERT_NAMES) {
+                stored = stored.replace(replacement.getKey(), replacement.getValue());
+            }
+        }
+        // The original BERT checkpoints keep TensorFlow's names.
+        String legacy =
+                stored.replace("LayerNorm.weight", "LayerNorm.gamma").replace("LayerNorm.bias", "LayerNorm.beta");
+        return file.names().contains(legacy) ? legacy : stored;
+    }
+}

@@ -1,0 +1,100 @@
+package computer.autonet.ml.model.bert;
+
+import computer.autonet.ml.model.CpuModel;
+import computer.autonet.ml.model.FrozenWeights;
+import computer.autonet.ml.model.NeuralNetwork;
+import computer.autonet.ml.tensor.Backend;
+import computer.autonet.ml.tensor.FloatMatrix;
+import computer.autonet.ml.tensor.Ops;
+import computer.autonet.port.training.ExampleSchema;
+import computer.autonet.port.training.TrainableModel;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+
+/** Computes the mean-pooled, unit-length sentence embeddings of a BERT encoder. One thread calls it at a time. */
+public final class SentenceEncoder {
+    private final BertEncoder encoder;
+    private final Function<String, FloatMatrix> adapters;
+    private final Backend backend;
+
+    private SentenceEncoder(BertEncoder encoder, Function<String, FloatMatrix> adapters, Backend backend) {
+        this.encoder = encoder;
+        this.adapters = adapters;
+        this.backend = backend;
+    }
+
+    /** Reads a Hugging Face folder. */
+    public static SentenceEncoder pretrained(Path folder, int threads) {
+        var source = new PretrainedEncoder(folder);
+        BertFamily.requireFits(
+                source.shape(),
+                new ExampleSchema.Tokens(
+                        source.shape().vocabulary(),
+                        Math.min(BertNetwork.MICRO_BATCH_TOKENS, source.shape().positions())),
+                0);
+        var frozen = new FrozenWeights(FrozenWeights.encode(source.shape().tensors(), source::read));
+        frozen.declare(source.shape().tensors());
+        frozen.load();
+        return new SentenceEncoder(
+                new BertEncoder(source.shape(), frozen, 0),
+                name -> {
+                    throw new IllegalStateException("a pretrained encoder has no adapter " + name);
+                },
+                Backend.cpu(threads));
+    }
+
+    /** The encoder of a trained text model, including its LoRA adapter; empty for other models. The two share their weights. */
+    public static Optional<SentenceEncoder> of(TrainableModel model, float[] parameters) {
+        return model instanceof CpuModel cpu && cpu.network() instanceof BertNetwork bert
+                ? Optional.of(new SentenceEncoder(
+                        bert.encoder(), bert.layout().bind(slot -> slot.read(parameters)), cpu.backend()))
+                : Optional.empty();
+    }
+
+    public int width() {
+        return encoder.shape().width();
+    }
+
+    /** The longest sequence that it reads. */
+    public int maxTokens() {
+        return encoder.shape().positions();
+    }
+
+    /** One embedding per sequence of token ids. {@code beforeBatch} may throw to cancel the rest. */
+    public List<float[]> embed(List<int[]> sequences, Runnable beforeBatch) {
+        List<float[]> embeddings = new ArrayList<>();
+        for (int[] part : NeuralNetwork.split(
+                IntStream.range(0, sequences.size()).toArray(),
+                i -> sequences.get(i).length,
+                BertNetwork.MICRO_BATCH_TOKENS)) {
+            beforeBatch.run();
+            float[] rows = backend.run(ops ->
+                    pooled(ops, Arrays.stream(part).mapToObj(sequences::get).toList()));
+            for (int i = 0; i < part.length; i++) {
+                embeddings.add(normalize(Arrays.copyOfRange(rows, i * width(), (i + 1) * width())));
+            }
+        }
+        return embeddings;
+    }
+
+    private <T> float[] pooled(Ops<T> ops, List<int[]> sequences) {
+        return ops.values(encoder.encode(ops, adapters.andThen(ops::constant), sequences));
+    }
+
+    private static float[] normalize(float[] vector) {
+        double squares = 0;
+        for (float value : vector) {
+            squares += (double) value * value;
+        }
+        double length = Math.max(Math.sqrt(squares), Double.MIN_NORMAL);
+        for (int i = 0; i < vector.length; i++) {
+            vector[i] = (float) (vector[i] / length);
+        }
+        return vector;
+    }
+}

@@ -1,0 +1,5 @@
+/** Small convolutional networks for images. */
+@NullMarked
+package computer.autonet.ml.model.cnn;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,90 @@
+package computer.autonet.ml.model.llama;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import computer.autonet.ml.weights.Safetensors;
+import computer.autonet.ml.weights.StoredTensor;
+import computer.autonet.port.file.BoundedInput;
+import computer.autonet.port.file.IoFailure;
+import computer.autonet.port.training.TrainingException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The weights in a Hugging Face folder: one safetensors file, or the shards that an index lists (LLAMA-02). */
+public final class DecoderCheckpoint {
+    public static final String INDEX = "model.safetensors.index.json";
+
+    private static final String SINGLE = "model.safetensors";
+    private static final int MAX_JSON_BYTES = 4 << 20;
+    private static final int MAX_SHARDS = 64;
+
+    private final LlamaConfig config;
+    private final List<Safetensors> files = new ArrayList<>();
+
+    DecoderCheckpoint(Path folder) {
+        this.config = LlamaConfig.read(folder.resolve("config.json"));
+        for (String name : Files.exists(folder.resolve(SINGLE)) ? List.of(SINGLE) : shards(folder.resolve(INDEX))) {
+            try {
+                files.add(Safetensors.open(folder.resolve(name)));
+            } catch (IOException e) {
+                throw invalid(folder.resolve(name), "cannot be read: " + IoFailure.reason(e));
+            }
+        }
+        String surplus = DecoderShape.layer(config.shape().layers()) + "input_layernorm.weight";
+        if (files.stream().anyMatch(file -> file.names().contains(surplus))) {
+            throw invalid(folder, "has tensor " + Safetensors.quote(surplus) + ", but config.json has fewer layers");
+        }
+    }
+
+    /** The distinct file names in an index. None leads out of its folder. */
+    public static List<String> shards(Path index) {
+        List<String> names = json(index)
+                .path("weight_map")
+                .valueStream()
+                .map(JsonNode::asText)
+                .distinct()
+                .sorted()
+                .toList();
+        if (names.isEmpty()
+                || names.size() > MAX_SHARDS
+                || !names.stream().allMatch(name -> name.matches("\\w[\\w.-]{0,100}\\.safetensors"))) {
+            throw invalid(index, "does not list 1 to " + MAX_SHARDS + " safetensors files of its own folder");
+        }
+        return names;
+    }
+
+    /** Reads one of the folder's small JSON files. */
+    public static JsonNode json(Path file) {
+        try {
+            return new ObjectMapper().readTree(BoundedInput.read(file, MAX_JSON_BYTES, "a model's configuration"));
+        } catch (JsonProcessingException e) {
+            throw invalid(file, "is not valid JSON");
+        } catch (IOException e) {
+            throw invalid(file, "cannot be read: " + IoFailure.reason(e));
+        }
+    }
+
+    DecoderShape shape() {
+        return config.shape();
+    }
+
+    StoredTensor read(String name, int[] shape) {
+        if (name.equals(DecoderShape.FREQUENCIES)) {
+            return StoredTensor.of(config.frequencies());
+        }
+        return files.stream()
+                .filter(file -> file.names().contains(name))
+                .findFirst()
+                .orElse(files.get(0))
+                .stored(name, shape);
+    }
+
+    private static TrainingException invalid(Path file, String problem) {
+        return new TrainingException(
+                TrainingException.Reason.RECIPE_INVALID, file + " " + problem, "download the model again");
+    }
+}

@@ -1,0 +1,171 @@
+package computer.autonet.ml.model.llama;
+
+import computer.autonet.ml.model.KnownAnswer;
+import computer.autonet.ml.model.ModelSettings;
+import computer.autonet.ml.model.ParameterLayout;
+import computer.autonet.ml.model.RandomExamples;
+import computer.autonet.ml.model.ReproducibleFamily;
+import computer.autonet.ml.tensor.Backend;
+import computer.autonet.ml.tensor.FloatMatrix;
+import computer.autonet.ml.weights.StoredTensor;
+import computer.autonet.port.training.BlobRef;
+import computer.autonet.port.training.EncodedExamples;
+import computer.autonet.port.training.ExampleSchema;
+import computer.autonet.port.training.ModelManifest;
+import computer.autonet.port.training.TrainingException;
+import java.util.Map;
+import java.util.SplittableRandom;
+import java.util.TreeMap;
+import java.util.function.BiFunction;
+import java.util.function.IntToLongFunction;
+import java.util.stream.IntStream;
+
+/** The family {@code llama}: a pretrained decoder-only language model, adapted by LoRA (docs/spec/language.md). */
+public final class LlamaFamily extends ReproducibleFamily {
+    public static final String NAME = "llama";
+
+    /** LoRA's alpha divided by its rank. */
+    public static final int LORA_SCALE = 2;
+
+    private static final String LORA_RANK = "lora_rank";
+    private static final String TYPICAL_TOKENS = "typical_tokens";
+    private static final int DEFAULT_RANK = 8;
+    private static final int MAX_RANK = 256;
+    private static final int STEP_TOKENS = 128;
+
+    @Override
+    public String name() {
+        return NAME;
+    }
+
+    @Override
+    public boolean supports(ExampleSchema schema) {
+        return schema.input() instanceof ExampleSchema.Tokens && schema.target() instanceof ExampleSchema.NextToken;
+    }
+
+    public static int loraRank(ModelManifest manifest) {
+        return new ModelSettings(manifest.settings()).integer(LORA_RANK, 1, MAX_RANK);
+    }
+
+    @Override
+    public Design design(Request request) {
+        var checkpoint = new DecoderCheckpoint(request.pretrained()
+                .orElseThrow(() -> new TrainingException(
+                        TrainingException.Reason.RECIPE_INVALID,
+                        "a language model needs pretrained weights",
+                        "name them with --model")));
+        DecoderShape shape = checkpoint.shape();
+        return design(
+                request,
+                shape,
+                checkpoint
+                        .read(DecoderShape.EMBEDDINGS, new int[] {shape.vocabulary(), shape.width()})
+                        .encoding(),
+                checkpoint::read);
+    }
+
+    private Design design(
+            Request request,
+            DecoderShape shape,
+            StoredTensor.Encoding encoding,
+            BiFunction<String, int[], StoredTensor> weights) {
+        int rank = request.loraRank() == 0 ? DEFAULT_RANK : request.loraRank();
+        if (rank < 1 || rank > MAX_RANK) {
+            throw new TrainingException(
+                    TrainingException.Reason.RECIPE_INVALID,
+                    "LoRA rank " + rank + " is out of range",
+                    "give --lora 1 to " + MAX_RANK);
+        }
+        EncodedExamples sample = request.sample();
+        int parameters = LlamaPass.layout(shape, rank).size();
+        DecoderMemory.requireRoom(shape, encoding, maxLength(sample.schema(), shape), parameters);
+        int typical = IntStream.range(0, sample.count())
+                        .map(i -> sample.tokens(i).length)
+                        .sum()
+                / sample.count();
+        Map<String, String> settings = new TreeMap<>(shape.toSettings());
+        settings.put(LORA_RANK, Integer.toString(rank));
+        settings.put(TYPICAL_TOKENS, Integer.toString(typical));
+        Map<String, byte[]> frozen = DecoderWeights.encode(shape, weights);
+        Map<String, BlobRef> blobs = new TreeMap<>();
+        frozen.forEach((name, content) -> blobs.put(name, BlobRef.of(content)));
+        return new Design(
+                new ModelManifest(
+                        NAME,
+                        sample.schema(),
+                        settings,
+                        blobs,
+                        request.preprocessing(),
+                        parameters,
+                        cost(shape, parameters, typical)),
+                frozen);
+    }
+
+    /** A model with seeded random BF16 weights: it costs as much as a pretrained one and needs no download. */
+    public Design withRandomWeights(DecoderShape shape, EncodedExamples sample, int loraRank) {
+        var random = new SplittableRandom(1);
+        return design(
+                RandomExamples.request(sample, loraRank),
+                shape,
+                StoredTensor.Encoding.BF16,
+                (name, dimensions) -> StoredTensor.truncated(FloatMatrix.uniform(
+                                1,
+                                DecoderWeights.size(dimensions),
+                                dimensions.length == 1 ? 1.5 : Math.sqrt(3.0 / dimensions[1]),
+                                random)
+                        .values()));
+    }
+
+    /** Steps are small, because averaging removes much of their noise. The run is short, so that it ends within minutes on a laptop. */
+    @Override
+    public Hyperparameters defaults(ModelManifest manifest, long exampleCount, int solvers) {
+        int typical = new ModelSettings(manifest.settings()).integer(TYPICAL_TOKENS, 2, ExampleSchema.MAX_TOKENS);
+        return new Hyperparameters(3, 24, Math.max(1, Math.min(8, STEP_TOKENS / typical)), 4_000, 1);
+    }
+
+    @Override
+    public IntToLongFunction costByLength(ModelManifest manifest) {
+        DecoderShape shape = DecoderShape.read(new ModelSettings(manifest.settings()));
+        return tokens -> cost(shape, manifest.parameterCount(), tokens);
+    }
+
+    private static long cost(DecoderShape shape, int parameters, int tokens) {
+        return shape.cost(tokens) + (long) tokens * parameters;
+    }
+
+    @Override
+    protected LlamaModel build(ModelManifest manifest, Map<String, byte[]> blobs, int threads) {
+        var settings = new ModelSettings(manifest.settings());
+        DecoderShape shape = DecoderShape.read(settings);
+        int maxLength = maxLength(manifest.schema(), shape);
+        ParameterLayout layout = LlamaPass.layout(shape, settings.integer(LORA_RANK, 1, MAX_RANK));
+        long cost = cost(shape, layout.size(), settings.integer(TYPICAL_TOKENS, 2, maxLength));
+        settings.requireAllRead();
+        if (layout.size() != manifest.parameterCount() || cost != manifest.costPerExample()) {
+            throw ModelSettings.invalid("manifest must declare " + layout.size() + " parameters and a cost of " + cost);
+        }
+        var weights = new DecoderWeights(shape, blobs);
+        DecoderMemory.requireRoom(shape, weights.widestEncoding(), maxLength, layout.size());
+        return new LlamaModel(shape, weights, layout, Backend.cpu(threads));
+    }
+
+    private int maxLength(ExampleSchema schema, DecoderShape shape) {
+        if (supports(schema)
+                && schema.input() instanceof ExampleSchema.Tokens tokens
+                && tokens.vocabulary() <= shape.vocabulary()
+                && tokens.maxLength() <= shape.positions()) {
+            return tokens.maxLength();
+        }
+        throw ModelSettings.invalid("examples (" + schema + ") do not fit its vocabulary and context");
+    }
+
+    @Override
+    protected KnownAnswer knownAnswer() {
+        EncodedExamples examples = RandomExamples.of(
+                new ExampleSchema(new ExampleSchema.Tokens(30, 7), new ExampleSchema.NextToken()), 2, 1);
+        return new KnownAnswer(
+                withRandomWeights(new DecoderShape(2, 10, 4, 2, 4, 27, 30, 7, 1e-5f, true, true), examples, 2),
+                examples,
+                "0aaa8668aee0d05d53eac82b9f947ad5aa0570aba01805c8b01ff62eb2cb33b7");
+    }
+}

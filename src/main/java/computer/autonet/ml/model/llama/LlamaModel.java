@@ -1,0 +1,125 @@
+package computer.autonet.ml.model.llama;
+
+import computer.autonet.ml.model.BatchSampler;
+import computer.autonet.ml.model.ClippedAdam;
+import computer.autonet.ml.model.NeuralNetwork;
+import computer.autonet.ml.model.ParameterLayout;
+import computer.autonet.ml.tensor.Backend;
+import computer.autonet.ml.tensor.BackendSwitchable;
+import computer.autonet.ml.tensor.FloatMatrix;
+import computer.autonet.ml.tensor.Ops;
+import computer.autonet.port.training.EncodedExamples;
+import computer.autonet.port.training.TrainableModel;
+import computer.autonet.port.training.TrainedSegment;
+import computer.autonet.port.training.Trainer;
+import computer.autonet.port.training.TrainingException;
+import computer.autonet.port.training.TrainingPlan;
+import computer.autonet.port.training.TrainingPoint;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+
+/** Trains and evaluates the LoRA adapter of a frozen Llama decoder (LLAMA-03). */
+record LlamaModel(DecoderShape shape, DecoderWeights frozen, ParameterLayout layout, Backend backend)
+        implements TrainableModel, BackendSwitchable<TrainableModel> {
+    static final int MICRO_BATCH_TOKENS = 256;
+
+    private static final double MAX_LOSS = 64;
+
+    @Override
+    public LlamaModel on(Backend other) {
+        return new LlamaModel(shape, frozen, layout, other);
+    }
+
+    @Override
+    public List<TensorShape> tensors() {
+        return layout.shapes();
+    }
+
+    @Override
+    public float[] initial(long seed) {
+        return layout.initial(seed);
+    }
+
+    @Override
+    public TrainedSegment advance(TrainingPlan plan, TrainingPoint from, EncodedExamples examples) {
+        var sampler = new BatchSampler(plan.seed(), examples.count());
+        float[] losses = new float[plan.nextPoint(from.step()) - from.step()];
+        TrainingPoint point = from.copy();
+        for (int i = 0; i < losses.length; i++) {
+            float[] gradient = new float[layout.size()];
+            double loss =
+                    addGradient(point.parameters(), examples, sampler.batch(point.step(), plan.batch()), gradient);
+            losses[i] = Double.isNaN(loss) ? Float.NaN : (float) loss;
+            point = ClippedAdam.step(plan, point, gradient);
+        }
+        return new TrainedSegment(point, losses);
+    }
+
+    /** Adds the gradient of these examples' mean loss to {@code sum}, and returns that loss. */
+    double addGradient(float[] parameters, EncodedExamples examples, int[] indices, float[] sum) {
+        double total = 0;
+        for (int[] part : microBatches(examples, indices)) {
+            TokenBatch batch = TokenBatch.of(examples, part);
+            for (double loss :
+                    batch.means(backend.run(ops -> backpropagate(ops, parameters, batch, 1f / indices.length, sum)))) {
+                total += loss;
+            }
+        }
+        return total / indices.length;
+    }
+
+    private <T> float[] backpropagate(Ops<T> ops, float[] parameters, TokenBatch batch, float share, float[] sum) {
+        Function<String, T> adapters = layout.bind(slot -> ops.parameter(slot.read(parameters)));
+        T losses = new LlamaPass<>(ops, shape, frozen, adapters).losses(batch);
+        ops.backward(losses, batch.weights(share));
+        for (ParameterLayout.Slot slot : layout.slots()) {
+            float[] gradient = ops.gradient(adapters.apply(slot.name()));
+            for (int i = 0; i < gradient.length; i++) {
+                sum[slot.offset() + i] += gradient[i];
+            }
+        }
+        return ops.values(losses);
+    }
+
+    private static List<int[]> microBatches(EncodedExamples examples, int[] indices) {
+        return NeuralNetwork.split(indices, index -> examples.tokens(index).length - 1, MICRO_BATCH_TOKENS);
+    }
+
+    @Override
+    public Trainer.Measured evaluate(float[] parameters, EncodedExamples examples) {
+        Function<String, FloatMatrix> adapters = layout.bind(slot -> slot.read(parameters));
+        double[] losses = microBatches(
+                        examples, IntStream.range(0, examples.count()).toArray())
+                .stream()
+                .map(part -> TokenBatch.of(examples, part))
+                .flatMapToDouble(
+                        batch -> Arrays.stream(batch.means(backend.run(ops -> tokenLosses(ops, adapters, batch)))))
+                .map(loss -> loss < MAX_LOSS ? loss : MAX_LOSS)
+                .toArray();
+        byte[] evidence = new byte[losses.length];
+        for (int i = 0; i < evidence.length; i++) {
+            evidence[i] = (byte) Float.floatToIntBits((float) losses[i]);
+        }
+        return new Trainer.Measured(losses, 0, evidence, Arrays.stream(losses).reduce(0, Double::sum) / losses.length);
+    }
+
+    private <T> float[] tokenLosses(Ops<T> ops, Function<String, FloatMatrix> adapters, TokenBatch batch) {
+        return ops.values(new LlamaPass<T>(ops, shape, frozen, adapters.andThen(ops::constant)).losses(batch));
+    }
+
+    @Override
+    public float[][] predict(float[] parameters, EncodedExamples inputs) {
+        throw new TrainingException(
+                TrainingException.Reason.EXAMPLES_MISMATCH,
+                "a language model has no classes to predict",
+                "generate text with predict --prompt");
+    }
+
+    @Override
+    public Optional<byte[]> toOnnx(float[] parameters) {
+        return Optional.empty();
+    }
+}

@@ -1,0 +1,5 @@
+/** Multilayer perceptrons. */
+@NullMarked
+package computer.autonet.ml.model.mlp;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,5 @@
+/** Compiles ONNX graphs into steps on the operators of {@code adapter.tensor}. */
+@NullMarked
+package computer.autonet.ml.model.onnx;
+
+import org.jspecify.annotations.NullMarked;

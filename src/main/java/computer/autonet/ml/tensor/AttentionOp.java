@@ -1,0 +1,95 @@
+package computer.autonet.ml.tensor;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.IntConsumer;
+import java.util.stream.IntStream;
+
+/** Scaled dot-product attention (Vaswani et al., 2017). Each head of each sequence is an independent task. */
+final class AttentionOp {
+    private final Tape tape;
+    private final CpuTensor queries;
+    private final CpuTensor keys;
+    private final CpuTensor values;
+    private final int headSize;
+    private final float scale;
+    private final List<Head> tasks = new ArrayList<>();
+
+    /** One head of one sequence. */
+    private record Head(int firstRow, int length, int firstColumn) {}
+
+    AttentionOp(Tape tape, CpuTensor queries, CpuTensor keys, CpuTensor values, int heads, int[] lengths) {
+        this.tape = tape;
+        this.queries = queries;
+        this.keys = keys;
+        this.values = values;
+        this.headSize = queries.columns() / heads;
+        this.scale = (float) (1 / Math.sqrt(headSize));
+        for (int head = 0; head < heads; head++) {
+            int row = 0;
+            for (int length : lengths) {
+                tasks.add(new Head(row, length, head * headSize));
+                row += length;
+            }
+        }
+    }
+
+    CpuTensor apply() {
+        FloatMatrix y = FloatMatrix.zeros(queries.rows(), queries.columns());
+        var weights = new FloatMatrix[tasks.size()];
+        forEachTask(i -> weights[i] = forward(tasks.get(i), y));
+        return tape.record(y, List.of(queries, keys, values), dy -> {
+            FloatMatrix dq = queries.gradient();
+            FloatMatrix dk = keys.gradient();
+            FloatMatrix dv = values.gradient();
+            forEachTask(i -> {
+                Head head = tasks.get(i);
+                MatrixView scores = scoreGradient(head, weights[i].values(), dy);
+                multiplyAdd(weights[i].view().transpose(), part(dy, head), part(dv, head));
+                multiplyAdd(scores, part(keys.matrix(), head), part(dq, head));
+                multiplyAdd(scores.transpose(), part(queries.matrix(), head), part(dk, head));
+            });
+        });
+    }
+
+    /** Writes the head's output, and returns its attention weights. */
+    private FloatMatrix forward(Head head, FloatMatrix y) {
+        FloatMatrix weights = FloatMatrix.zeros(head.length, head.length);
+        multiplyAdd(part(queries.matrix(), head), part(keys.matrix(), head).transpose(), weights.view());
+        Reductions.subtractRowMaximum(weights.values(), head.length, scale);
+        tape.kernels().exp(weights.values(), 0, weights.values().length);
+        Reductions.normalizeRows(weights.values(), head.length);
+        multiplyAdd(weights.view(), part(values.matrix(), head), part(y, head));
+        return weights;
+    }
+
+    private MatrixView scoreGradient(Head head, float[] weights, FloatMatrix dy) {
+        FloatMatrix scores = FloatMatrix.zeros(head.length, head.length);
+        multiplyAdd(part(dy, head), part(values.matrix(), head).transpose(), scores.view());
+        float[] gradient = scores.values();
+        ElementwiseOps.multiply(gradient, weights, gradient, 0, gradient.length);
+        for (int row = 0; row < gradient.length; row += head.length) {
+            float sum = Reductions.sum(gradient, row, row + head.length);
+            for (int i = row; i < row + head.length; i++) {
+                gradient[i] = (gradient[i] - weights[i] * sum) * scale;
+            }
+        }
+        return scores.view();
+    }
+
+    private void forEachTask(IntConsumer task) {
+        long cost = tasks.stream()
+                .mapToLong(head -> (long) head.length * head.length * headSize)
+                .sum();
+        tape.loop()
+                .run(tasks.size(), cost, (from, to) -> IntStream.range(from, to).forEach(task));
+    }
+
+    private MatrixView part(FloatMatrix matrix, Head head) {
+        return matrix.view().block(head.firstRow, head.firstColumn, head.length, headSize);
+    }
+
+    private void multiplyAdd(MatrixView a, MatrixView b, MatrixView c) {
+        Gemm.multiplyAdd(a, Panels.onDemand(tape.kernels(), b), c, ParallelLoop.SERIAL);
+    }
+}

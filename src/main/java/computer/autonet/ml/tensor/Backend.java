@@ -1,0 +1,19 @@
+package computer.autonet.ml.tensor;
+
+import java.util.function.Function;
+
+/** Runs the passes of a model on one implementation of {@link Ops}. */
+public interface Backend {
+    /** Runs one forward pass and at most one backward pass. The result must not hold any of its tensors. */
+    <R> R run(Function<Ops<?>, R> pass);
+
+    /** The reproducible kernels of class {@code cpu-2}. */
+    static Backend cpu(int threads) {
+        return new Backend() {
+            @Override
+            public <R> R run(Function<Ops<?>, R> pass) {
+                return pass.apply(new CpuOps(threads));
+            }
+        };
+    }
+}

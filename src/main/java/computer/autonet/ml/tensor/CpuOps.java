@@ -1,0 +1,119 @@
+package computer.autonet.ml.tensor;
+
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** The back end of class {@code cpu-2}: the same bits on every processor, JDK and number of threads (KERNEL-03). */
+public final class CpuOps implements Ops<CpuTensor> {
+    private final Tape tape;
+
+    public CpuOps(int threads) {
+        this(CpuFeatures.KERNELS, threads);
+    }
+
+    CpuOps(Kernels kernels, int threads) {
+        this.tape = new Tape(kernels, new ParallelLoop(threads));
+    }
+
+    @Override
+    public CpuTensor constant(FloatMatrix values) {
+        return new CpuTensor(values, false);
+    }
+
+    @Override
+    public CpuTensor parameter(FloatMatrix values) {
+        return new CpuTensor(values, true);
+    }
+
+    @Override
+    public CpuTensor linear(CpuTensor x, CpuTensor weight, @Nullable CpuTensor bias) {
+        return LinearOp.apply(tape, x, weight, bias);
+    }
+
+    @Override
+    public CpuTensor add(CpuTensor a, CpuTensor b, float factor) {
+        return ElementwiseOps.add(tape, a, b, factor);
+    }
+
+    @Override
+    public CpuTensor relu(CpuTensor x) {
+        return ElementwiseOps.relu(tape, x);
+    }
+
+    @Override
+    public DecoderOps<CpuTensor> decoder() {
+        return new CpuDecoderOps(tape);
+    }
+
+    @Override
+    public CpuTensor gelu(CpuTensor x) {
+        return ElementwiseOps.gelu(tape, x);
+    }
+
+    @Override
+    public CpuTensor layerNorm(CpuTensor x, CpuTensor gain, CpuTensor bias, float epsilon) {
+        return LayerNormOp.apply(tape, x, gain, bias, epsilon);
+    }
+
+    @Override
+    public CpuTensor attention(CpuTensor queries, CpuTensor keys, CpuTensor values, int heads, int[] lengths) {
+        return new AttentionOp(tape, queries, keys, values, heads, lengths).apply();
+    }
+
+    @Override
+    public CpuTensor meanPool(CpuTensor x, int[] lengths) {
+        return PoolingOps.mean(tape, x, lengths);
+    }
+
+    @Override
+    public CpuTensor selectRows(CpuTensor x, int[] rows) {
+        return PoolingOps.select(tape, x, rows);
+    }
+
+    @Override
+    public CpuTensor convolution(CpuTensor images, CpuTensor weight, CpuTensor bias, int height, int width) {
+        return ConvolutionOp.apply(tape, images, weight, bias, height, width);
+    }
+
+    @Override
+    public CpuTensor maxPool(CpuTensor images, int height, int width) {
+        return PoolingOps.max(tape, images, height, width);
+    }
+
+    @Override
+    public CpuTensor reshape(CpuTensor x, int columns) {
+        var y = new FloatMatrix(x.values().length / columns, columns, x.values());
+        return tape.record(y, List.of(x), dy -> x.accumulate(dy.values()));
+    }
+
+    @Override
+    public ArrayOps<CpuTensor> arrays() {
+        return new CpuArrayOps(tape);
+    }
+
+    @Override
+    public CpuTensor crossEntropy(CpuTensor logits, int[] labels) {
+        return LossOps.crossEntropy(tape, logits, labels);
+    }
+
+    @Override
+    public CpuTensor squaredError(CpuTensor predictions, float[] targets) {
+        return LossOps.squaredError(tape, predictions, targets);
+    }
+
+    @Override
+    public void backward(CpuTensor output, float[] gradient) {
+        output.accumulate(gradient.clone());
+        tape.backward();
+    }
+
+    @Override
+    public float[] values(CpuTensor x) {
+        return x.values();
+    }
+
+    @Override
+    public float[] gradient(CpuTensor parameter) {
+        return parameter.gradient().values();
+    }
+}

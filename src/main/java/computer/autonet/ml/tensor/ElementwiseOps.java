@@ -1,0 +1,64 @@
+package computer.autonet.ml.tensor;
+
+import java.util.List;
+
+/** Operators that treat each element separately. */
+final class ElementwiseOps {
+    private ElementwiseOps() {}
+
+    static CpuTensor add(Tape tape, CpuTensor a, CpuTensor b, float factor) {
+        if (a.rows() != b.rows() || a.columns() != b.columns()) {
+            throw new IllegalArgumentException("cannot add matrices of different shapes");
+        }
+        FloatMatrix y = FloatMatrix.zeros(a.rows(), a.columns());
+        addScaled(a.values(), b.values(), factor, y.values());
+        GradientAccumulator da = a.accumulator();
+        GradientAccumulator db = b.accumulator();
+        return tape.record(y, List.of(a, b), dy -> {
+            if (db.isNeeded()) {
+                addScaled(db.sum().values(), dy.values(), factor, db.sum().values());
+            }
+            da.add(dy.values());
+        });
+    }
+
+    private static void addScaled(float[] a, float[] b, float factor, float[] result) {
+        for (int i = 0; i < result.length; i++) {
+            result[i] = a[i] + factor * b[i];
+        }
+    }
+
+    static CpuTensor relu(Tape tape, CpuTensor x) {
+        float[] y = x.values().clone();
+        for (int i = 0; i < y.length; i++) {
+            y[i] = Math.max(y[i], 0f);
+        }
+        return tape.record(new FloatMatrix(x.rows(), x.columns(), y), List.of(x), dy -> {
+            float[] gradient = dy.values();
+            for (int i = 0; i < y.length; i++) {
+                // The factor is 1 where y is positive and 0 where it is zero; a branch would be unpredictable.
+                gradient[i] *= Math.min(y[i] * Float.MAX_VALUE * Float.MAX_VALUE, 1f);
+            }
+            x.accumulate(gradient);
+        });
+    }
+
+    static CpuTensor gelu(Tape tape, CpuTensor x) {
+        int size = x.values().length;
+        FloatMatrix y = FloatMatrix.zeros(x.rows(), x.columns());
+        float[] slope = x.needsGradient() ? new float[size] : y.values();
+        tape.loop().run(size, 4L * size, (from, to) -> tape.kernels().gelu(x.values(), y.values(), slope, from, to));
+        GradientAccumulator dx = x.accumulator();
+        return tape.record(y, List.of(x), dy -> {
+            float[] gradient = dy.values();
+            tape.loop().run(size, size, (from, to) -> multiply(gradient, slope, gradient, from, to));
+            dx.add(gradient);
+        });
+    }
+
+    static void multiply(float[] a, float[] b, float[] product, int from, int to) {
+        for (int i = from; i < to; i++) {
+            product[i] = a[i] * b[i];
+        }
+    }
+}

@@ -1,0 +1,42 @@
+package computer.autonet.ml.tensor;
+
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** A fully connected layer. Each output's chain of multiply-adds starts from its bias. */
+final class LinearOp {
+    private LinearOp() {}
+
+    static CpuTensor apply(Tape tape, CpuTensor x, CpuTensor weight, @Nullable CpuTensor bias) {
+        Kernels kernels = tape.kernels();
+        int outputs = weight.rows();
+        FloatMatrix y = FloatMatrix.zeros(x.rows(), outputs);
+        if (bias != null) {
+            for (int i = 0; i < x.rows(); i++) {
+                System.arraycopy(bias.values(), 0, y.values(), i * outputs, outputs);
+            }
+        }
+        MatrixView w = weight.matrix().view();
+        boolean frozen = !weight.needsGradient();
+        Panels transposed = frozen ? weight.matrix().packedTranspose(kernels) : Panels.onDemand(kernels, w.transpose());
+        Gemm.multiplyAdd(x.matrix().view(), transposed, y.view(), tape.loop());
+        GradientAccumulator dx = x.accumulator();
+        MatrixView savedInput = frozen ? null : x.matrix().view();
+        return tape.record(y, bias == null ? List.of(x, weight) : List.of(x, weight, bias), dy -> {
+            if (dx.isNeeded()) {
+                Panels panels = frozen ? weight.matrix().packed(kernels) : Panels.onDemand(kernels, w);
+                Gemm.multiplyAdd(dy.view(), panels, dx.sum().view(), tape.loop());
+            }
+            if (savedInput != null) {
+                Gemm.multiplyAdd(
+                        dy.view().transpose(),
+                        Panels.onDemand(kernels, savedInput),
+                        weight.gradient().view(),
+                        tape.loop());
+            }
+            if (bias != null && bias.needsGradient()) {
+                Reductions.addRows(dy.values(), bias.gradient().values());
+            }
+        });
+    }
+}

@@ -1,0 +1,61 @@
+package computer.autonet.ml.tensor;
+
+/** Sums in a fixed order (KERNEL-03). */
+final class Reductions {
+    private Reductions() {}
+
+    /** Four interleaved partial sums; the remainder goes to the first. */
+    static float sum(float[] values, int from, int to) {
+        float s0 = 0;
+        float s1 = 0;
+        float s2 = 0;
+        float s3 = 0;
+        int i = from;
+        for (; i < to - 3; i += 4) {
+            s0 += values[i];
+            s1 += values[i + 1];
+            s2 += values[i + 2];
+            s3 += values[i + 3];
+        }
+        for (; i < to; i++) {
+            s0 += values[i];
+        }
+        return (s0 + s1) + (s2 + s3);
+    }
+
+    /** Adds each row of {@code matrix} to {@code sum}, from the first row to the last. */
+    static void addRows(float[] matrix, float[] sum) {
+        for (int row = 0; row < matrix.length; row += sum.length) {
+            for (int j = 0; j < sum.length; j++) {
+                sum[j] += matrix[row + j];
+            }
+        }
+    }
+
+    /** Replaces each row by {@code scale (row - max(row))}, so that its exponentials cannot overflow. */
+    static void subtractRowMaximum(float[] values, int columns, float scale) {
+        for (int row = 0; row < values.length; row += columns) {
+            float max = values[row];
+            for (int i = row + 1; i < row + columns; i++) {
+                max = Math.max(max, values[i]);
+            }
+            for (int i = row; i < row + columns; i++) {
+                values[i] = (values[i] - max) * scale;
+            }
+        }
+    }
+
+    /** Scales each row so that it sums to one, and returns the former sums. */
+    static float[] normalizeRows(float[] values, int columns) {
+        float[] sums = new float[values.length / columns];
+        for (int row = 0; row < sums.length; row++) {
+            int start = row * columns;
+            sums[row] = sum(values, start, start + columns);
+            float inverse = 1 / sums[row];
+            for (int i = start; i < start + columns; i++) {
+                values[i] *= inverse;
+            }
+        }
+        return sums;
+    }
+}

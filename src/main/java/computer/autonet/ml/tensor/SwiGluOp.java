@@ -1,0 +1,54 @@
+package computer.autonet.ml.tensor;
+
+import java.util.List;
+
+/** The gated unit SwiGLU (Shazeer, 2020). The backward step recomputes the sigmoid, which is cheaper than keeping it. */
+final class SwiGluOp {
+    /** Values per pass, so that they stay in the L1 cache. */
+    private static final int CHUNK = 2_048;
+
+    private SwiGluOp() {}
+
+    static CpuTensor apply(Tape tape, CpuTensor gate, CpuTensor x) {
+        float[] g = gate.values();
+        float[] y = new float[g.length];
+        inChunks(tape, g.length, (from, to) -> {
+            sigmoid(tape.kernels(), g, y, from, to);
+            ElementwiseOps.multiply(y, g, y, from, to);
+            ElementwiseOps.multiply(y, x.values(), y, from, to);
+        });
+        return tape.record(new FloatMatrix(x.rows(), x.columns(), y), List.of(gate, x), dy -> {
+            float[] dx = dy.values();
+            float[] dg = new float[g.length];
+            inChunks(tape, g.length, (from, to) -> {
+                sigmoid(tape.kernels(), g, dg, from, to);
+                ElementwiseOps.multiply(dx, dg, dx, from, to);
+                for (int i = from; i < to; i++) {
+                    dg[i] = (1 + g[i] * (1 - dg[i])) * dx[i];
+                }
+                ElementwiseOps.multiply(dg, x.values(), dg, from, to);
+                ElementwiseOps.multiply(dx, g, dx, from, to);
+            });
+            gate.accumulate(dg);
+            x.accumulate(dx);
+        });
+    }
+
+    private static void inChunks(Tape tape, int size, ParallelLoop.Body body) {
+        tape.loop().run(size, 2L * size, (from, to) -> {
+            for (int start = from; start < to; start += CHUNK) {
+                body.run(start, Math.min(to, start + CHUNK));
+            }
+        });
+    }
+
+    private static void sigmoid(Kernels kernels, float[] x, float[] y, int from, int to) {
+        for (int i = from; i < to; i++) {
+            y[i] = -Math.max(x[i], ScalarKernels.EXP_MIN);
+        }
+        kernels.exp(y, from, to);
+        for (int i = from; i < to; i++) {
+            y[i] = 1 / (1 + y[i]);
+        }
+    }
+}

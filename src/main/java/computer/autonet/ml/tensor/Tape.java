@@ -1,0 +1,42 @@
+package computer.autonet.ml.tensor;
+
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.function.Consumer;
+
+/** One pass of reverse-mode differentiation: the backward steps in order, and the kernels and threads they run on. */
+final class Tape {
+    private final Kernels kernels;
+    private final ParallelLoop loop;
+    private final Deque<Runnable> steps = new ArrayDeque<>();
+
+    Tape(Kernels kernels, ParallelLoop loop) {
+        this.kernels = kernels;
+        this.loop = loop;
+    }
+
+    Kernels kernels() {
+        return kernels;
+    }
+
+    ParallelLoop loop() {
+        return loop;
+    }
+
+    /** Records an operator. {@code backward} gets the gradient of the result, and may overwrite it or pass it on. */
+    CpuTensor record(FloatMatrix result, List<CpuTensor> operands, Consumer<FloatMatrix> backward) {
+        var tensor = new CpuTensor(result, operands.stream().anyMatch(CpuTensor::needsGradient));
+        if (tensor.needsGradient()) {
+            GradientAccumulator gradient = tensor.accumulator();
+            steps.push(() -> backward.accept(gradient.sum()));
+        }
+        return tensor;
+    }
+
+    void backward() {
+        while (!steps.isEmpty()) {
+            steps.pop().run();
+        }
+    }
+}

@@ -1,0 +1,151 @@
+package computer.autonet.ml.training;
+
+import computer.autonet.port.training.BlobSource;
+import computer.autonet.port.training.EncodedExamples;
+import computer.autonet.port.training.Examples;
+import computer.autonet.port.training.ModelDefinition;
+import computer.autonet.port.training.ModelManifest;
+import computer.autonet.port.training.ModelSpec;
+import computer.autonet.port.training.TrainedSegment;
+import computer.autonet.port.training.Trainer;
+import computer.autonet.port.training.TrainingException;
+import computer.autonet.port.training.TrainingPlan;
+import computer.autonet.port.training.TrainingPoint;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
+
+/** The trainer of nodes and workers: built-in cpu-1 networks go to PyTorch, and manifests to their model family (SEAM-04). */
+public final class DispatchingTrainer implements Trainer {
+    private final Supplier<Trainer> builtIn;
+    private final OpenModels models;
+    private final BlobSource blobs;
+
+    /** A trainer whose model families may use {@code threads} threads. */
+    public DispatchingTrainer(Trainer builtIn, int threads) {
+        this(() -> builtIn, new OpenModels(threads, ComputeEngine.CPU), BlobSource.of(List.of()));
+    }
+
+    private DispatchingTrainer(Supplier<Trainer> builtIn, OpenModels models, BlobSource blobs) {
+        this.builtIn = builtIn;
+        this.models = models;
+        this.blobs = blobs;
+    }
+
+    /** A trainer for work that nobody replays. It has no built-in networks, which need a pinned PyTorch. */
+    public static DispatchingTrainer onDjl(int threads) {
+        Supplier<Trainer> none = () -> {
+            throw new TrainingException(
+                    TrainingException.Reason.ENGINE_UNAVAILABLE,
+                    "a built-in network needs class cpu-1",
+                    "leave out --engine");
+        };
+        return new DispatchingTrainer(none, new OpenModels(threads, ComputeEngine.DJL), BlobSource.of(List.of()));
+    }
+
+    /** With PyTorch's libraries in the user's cache folder. */
+    public static DispatchingTrainer withThreads(int threads) {
+        return new DispatchingTrainer(new PyTorchTrainer(PyTorchTrainer.defaultCache()), threads);
+    }
+
+    @Override
+    public Trainer withBlobs(BlobSource source) {
+        return new DispatchingTrainer(builtIn, models, source);
+    }
+
+    @Override
+    public int parameterCount(ModelDefinition model) {
+        return model instanceof ModelManifest manifest
+                ? manifest.parameterCount()
+                : builtIn.get().parameterCount(model);
+    }
+
+    @Override
+    public float[] initial(ModelDefinition model, long seed) {
+        return model instanceof ModelManifest manifest
+                ? models.run(manifest, blobs, open -> open.initial(seed))
+                        .toCompletableFuture()
+                        .join()
+                : builtIn.get().initial(model, seed);
+    }
+
+    @Override
+    public CompletionStage<Trained> train(TrainingPlan plan, float[] base, Examples examples, Watcher watcher) {
+        return plan.model() instanceof ModelManifest manifest
+                ? models.run(
+                        manifest,
+                        blobs,
+                        open -> new TracedTraining(open, plan, checked(manifest, examples, base)).from(base, watcher))
+                : builtIn.get().train(plan, base, examples, watcher);
+    }
+
+    @Override
+    public CompletionStage<TrainingPoint> advance(TrainingPlan plan, TrainingPoint from, Examples examples) {
+        return segment(plan, from, examples).thenApply(TrainedSegment::end);
+    }
+
+    @Override
+    public CompletionStage<TrainedSegment> segment(TrainingPlan plan, TrainingPoint from, Examples examples) {
+        return plan.model() instanceof ModelManifest manifest
+                ? models.run(
+                        manifest,
+                        blobs,
+                        open -> new TracedTraining(
+                                        open,
+                                        plan,
+                                        checked(manifest, examples, from.parameters(), from.first(), from.second()))
+                                .segment(from))
+                : builtIn.get().segment(plan, from, examples);
+    }
+
+    @Override
+    public CompletionStage<Measured> measure(ModelDefinition model, float[] parameters, Examples examples) {
+        return model instanceof ModelManifest manifest
+                ? models.run(
+                        manifest, blobs, open -> open.evaluate(parameters, checked(manifest, examples, parameters)))
+                : builtIn.get().measure(model, parameters, examples);
+    }
+
+    @Override
+    public CompletionStage<Predicted> predict(ModelSpec model, float[] parameters, float[][] inputs) {
+        return builtIn.get().predict(model, parameters, inputs);
+    }
+
+    @Override
+    public CompletionStage<float[][]> predict(ModelManifest model, float[] parameters, EncodedExamples inputs) {
+        return models.run(model, blobs, open -> open.predict(parameters, checked(model, inputs, parameters)));
+    }
+
+    @Override
+    public CompletionStage<Void> warmUp() {
+        return builtIn.get().warmUp();
+    }
+
+    @Override
+    public CompletionStage<Void> warmUp(ModelDefinition model) {
+        return model instanceof ModelManifest manifest
+                ? models.run(manifest, blobs, open -> open).thenAccept(open -> {})
+                : builtIn.get().warmUp();
+    }
+
+    @Override
+    public CompletionStage<Duration> stepTime(TrainingPlan plan) {
+        return plan.model() instanceof ModelManifest manifest
+                ? models.run(manifest, blobs, open -> TracedTraining.stepTime(open, plan))
+                : builtIn.get().stepTime(plan);
+    }
+
+    private static EncodedExamples checked(ModelManifest model, Examples examples, float[]... vectors) {
+        for (float[] vector : vectors) {
+            if (vector.length != model.parameterCount()) {
+                throw new TrainingException(
+                        TrainingException.Reason.PARAMETERS_MISMATCH,
+                        model + " has " + model.parameterCount() + " parameters, not " + vector.length,
+                        "use parameters of that model");
+            }
+        }
+        model.requireAccepts(examples);
+        return (EncodedExamples) examples;
+    }
+}

@@ -1,0 +1,55 @@
+package computer.autonet.ml.training;
+
+import ai.djl.engine.Engine;
+import ai.djl.ndarray.NDArray;
+import ai.djl.ndarray.NDManager;
+import ai.djl.ndarray.types.Shape;
+import computer.autonet.ml.tensor.Backend;
+import computer.autonet.ml.tensor.FloatMatrix;
+import computer.autonet.ml.tensor.Ops;
+import java.lang.ref.Cleaner;
+import java.util.Map;
+import java.util.Optional;
+import java.util.WeakHashMap;
+import java.util.function.Function;
+
+/** Runs passes on PyTorch, on DJL's default device. A constant that is used twice stays there until it is garbage collected. */
+final class DjlBackend implements Backend {
+    /** DJL allows one gradient collector in a JVM. */
+    private static final Object LOCK = new Object();
+
+    private static final Cleaner CLEANER = Cleaner.create();
+
+    private final NDManager manager;
+
+    /** Empty for a constant that was used once, such as a batch of inputs. */
+    private final Map<FloatMatrix, Optional<NDArray>> constants = new WeakHashMap<>();
+
+    DjlBackend(int threads) {
+        TorchEngine.load(PyTorchTrainer.defaultCache(), threads);
+        manager = Engine.getEngine("PyTorch").newBaseManager();
+    }
+
+    @Override
+    public <R> R run(Function<Ops<?>, R> pass) {
+        synchronized (LOCK) {
+            try (var ops = new DjlOps(this::resident)) {
+                return pass.apply(ops);
+            }
+        }
+    }
+
+    private Optional<NDArray> resident(FloatMatrix values) {
+        return constants.merge(values, Optional.empty(), (kept, none) -> kept.or(() -> Optional.of(upload(values))));
+    }
+
+    private NDArray upload(FloatMatrix values) {
+        NDArray array = manager.create(values.values(), new Shape(values.rows(), values.columns()));
+        CLEANER.register(values, () -> {
+            synchronized (LOCK) {
+                array.close();
+            }
+        });
+        return array;
+    }
+}

@@ -1,0 +1,99 @@
+package computer.autonet.ml.training;
+
+import computer.autonet.port.training.BlobRef;
+import computer.autonet.port.training.BlobSource;
+import computer.autonet.port.training.ModelFamily;
+import computer.autonet.port.training.ModelManifest;
+import computer.autonet.port.training.TrainableModel;
+import computer.autonet.port.training.TrainingException;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/** Opens manifests through their families, keeps the latest ones, and runs all work on them on one thread. */
+final class OpenModels {
+    /** A model with frozen weights takes hundreds of megabytes; one that was evicted is fetched and opened again. */
+    private static final int MAX_OPEN = 4;
+    /** An opened model holds its frozen weights about three times: as bytes, and packed for both passes. */
+    private static final long MAX_FROZEN_BYTES = Runtime.getRuntime().maxMemory() / 6;
+
+    private final int threads;
+    private final ComputeEngine engine;
+    private final Map<ModelManifest, CompletableFuture<TrainableModel>> models = new LinkedHashMap<>(MAX_OPEN, 1, true);
+    private final ThreadPoolExecutor executor = new ThreadPoolExecutor(
+            1, 1, 1, TimeUnit.MINUTES, new ArrayBlockingQueue<>(PyTorchTrainer.QUEUE_SIZE), work -> {
+                var thread = new Thread(work, "autonet-models");
+                thread.setDaemon(true);
+                return thread;
+            });
+
+    OpenModels(int threads, ComputeEngine engine) {
+        this.engine = engine;
+        this.threads = threads;
+        executor.allowCoreThreadTimeOut(true);
+    }
+
+    <T> CompletionStage<T> run(ModelManifest manifest, BlobSource blobs, Function<TrainableModel, T> work) {
+        return model(manifest, blobs).thenCompose(model -> submit(() -> work.apply(model)));
+    }
+
+    private synchronized CompletableFuture<TrainableModel> model(ModelManifest manifest, BlobSource blobs) {
+        if (frozenBytes(manifest) > MAX_FROZEN_BYTES) {
+            return CompletableFuture.failedFuture(new TrainingException(
+                    TrainingException.Reason.ENGINE_UNAVAILABLE,
+                    "the model has " + (frozenBytes(manifest) >> 20)
+                            + " MiB of frozen weights, and this heap has room for " + (MAX_FROZEN_BYTES >> 20),
+                    "raise AUTONET_HEAP, or use a smaller model"));
+        }
+        models.values().removeIf(CompletableFuture::isCompletedExceptionally);
+        CompletableFuture<TrainableModel> model = models.computeIfAbsent(manifest, absent -> open(manifest, blobs));
+        while (models.size() > MAX_OPEN
+                || models.keySet().stream().mapToLong(OpenModels::frozenBytes).sum() > MAX_FROZEN_BYTES) {
+            models.keySet().remove(models.keySet().iterator().next());
+        }
+        return model;
+    }
+
+    private static long frozenBytes(ModelManifest manifest) {
+        return manifest.frozen().values().stream().mapToLong(BlobRef::size).sum();
+    }
+
+    private CompletableFuture<TrainableModel> open(ModelManifest manifest, BlobSource blobs) {
+        return blobs.readAll(manifest.frozen())
+                .thenCompose(frozen -> submit(() -> {
+                    TrainableModel model = ModelFamily.named(manifest.family()).open(manifest, frozen, threads);
+                    long count = model.tensors().stream()
+                            .mapToLong(TrainableModel.TensorShape::size)
+                            .sum();
+                    if (count != manifest.parameterCount()) {
+                        throw new TrainingException(
+                                TrainingException.Reason.RECIPE_INVALID,
+                                "the manifest declares " + manifest.parameterCount() + " parameters, and its model has "
+                                        + count,
+                                "create the model again with train");
+                    }
+                    return engine.apply(model, threads);
+                }))
+                .toCompletableFuture();
+    }
+
+    /** Completes on another thread, so that a caller's continuation never delays training. */
+    private <T> CompletionStage<T> submit(Supplier<T> work) {
+        try {
+            return CompletableFuture.supplyAsync(work, executor).whenCompleteAsync((result, failure) -> {});
+        } catch (RejectedExecutionException e) {
+            return CompletableFuture.failedFuture(new TrainingException(
+                    TrainingException.Reason.TRAINER_BUSY,
+                    PyTorchTrainer.QUEUE_SIZE + " jobs are waiting for the training thread",
+                    "retry later, or move roles to another node",
+                    e));
+        }
+    }
+}

@@ -1,0 +1,81 @@
+package computer.autonet.ml.weights;
+
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+
+/** The values of a tensor in a file's little-endian encoding, decoded on request. Thread-safe. */
+public record StoredTensor(Encoding encoding, ByteBuffer bytes) {
+    /** A safetensors {@code dtype}. */
+    public enum Encoding {
+        F32,
+        F16,
+        BF16;
+
+        public int width() {
+            return this == F32 ? Float.BYTES : Short.BYTES;
+        }
+    }
+
+    public StoredTensor {
+        bytes = bytes.slice().order(ByteOrder.LITTLE_ENDIAN);
+    }
+
+    public static StoredTensor of(float[] values) {
+        return new StoredTensor(
+                Encoding.F32,
+                ByteBuffer.wrap(new NamedTensor("", new int[] {values.length}, values).littleEndianBytes()));
+    }
+
+    /** These values rounded towards zero to BF16. */
+    public static StoredTensor truncated(float[] values) {
+        ByteBuffer bytes = ByteBuffer.allocate(Short.BYTES * values.length).order(ByteOrder.LITTLE_ENDIAN);
+        for (float value : values) {
+            bytes.putShort((short) (Float.floatToRawIntBits(value) >>> 16));
+        }
+        return new StoredTensor(Encoding.BF16, bytes.flip());
+    }
+
+    public int size() {
+        return bytes.limit() / encoding.width();
+    }
+
+    public StoredTensor slice(int first, int count) {
+        return new StoredTensor(encoding, bytes.slice(first * encoding.width(), count * encoding.width()));
+    }
+
+    public float[] values() {
+        float[] values = new float[size()];
+        decode(0, values.length, values, 0);
+        return values;
+    }
+
+    /** Widens {@code count} values exactly. */
+    public void decode(int first, int count, float[] target, int offset) {
+        if (encoding == Encoding.F32) {
+            bytes.asFloatBuffer().get(first, target, offset, count);
+            return;
+        }
+        boolean half = encoding == Encoding.F16;
+        for (int i = 0; i < count; i++) {
+            short bits = bytes.getShort(Short.BYTES * (first + i));
+            target[offset + i] = half ? fromHalf(bits) : Float.intBitsToFloat(bits << 16);
+        }
+    }
+
+    private static float fromHalf(short bits) {
+        float magnitude = Float.intBitsToFloat((bits & 0x7fff) << 13) * 0x1p112f;
+        return bits < 0 ? -magnitude : magnitude;
+    }
+
+    /** The exponent is in the last two bytes of a value, and is all ones for infinity and NaN. */
+    boolean isFinite() {
+        int exponent = encoding == Encoding.F16 ? 0x7c00 : 0x7f80;
+        int width = encoding.width();
+        for (int at = width - Short.BYTES; at < bytes.limit(); at += width) {
+            if ((bytes.getShort(at) & exponent) == exponent) {
+                return false;
+            }
+        }
+        return true;
+    }
+}

@@ -1,0 +1,93 @@
+package computer.autonet.port.file;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.FileSystemLoopException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.FileAttribute;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Set;
+
+/**
+ * Replaces a file atomically: writes a temporary file beside it, syncs it, renames it, and syncs the directory. One writer of a
+ * file at a time.
+ */
+public final class WholeFile {
+    private static final String DRAFT = ".new";
+
+    /** As many as Linux follows. */
+    private static final int MOST_LINKS = 40;
+
+    private WholeFile() {}
+
+    /** When this returns, a crash leaves the new content. An existing file keeps its mode. */
+    public static void replace(Path file, ByteBuffer... content) throws IOException {
+        replace(file, new FileAttribute<?>[0], content);
+    }
+
+    /** The same for a file that only its owner reads (0600), from its first byte on. */
+    public static void replacePrivate(Path file, ByteBuffer... content) throws IOException {
+        replace(file, ownerOnly(file), content);
+    }
+
+    private static void replace(Path file, FileAttribute<?>[] attributes, ByteBuffer... content) throws IOException {
+        Path absolute = behindLinks(file);
+        Path folder = absolute.resolveSibling("");
+        Path draft = absolute.resolveSibling(absolute.getFileName() + DRAFT);
+        Files.deleteIfExists(draft);
+        try {
+            try (FileChannel out = FileChannel.open(
+                    draft, Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE), attributes)) {
+                if (attributes.length == 0 && hasModes(absolute) && Files.exists(absolute)) {
+                    Files.setPosixFilePermissions(draft, Files.getPosixFilePermissions(absolute));
+                }
+                for (ByteBuffer part : content) {
+                    while (part.hasRemaining()) {
+                        out.write(part);
+                    }
+                }
+                out.force(true);
+            }
+            Files.move(draft, absolute, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+        } finally {
+            Files.deleteIfExists(draft);
+        }
+        sync(folder);
+    }
+
+    /** The file that a link leads to, also where nothing is there yet: to replace the link would leave that one as it was. */
+    public static Path behindLinks(Path file) throws IOException {
+        Path at = file.toAbsolutePath();
+        for (int i = 0; Files.isSymbolicLink(at); i++) {
+            if (i == MOST_LINKS) {
+                throw new FileSystemLoopException(file.toString());
+            }
+            at = at.resolveSibling(Files.readSymbolicLink(at));
+        }
+        return at;
+    }
+
+    /** When this returns, the names in a folder are on disk. */
+    public static void sync(Path folder) throws IOException {
+        try (FileChannel names = FileChannel.open(folder, StandardOpenOption.READ)) {
+            names.force(true);
+        }
+    }
+
+    /** For files that only their owner reads, where the file system knows owners. */
+    public static FileAttribute<?>[] ownerOnly(Path file) {
+        return hasModes(file)
+                ? new FileAttribute<?>[] {
+                    PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"))
+                }
+                : new FileAttribute<?>[0];
+    }
+
+    private static boolean hasModes(Path file) {
+        return file.getFileSystem().supportedFileAttributeViews().contains("posix");
+    }
+}

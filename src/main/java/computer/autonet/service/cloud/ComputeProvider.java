@@ -1,0 +1,115 @@
+package computer.autonet.service.cloud;
+
+import computer.autonet.base.HostPort;
+import computer.autonet.base.ProcessId;
+import computer.autonet.port.file.IoFailure;
+import computer.autonet.port.workload.Sandbox;
+import computer.autonet.protocol.crypto.SigningKey;
+import computer.autonet.protocol.deployment.DeploymentState;
+import computer.autonet.protocol.deployment.ReplicaEndpoint;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.ToLongFunction;
+
+/** Finds deployments that a provider serves, and drives a {@link HostedDeployment} for each. */
+public final class ComputeProvider implements AutoCloseable {
+    private static final long STEP_MILLIS = 200;
+    private static final long DISCOVERY_MILLIS = 3_000;
+
+    /**
+     * The parts of a provider.
+     *
+     * @param address where callers reach the ingress
+     * @param certified how many entries of a followed log a trusted checkpoint covers; absent to trust the gateway
+     */
+    public record Setup(
+            CloudClient cloud,
+            SigningKey key,
+            Sandbox sandbox,
+            ReplicaIngress ingress,
+            HostPort address,
+            ComputeOffer offer,
+            Path workDir,
+            Optional<ToLongFunction<ProcessId>> certified,
+            Consumer<String> events) {
+        public ReplicaEndpoint endpoint() {
+            return new ReplicaEndpoint(address.toString(), ingress.tlsKey(), sandbox.hasCgroups());
+        }
+    }
+
+    private final Setup setup;
+    private final Map<ProcessId, HostedDeployment> hosted = new ConcurrentHashMap<>();
+    private final ScheduledExecutorService threads = Executors.newScheduledThreadPool(2);
+    private boolean unreachable;
+
+    public ComputeProvider(Setup setup) {
+        this.setup = setup;
+    }
+
+    public ComputeProvider start() {
+        var unusedDiscovery =
+                threads.scheduleWithFixedDelay(this::discover, 0, DISCOVERY_MILLIS, TimeUnit.MILLISECONDS);
+        var unusedSteps = threads.scheduleWithFixedDelay(this::step, 0, STEP_MILLIS, TimeUnit.MILLISECONDS);
+        return this;
+    }
+
+    private void discover() {
+        try {
+            for (ProcessId id : setup.cloud().deployments()) {
+                if (!hosted.containsKey(id)
+                        && setup.cloud().find(id).filter(this::isCandidate).isPresent()) {
+                    hosted.put(id, new HostedDeployment(setup, id));
+                }
+            }
+            unreachable = false;
+        } catch (RuntimeException e) {
+            if (!unreachable && !threads.isShutdown()) {
+                setup.events().accept("cannot list deployments (" + IoFailure.reason(e) + "); replicas keep running");
+            }
+            unreachable = true;
+        }
+    }
+
+    private boolean isCandidate(DeploymentState state) {
+        return setup.offer().serves(state.circle().orElseThrow())
+                && state.active()
+                        .filter(active -> active.terms().allows(setup.key().identity()))
+                        .isPresent();
+    }
+
+    private void step() {
+        hosted.forEach((id, deployment) -> {
+            long others = hosted.values().stream()
+                    .filter(other -> other != deployment && other.isOccupying())
+                    .count();
+            if (!deployment.step(others < setup.offer().replicas())) {
+                deployment.close();
+                hosted.remove(id);
+            }
+        });
+    }
+
+    /** Stops, and gives up all leases so that other providers take them at once. */
+    public void leave() {
+        close();
+        hosted.values().forEach(deployment -> deployment.vacate("the provider stopped"));
+    }
+
+    /** Stops without telling the network. */
+    @Override
+    public void close() {
+        threads.shutdownNow();
+        try {
+            var unused = threads.awaitTermination(10, TimeUnit.SECONDS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        hosted.values().forEach(HostedDeployment::close);
+    }
+}

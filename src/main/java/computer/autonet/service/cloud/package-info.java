@@ -1,0 +1,5 @@
+/** The safe cloud's provider and watcher (docs/cloud.md). */
+@NullMarked
+package computer.autonet.service.cloud;
+
+import org.jspecify.annotations.NullMarked;

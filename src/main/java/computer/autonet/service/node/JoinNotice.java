@@ -1,0 +1,56 @@
+package computer.autonet.service.node;
+
+import com.typesafe.config.Config;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.apache.pekko.actor.Address;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Prints, while a node has not joined its cluster, what it waits for and how long at most (NODE-09). */
+public final class JoinNotice {
+    private static final Logger LOG = LoggerFactory.getLogger(JoinNotice.class);
+
+    /** SeedNodes that are there let a node in sooner. */
+    private static final Duration QUIET = Duration.ofSeconds(5);
+
+    private JoinNotice() {}
+
+    /** Says it once, if by then it is so. A node without other seeds founds its cluster and waits for nobody. */
+    public static void tellLater(Node node, Config config) {
+        List<Address> seeds = SeedNodes.of(config);
+        if (seeds.stream().allMatch(node.address()::equals)) {
+            return;
+        }
+        CompletableFuture.delayedExecutor(QUIET.toMillis(), TimeUnit.MILLISECONDS)
+                .execute(() -> {
+                    if (!node.system().whenTerminated().isCompleted() && !node.isUp()) {
+                        LOG.warn(sentence(config, seeds, node.address()));
+                    }
+                });
+    }
+
+    public static String sentence(Config config, List<Address> seeds, Address self) {
+        List<String> others = seeds.stream()
+                .filter(seed -> !seed.equals(self))
+                .map(seed -> seed.hostPort().replaceFirst("^.*@", ""))
+                .toList();
+        String founds = "";
+        if (seeds.get(0).equals(self)) {
+            // LEASE-08.
+            founds = config.getString("autonet.journal").equals("cassandra")
+                    ? ", or, as the first seed, for all other leases to expire, at most "
+                            + config.getDuration("autonet.lease.heartbeat-timeout")
+                                    .toSeconds()
+                            + " s after their last renewal, to form the cluster"
+                    : ", or forms the cluster itself";
+        }
+        return "this node is not in its cluster yet: it waits for one of " + others + " to admit it" + founds
+                + "; it exits unless it joins within "
+                + config.getDuration("pekko.cluster.shutdown-after-unsuccessful-join-seed-nodes")
+                        .toSeconds()
+                + " s";
+    }
+}

@@ -1,0 +1,77 @@
+package computer.autonet.service.node;
+
+import computer.autonet.adapter.metrics.Metrics;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.http.javadsl.Http;
+import org.apache.pekko.http.javadsl.ServerBinding;
+import org.apache.pekko.http.javadsl.model.ContentTypes;
+import org.apache.pekko.http.javadsl.model.HttpMethods;
+import org.apache.pekko.http.javadsl.model.HttpRequest;
+import org.apache.pekko.http.javadsl.model.HttpResponse;
+import org.apache.pekko.http.javadsl.model.StatusCode;
+import org.apache.pekko.http.javadsl.model.StatusCodes;
+import org.apache.pekko.japi.function.Function;
+
+/**
+ * Serves a node's metrics to Prometheus, and what its supervisor asks: {@code GET /metrics}, {@code /alive} and {@code /ready}
+ * (NODE-15). It ends with the actor system.
+ */
+record MetricsServer(ServerBinding binding) {
+    static CompletionStage<MetricsServer> bind(
+            ActorSystem<?> system,
+            String host,
+            int port,
+            Metrics metrics,
+            BooleanSupplier serving,
+            Supplier<List<String>> warnings) {
+        Function<HttpRequest, CompletionStage<HttpResponse>> handler =
+                request -> answer(system, request, metrics, serving, warnings.get());
+        return Http.get(system).newServerAt(host, port).bind(handler).thenApply(MetricsServer::new);
+    }
+
+    private static CompletionStage<HttpResponse> answer(
+            ActorSystem<?> system,
+            HttpRequest request,
+            Metrics metrics,
+            BooleanSupplier serving,
+            List<String> warnings) {
+        // A streamed body that nobody reads would keep the connection.
+        request.discardEntityBytes(system);
+        String path =
+                request.method().equals(HttpMethods.GET) ? request.getUri().path() : "";
+        String warned = warnings.stream().map(warning -> "\nwarning " + warning).collect(Collectors.joining());
+        return switch (path) {
+            // Some gauges ask actors and wait for them.
+            case "/metrics" ->
+                CompletableFuture.supplyAsync(() -> HttpResponse.create()
+                        .withEntity(
+                                ContentTypes.parse(Metrics.CONTENT_TYPE),
+                                metrics.scrape().getBytes(StandardCharsets.UTF_8)));
+            case "/alive" -> text(StatusCodes.OK, "alive");
+            case "/ready" ->
+                serving.getAsBoolean()
+                        ? text(StatusCodes.OK, "ready" + warned)
+                        : text(
+                                StatusCodes.SERVICE_UNAVAILABLE,
+                                "not ready: see autonet_fresh and autonet_journal_answers" + warned);
+            default -> text(StatusCodes.NOT_FOUND, "read GET /metrics, /alive or /ready");
+        };
+    }
+
+    private static CompletionStage<HttpResponse> text(StatusCode status, String said) {
+        return CompletableFuture.completedFuture(
+                HttpResponse.create().withStatus(status).withEntity(said + "\n"));
+    }
+
+    InetSocketAddress address() {
+        return binding.localAddress();
+    }
+}

@@ -1,0 +1,87 @@
+package computer.autonet.service.serve;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import computer.autonet.base.Causes;
+import org.apache.pekko.http.javadsl.model.HttpResponse;
+import org.apache.pekko.http.javadsl.model.StatusCodes;
+import org.apache.pekko.http.javadsl.model.headers.RawHeader;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** A refusal with the status code and error object that OpenAI's clients expect. */
+final class ApiError extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+    private static final Logger LOG = LoggerFactory.getLogger(ApiError.class);
+    private static final int MAX_QUOTED = 100;
+
+    private final int status;
+    private final String code;
+    private final @Nullable String parameter;
+
+    ApiError(int status, String code, @Nullable String parameter, String message) {
+        super(message, null, false, false);
+        this.status = status;
+        this.code = code;
+        this.parameter = parameter;
+    }
+
+    static ApiError invalid(String parameter, String expected) {
+        return new ApiError(400, "invalid_value", parameter, "'" + parameter + "' must be " + expected);
+    }
+
+    static ApiError contextExceeded(@Nullable String parameter, String cause) {
+        return new ApiError(400, "context_length_exceeded", parameter, "maximum context length exceeded: " + cause);
+    }
+
+    /** Ends the work for a client that has gone. The status is nginx's. */
+    static ApiError disconnected() {
+        return new ApiError(499, "client_closed_request", null, "the client closed the connection");
+    }
+
+    /** A client's text, short enough for a message. */
+    static String quote(String text) {
+        return "'" + (text.length() > MAX_QUOTED ? text.substring(0, MAX_QUOTED) + "..." : text) + "'";
+    }
+
+    /** An unexpected failure is logged, and not shown to the client. */
+    static ApiError of(Throwable failure) {
+        Throwable cause = Causes.of(failure);
+        if (cause instanceof ApiError known) {
+            return known;
+        }
+        LOG.error("a request failed", cause);
+        return new ApiError(500, "internal_error", null, "the request failed; see the server's log");
+    }
+
+    ObjectNode toJson() {
+        ObjectNode body = JsonNodeFactory.instance.objectNode();
+        body.putObject("error")
+                .put("message", getMessage())
+                .put("type", type())
+                .put("param", parameter)
+                .put("code", code);
+        return body;
+    }
+
+    private String type() {
+        return switch (status) {
+            case 402 -> "insufficient_quota";
+            case 429 -> "rate_limit_error";
+            default -> status >= 500 ? "server_error" : "invalid_request_error";
+        };
+    }
+
+    HttpResponse toResponse() {
+        HttpResponse response = ApiResponder.json(toJson())
+                .withStatus(StatusCodes.lookup(status).orElse(StatusCodes.BAD_REQUEST));
+        return switch (status) {
+            case 401 -> response.addHeader(RawHeader.create("WWW-Authenticate", "Bearer"));
+            case 429, 503 -> response.addHeader(RawHeader.create("Retry-After", "1"));
+            // OpenAI's clients would retry, and might pay twice.
+            case 502 -> response.addHeader(RawHeader.create("X-Should-Retry", "false"));
+            default -> response;
+        };
+    }
+}

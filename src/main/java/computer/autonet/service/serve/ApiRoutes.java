@@ -1,0 +1,190 @@
+package computer.autonet.service.serve;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import computer.autonet.base.Causes;
+import java.io.ByteArrayOutputStream;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.apache.pekko.http.javadsl.model.HttpRequest;
+import org.apache.pekko.http.javadsl.model.HttpResponse;
+import org.apache.pekko.http.javadsl.model.StatusCodes;
+import org.apache.pekko.http.javadsl.model.headers.RawHeader;
+import org.apache.pekko.stream.Materializer;
+import org.apache.pekko.stream.StreamLimitReachedException;
+import org.apache.pekko.stream.javadsl.Source;
+import org.apache.pekko.util.ByteString;
+
+/** Routes HTTP requests to the endpoints of the served models. */
+final class ApiRoutes {
+    static final String CHAT = "/v1/chat/completions";
+    static final String COMPLETIONS = "/v1/completions";
+    static final String EMBEDDINGS = "/v1/embeddings";
+    static final String PREDICT = "/v1/predict";
+    static final int MAX_BODY_BYTES = 8 << 20;
+
+    private static final String MODELS = "/v1/models";
+    private static final List<String> POST_PATHS = List.of(CHAT, COMPLETIONS, EMBEDDINGS, PREDICT);
+    private static final Pattern FILE_TYPE =
+            Pattern.compile("image/.*|text/(csv|tab-separated-values)|application/(x-ndjson|jsonl)");
+    private static final Duration BODY_TIMEOUT = Duration.ofMinutes(1);
+
+    private final List<ServedModel> models;
+    private final ApiAccess access;
+    private final RequestQueue queue;
+    private final Materializer materializer;
+    private final long startSeconds = Instant.now().getEpochSecond();
+
+    ApiRoutes(List<ServedModel> models, ApiAccess access, RequestQueue queue, Materializer materializer) {
+        this.models = models;
+        this.access = access;
+        this.queue = queue;
+        this.materializer = materializer;
+    }
+
+    CompletionStage<HttpResponse> answer(HttpRequest request, BooleanSupplier disconnected) {
+        CompletionStage<HttpResponse> response;
+        try {
+            access.check(request);
+            response = route(request, disconnected);
+        } catch (RuntimeException e) {
+            response = withoutBody(request, ApiError.of(e).toResponse());
+        }
+        return response.thenApply(access::withCors);
+    }
+
+    private CompletionStage<HttpResponse> route(HttpRequest request, BooleanSupplier disconnected) {
+        if (ApiAccess.isPreflight(request)) {
+            return withoutBody(request, HttpResponse.create().withStatus(StatusCodes.NO_CONTENT));
+        }
+        String path = "/" + String.join("/", request.getUri().pathSegments());
+        boolean listing = path.equals(MODELS) || path.startsWith(MODELS + "/");
+        if (!listing && !POST_PATHS.contains(path)) {
+            throw new ApiError(
+                    404,
+                    "unknown_url",
+                    null,
+                    "there is no " + ApiError.quote(path) + "; use " + MODELS + ", " + String.join(", ", POST_PATHS));
+        }
+        String method = listing ? "GET" : "POST";
+        if (!request.method().value().equals(method)) {
+            return withoutBody(
+                    request,
+                    new ApiError(405, "method_not_allowed", null, "this path takes only " + method)
+                            .toResponse()
+                            .addHeader(RawHeader.create("Allow", method)));
+        }
+        if (listing) {
+            return withoutBody(
+                    request,
+                    ApiResponder.json(
+                            path.equals(MODELS)
+                                    ? list()
+                                    : describe(find(Optional.of(path.substring(MODELS.length() + 1))))));
+        }
+        if (request.entity().getContentLengthOption().orElse(0) > MAX_BODY_BYTES) {
+            throw tooLarge();
+        }
+        var responder = new ApiResponder(disconnected);
+        queue.submit(responder, () -> readBody(request), body -> handle(path, request, body, responder));
+        return responder.response();
+    }
+
+    private void handle(String path, HttpRequest request, byte[] body, ApiResponder responder) {
+        var type = request.entity().getContentType().mediaType();
+        if (path.equals(PREDICT)
+                && FILE_TYPE.matcher(type.mainType() + "/" + type.subType()).matches()) {
+            predictions(find(request.getUri().query().get("model")), responder).answerFile(body);
+            return;
+        }
+        RequestFields fields = RequestFields.parse(body);
+        ServedModel model = find(fields.text("model"));
+        switch (path) {
+            case PREDICT -> predictions(model, responder).answerJson(fields);
+            case EMBEDDINGS -> EmbeddingEndpoint.answer(model, fields, responder);
+            default -> CompletionEndpoint.answer(model, path.equals(CHAT), fields, responder);
+        }
+    }
+
+    private static PredictionEndpoint predictions(ServedModel model, ApiResponder responder) {
+        return new PredictionEndpoint(model.name(), model.require(model.predictions()), responder);
+    }
+
+    private ServedModel find(Optional<String> name) {
+        String remedy = "; use "
+                + models.stream().map(model -> "'" + model.name() + "'").collect(Collectors.joining(" or "));
+        if (name.isEmpty() && models.size() > 1) {
+            throw new ApiError(400, "missing_required_parameter", "model", "'model' is required" + remedy);
+        }
+        String wanted = name.orElse(models.get(0).name());
+        return models.stream()
+                .filter(model -> model.name().equals(wanted))
+                .findFirst()
+                .orElseThrow(() -> new ApiError(
+                        404,
+                        "model_not_found",
+                        "model",
+                        "the model " + ApiError.quote(wanted) + " does not exist" + remedy));
+    }
+
+    private ObjectNode list() {
+        ObjectNode body = JsonNodeFactory.instance.objectNode().put("object", "list");
+        models.stream().map(this::describe).forEach(body.putArray("data")::add);
+        return body;
+    }
+
+    private ObjectNode describe(ServedModel model) {
+        return JsonNodeFactory.instance
+                .objectNode()
+                .put("id", model.name())
+                .put("object", "model")
+                .put("created", startSeconds)
+                .put("owned_by", "autonet")
+                .putPOJO("endpoints", model.endpoints());
+    }
+
+    private static Source<ByteString, Object> body(HttpRequest request, long limit) {
+        return request.entity()
+                .getDataBytes()
+                .limitWeighted(limit, part -> (long) part.size())
+                .completionTimeout(BODY_TIMEOUT);
+    }
+
+    private CompletionStage<byte[]> readBody(HttpRequest request) {
+        var content = new ByteArrayOutputStream();
+        return body(request, MAX_BODY_BYTES)
+                .runForeach(part -> content.writeBytes(part.toArray()), materializer)
+                .handle((done, failure) -> {
+                    if (failure == null) {
+                        return content.toByteArray();
+                    }
+                    throw Causes.of(failure) instanceof StreamLimitReachedException
+                            ? tooLarge()
+                            : new ApiError(
+                                    408, "request_timeout", null, "the body did not arrive completely; send it again");
+                });
+    }
+
+    /** Discards the body first, since most clients read no response until they have sent it. */
+    private CompletionStage<HttpResponse> withoutBody(HttpRequest request, HttpResponse response) {
+        long limit = 2L * MAX_BODY_BYTES;
+        return request.entity().getContentLengthOption().orElse(0) > limit
+                ? CompletableFuture.completedFuture(response)
+                : body(request, limit).run(materializer).handle((done, failure) -> response);
+    }
+
+    private static ApiError tooLarge() {
+        return new ApiError(
+                413,
+                "request_too_large",
+                null,
+                "the request is too large; send at most " + (MAX_BODY_BYTES >> 20) + " MiB");
+    }
+}

@@ -1,0 +1,145 @@
+package computer.autonet.service.serve;
+
+import com.typesafe.config.ConfigFactory;
+import computer.autonet.base.HostPort;
+import computer.autonet.gateway.http.PromptRequests;
+import computer.autonet.service.settings.UserError;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+import org.apache.pekko.Done;
+import org.apache.pekko.actor.ActorSystem;
+import org.apache.pekko.http.javadsl.Http;
+import org.apache.pekko.http.javadsl.model.HttpRequest;
+import org.apache.pekko.stream.KillSwitches;
+import org.apache.pekko.stream.Materializer;
+import org.apache.pekko.stream.OverflowStrategy;
+import org.apache.pekko.stream.SharedKillSwitch;
+import org.apache.pekko.stream.TLSProtocol.SslTlsInbound;
+import org.apache.pekko.stream.javadsl.Flow;
+import org.apache.pekko.stream.javadsl.Sink;
+import org.apache.pekko.stream.javadsl.TLSPlacebo;
+import org.apache.pekko.stream.javadsl.Tcp;
+import org.apache.pekko.util.ByteString;
+
+/** The listening server. It handles TCP connections itself, because Pekko HTTP does not tell a handler that its client has gone. */
+public final class ModelServer implements AutoCloseable {
+    private static final int MAX_CONNECTIONS = 1_024;
+
+    /** How long a client may take to send its next request, or leave a response unread. */
+    private static final Duration CLIENT_TIMEOUT = Duration.ofMinutes(1);
+
+    /** How long a client may keep a connection open after the server has closed its side. */
+    private static final Duration LINGER = Duration.ofSeconds(10);
+
+    private static final String CONFIG = """
+            pekko {
+              daemonic = on
+              fail-mixed-versions = off
+              loggers = ["org.apache.pekko.event.slf4j.Slf4jLogger"]
+              loglevel = ERROR
+              stdout-loglevel = OFF
+              coordinated-shutdown.run-by-jvm-shutdown-hook = off
+              http.server {
+                server-header = ""
+                request-timeout = infinite
+                idle-timeout = infinite
+                # The socket is read until the client closes it, even after its last request.
+                linger-timeout = infinite
+                parsing.max-content-length = infinite
+                parsing.ignore-illegal-header-for = [authorization]
+              }
+            }
+            """;
+
+    private final ActorSystem system = ActorSystem.create(
+            "serve", ConfigFactory.parseString(CONFIG).withFallback(ConfigFactory.defaultReference()));
+    private final List<ServedModel> models;
+    private final RequestQueue queue;
+    private final ApiRoutes routes;
+    private final InetSocketAddress address;
+    private volatile Runnable afterClose = () -> {};
+
+    /** Starts to listen. Closing the server closes the models. */
+    public ModelServer(InetSocketAddress requested, List<ServedModel> models, ApiAccess access, RequestQueue queue) {
+        this.models = models;
+        this.queue = queue;
+        this.routes = new ApiRoutes(models, access, queue, Materializer.matFromSystem(system));
+        try {
+            this.address = Tcp.get(system)
+                    .bind(
+                            requested.getAddress().getHostAddress(),
+                            requested.getPort(),
+                            MAX_CONNECTIONS,
+                            List.of(),
+                            true,
+                            Optional.empty())
+                    .mapAsyncUnordered(MAX_CONNECTIONS, this::serve)
+                    .to(Sink.ignore())
+                    .run(system)
+                    .toCompletableFuture()
+                    .join()
+                    .localAddress();
+        } catch (CompletionException e) {
+            close();
+            throw new UserError(
+                    "LISTEN_FAILED",
+                    "the server cannot listen on port " + requested.getPort(),
+                    "choose another --port",
+                    e);
+        }
+    }
+
+    /** Completes when the client has gone. */
+    private CompletionStage<Done> serve(Tcp.IncomingConnection connection) {
+        var disconnected = new CompletableFuture<Done>();
+        SharedKillSwitch abort = KillSwitches.shared("connection");
+        var socket = Flow.<ByteString>create()
+                .backpressureTimeout(CLIENT_TIMEOUT)
+                .watchTermination((none, written) -> written.whenComplete(
+                        (done, failure) -> CompletableFuture.delayedExecutor(LINGER.toSeconds(), TimeUnit.SECONDS)
+                                .execute(abort::shutdown)))
+                .via(connection.flow())
+                .via(abort.flow())
+                .watchTermination(
+                        (none, read) -> read.whenComplete((done, failure) -> disconnected.complete(Done.getInstance())))
+                // Reads ahead, so that the end of the stream is seen while a request is in progress.
+                .buffer(1, OverflowStrategy.backpressure());
+        var handler = Flow.<HttpRequest>create()
+                .via(new PromptRequests(CLIENT_TIMEOUT))
+                .mapAsync(1, request -> routes.answer(request, disconnected::isDone));
+        var plaintext = TLSPlacebo.getInstance().join(socket).map(SslTlsInbound.class::cast);
+        Http.get(system).serverLayer().join(plaintext).join(handler).run(system);
+        return disconnected;
+    }
+
+    /** The base URL for OpenAI's clients. */
+    public String url() {
+        return "http://" + new HostPort(address.getAddress().getHostAddress(), address.getPort()) + "/v1";
+    }
+
+    /** Sets what {@link #close} releases last. */
+    public void afterClose(Runnable action) {
+        afterClose = action;
+    }
+
+    public void awaitTermination() {
+        system.getWhenTerminated().toCompletableFuture().join();
+    }
+
+    @Override
+    public void close() {
+        system.terminate();
+        awaitTermination();
+        // A tokenizer's native memory must not be freed under a running request.
+        if (queue.shutdown()) {
+            models.forEach(ServedModel::close);
+        }
+        afterClose.run();
+    }
+}

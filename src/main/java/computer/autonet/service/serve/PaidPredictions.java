@@ -1,0 +1,112 @@
+package computer.autonet.service.serve;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import computer.autonet.base.Bytes;
+import computer.autonet.client.RefusedException;
+import computer.autonet.client.market.MarketBuyer;
+import computer.autonet.client.market.PaidAnswer;
+import computer.autonet.ml.inference.MarketJson;
+import computer.autonet.port.training.EncodedExamples;
+import computer.autonet.port.training.ExampleSchema;
+import computer.autonet.port.training.ModelDefinition;
+import computer.autonet.port.training.ModelManifest;
+import computer.autonet.protocol.crypto.Sealing;
+import computer.autonet.protocol.market.MarketRules;
+import computer.autonet.protocol.process.Code;
+import computer.autonet.v1.Sample;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.function.BiFunction;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * Buys predictions for preprocessed inputs, in as many requests as the size limit needs.
+ *
+ * @param ask buys one answer to a request with a unit limit, such as {@code buyer::ask}
+ */
+public record PaidPredictions(ModelDefinition model, MarketBuyer buyer, BiFunction<byte[], Integer, PaidAnswer> ask) {
+    /** The longest float in JSON, with its comma. */
+    private static final int BYTES_PER_NUMBER = 16;
+
+    /** For each input the probabilities, the embedding or the one value. */
+    public float[][] predict(EncodedExamples inputs) {
+        return predict(IntStream.range(0, inputs.count())
+                .mapToObj(i -> RemoteModel.sample(inputs, i))
+                .toList());
+    }
+
+    /** The same for a built-in network. */
+    public float[][] predict(float[][] pixels) {
+        return predict(Arrays.stream(pixels).map(RemoteModel::sample).toList());
+    }
+
+    public float[][] predict(List<Sample> samples) {
+        return buy(samples.stream().map(this::json).toList()).toArray(float[][]::new);
+    }
+
+    private JsonNode json(Sample sample) {
+        if (model instanceof ModelManifest && model.schema().input() instanceof ExampleSchema.Pixels) {
+            byte[] pixels = new byte[sample.getValuesCount()];
+            for (int i = 0; i < pixels.length; i++) {
+                pixels[i] = (byte) Math.round(sample.getValues(i) * 255);
+            }
+            return MarketJson.object().put("pixels", pixels);
+        }
+        return MarketJson.object().putPOJO("values", sample.getValuesList()).putPOJO("codes", sample.getCodesList());
+    }
+
+    /** The size of an embedding is not in the schema, so a provider may also ask for a smaller batch. */
+    private List<float[]> buy(List<JsonNode> samples) {
+        Bytes request = MarketJson.write(MarketJson.object().putPOJO("samples", samples));
+        if (samples.size() == 1
+                || Math.max(request.size() + Sealing.OVERHEAD, (long) samples.size() * classes() * BYTES_PER_NUMBER)
+                        <= MarketRules.MAX_PAYLOAD_BYTES) {
+            try {
+                return outputs(ask.apply(request.toArray(), samples.size()), samples.size());
+            } catch (RefusedException e) {
+                if (samples.size() == 1 || !e.is(Code.TOO_LARGE)) {
+                    throw e;
+                }
+            }
+        }
+        int half = samples.size() / 2;
+        return Stream.concat(
+                        buy(samples.subList(0, half)).stream(), buy(samples.subList(half, samples.size())).stream())
+                .toList();
+    }
+
+    private int classes() {
+        return model.schema().target() instanceof ExampleSchema.Classes classes ? classes.count() : 0;
+    }
+
+    private List<float[]> outputs(PaidAnswer answer, int count) {
+        List<float[]> outputs = new ArrayList<>();
+        MarketJson.read(answer.output()).path("predictions").forEach(prediction -> outputs.add(output(prediction)));
+        if (outputs.size() != count
+                || !outputs.stream()
+                        .allMatch(output -> isValid(output, classes() > 0 ? classes() : outputs.get(0).length))) {
+            throw buyer.reject(answer.provider(), answer.request());
+        }
+        return outputs;
+    }
+
+    private static boolean isValid(float[] output, int width) {
+        return width > 0
+                && output.length == width
+                && IntStream.range(0, width).allMatch(i -> Float.isFinite(output[i]));
+    }
+
+    private float[] output(JsonNode prediction) {
+        if (model.schema().target() instanceof ExampleSchema.Regression) {
+            return new float[] {MarketJson.toFloat(prediction.path("value"))};
+        }
+        JsonNode numbers = prediction.path(classes() > 0 ? "probabilities" : "embedding");
+        float[] output = new float[numbers.size()];
+        for (int i = 0; i < output.length; i++) {
+            output[i] = MarketJson.toFloat(numbers.path(i));
+        }
+        return output;
+    }
+}

@@ -1,0 +1,139 @@
+package computer.autonet.service.serve;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import computer.autonet.port.file.FileFormat;
+import computer.autonet.port.file.PrivateFolder;
+import computer.autonet.port.training.DataFileException;
+import computer.autonet.port.training.ExampleSchema;
+import computer.autonet.port.training.TrainableModel;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+
+/** Answers one request to {@code /v1/predict}. Inputs pass through private temporary files, because the data readers take files. */
+record PredictionEndpoint(String name, PredictionModel model, ApiResponder responder, List<String> warnings) {
+    private static final String NOTE = "note: ";
+
+    PredictionEndpoint(String name, PredictionModel model, ApiResponder responder) {
+        this(name, model, responder, new ArrayList<>());
+    }
+
+    private interface InputWriter {
+        void write(Path target) throws IOException;
+    }
+
+    void answerJson(RequestFields fields) {
+        List<JsonNode> inputs = fields.list("input", PredictionModel.MAX_INPUTS);
+        fields.ignore("user");
+        fields.refuseUnread();
+        List<PredictionModel.Batch> batches = read(
+                model.schema().input() instanceof ExampleSchema.Pixels
+                        ? target -> writeImages(inputs, target)
+                        : target -> Files.write(
+                                target, inputs.stream().map(this::row).toList()));
+        // The readers skip blank rows, which would shift the indices of the answer.
+        if (batches.stream().mapToInt(PredictionModel.Batch::size).sum() != inputs.size()) {
+            throw ApiError.invalid("input", "free of empty items");
+        }
+        send(batches);
+    }
+
+    /** Answers a body that is one table or image. */
+    void answerFile(byte[] content) {
+        if (FileFormat.of(content).equals(Optional.of(FileFormat.GZIP))) {
+            throw ApiError.invalid("input", "uncompressed");
+        }
+        send(read(target -> Files.write(target, content)));
+    }
+
+    private String row(JsonNode input) {
+        if (input.isTextual() && model.textColumn().isPresent()) {
+            return JsonNodeFactory.instance
+                    .objectNode()
+                    .put(model.textColumn().get(), input.asText())
+                    .toString();
+        }
+        if (!input.isObject()) {
+            throw ApiError.invalid("input", "a list of objects that map column names to values");
+        }
+        return input.toString();
+    }
+
+    /** The reader orders images by name, and recognizes their format by content. */
+    private static void writeImages(List<JsonNode> inputs, Path folder) throws IOException {
+        Files.createDirectory(folder);
+        for (int i = 0; i < inputs.size(); i++) {
+            String encoded = inputs.get(i)
+                    .asText()
+                    .replaceFirst("^data:[^,]*;base64,", "")
+                    .replaceAll("\\s", "");
+            try {
+                Files.write(
+                        folder.resolve(String.format(Locale.ROOT, "%04d.png", i)),
+                        Base64.getDecoder().decode(encoded));
+            } catch (IllegalArgumentException e) {
+                throw ApiError.invalid("input", "PNG or JPEG images in base64 or as data URLs; links are not fetched");
+            }
+        }
+    }
+
+    private List<PredictionModel.Batch> read(InputWriter writer) {
+        try (PrivateFolder folder = PrivateFolder.temporary()) {
+            Path input = folder.path().resolve("input");
+            writer.write(input);
+            try {
+                return model.reader().apply(input, line -> {
+                    if (line.startsWith(NOTE)) {
+                        warnings.add(line.substring(NOTE.length()).replace(input.toString(), "input"));
+                    }
+                });
+            } catch (DataFileException e) {
+                throw new ApiError(
+                        400,
+                        "invalid_value",
+                        "input",
+                        (e.problem() + "; " + e.remedy()).replace(input.toString(), "input"));
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private void send(List<PredictionModel.Batch> batches) {
+        ObjectNode body = JsonNodeFactory.instance
+                .objectNode()
+                .put("object", "list")
+                .put("model", name)
+                .putPOJO("labels", model.labels())
+                .putPOJO("warnings", warnings);
+        ArrayNode data = body.putArray("data");
+        for (PredictionModel.Batch batch : batches) {
+            responder.requireConnected();
+            for (float[] output : batch.outputs().get()) {
+                int index = data.size();
+                describe(output, data.addObject().put("index", index));
+            }
+        }
+        responder.send(body);
+    }
+
+    private void describe(float[] output, ObjectNode item) {
+        if (model.schema().target() instanceof ExampleSchema.Classes) {
+            item.put("class", model.labels().get(TrainableModel.mostProbable(output)))
+                    .putPOJO("probabilities", output);
+        } else if (model.schema().target() instanceof ExampleSchema.Regression) {
+            item.put("value", output[0]);
+        } else {
+            item.putPOJO("embedding", output);
+        }
+    }
+}

@@ -1,0 +1,49 @@
+package computer.autonet.service.serve;
+
+import computer.autonet.port.training.DataFileException;
+import computer.autonet.port.training.EncodedExamples;
+import computer.autonet.port.training.ModelFiles;
+import computer.autonet.port.training.ModelManifest;
+import computer.autonet.terminal.CliException;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/** A manifest's model that answers batches of inputs, on this machine or through a gateway. */
+public record Predictor(
+        ModelManifest manifest, Map<String, byte[]> preprocessing, Function<EncodedExamples, float[][]> outputs) {
+    /** Receives each input's origin and label, as in {@link InputBatch}, with the model's output. */
+    public interface Results {
+        void accept(String origin, String truth, float[] output);
+    }
+
+    /** The class names; empty for regression. */
+    public List<String> labels() {
+        return ModelFiles.installed().labels(manifest, preprocessing);
+    }
+
+    public void predict(ModelFiles.InputFile input, Consumer<String> progress, Results results) {
+        try {
+            ModelFiles.installed().readInputs(input, preprocessing, progress, batch -> {
+                float[][] predicted = outputs.apply(batch.inputs());
+                for (int i = 0; i < predicted.length; i++) {
+                    results.accept(batch.origins().get(i), batch.truths().get(i), predicted[i]);
+                }
+            });
+        } catch (DataFileException e) {
+            throw inputError(e);
+        }
+    }
+
+    /** Gives a reader's error the code that {@code infer} and {@code predict} use for it. */
+    static CliException inputError(DataFileException error) {
+        String code = switch (error.code()) {
+            case "DATASET_NOT_FOUND" -> "INPUT_MISSING";
+            case "DATASET_MALFORMED", "DATASET_TOO_SMALL", "DATASET_TOO_LARGE", "DATA_MISMATCH", "COLUMN_UNKNOWN" ->
+                "INPUT_INVALID";
+            default -> error.code();
+        };
+        return CliException.users(code, error.problem(), error.remedy());
+    }
+}

@@ -1,0 +1,255 @@
+package computer.autonet.service.serve;
+
+import computer.autonet.base.BlobId;
+import computer.autonet.base.Kind;
+import computer.autonet.base.ProcessId;
+import computer.autonet.codec.Ids;
+import computer.autonet.port.file.BoundedInput;
+import computer.autonet.port.training.BlobRef;
+import computer.autonet.port.training.EncodedExamples;
+import computer.autonet.port.training.ExampleSchema;
+import computer.autonet.port.training.ImageSets;
+import computer.autonet.port.training.InputBatch;
+import computer.autonet.port.training.ModelDefinition;
+import computer.autonet.port.training.ModelFamily;
+import computer.autonet.port.training.ModelFiles;
+import computer.autonet.port.training.ModelManifest;
+import computer.autonet.port.training.ModelSpec;
+import computer.autonet.port.training.SavedModel;
+import computer.autonet.port.training.TrainableModel;
+import computer.autonet.protocol.learning.MalformedParameters;
+import computer.autonet.protocol.learning.Parameters;
+import computer.autonet.terminal.CliException;
+import computer.autonet.terminal.Session;
+import computer.autonet.v1.GetModelRequest;
+import computer.autonet.v1.InferRequest;
+import computer.autonet.v1.Model;
+import computer.autonet.v1.Prediction;
+import computer.autonet.v1.Recipe;
+import computer.autonet.v1.Sample;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+
+/** One published model, reached through a gateway. Its round is fixed, so that all batches are answered by the same model. */
+public final class RemoteModel {
+    private static final int MAX_PREPROCESSING_BYTES = 64 << 20;
+
+    private final Session session;
+    private final Model model;
+    private final Function<List<Sample>, List<Prediction>> inference;
+
+    public RemoteModel(Session session, Model model) {
+        this.session = session;
+        this.model = model;
+        this.inference = this::infer;
+    }
+
+    /** The same model, whose outputs come from elsewhere than the gateway's free inference. */
+    public RemoteModel(RemoteModel published, Function<List<Sample>, float[][]> outputs) {
+        this.session = published.session;
+        this.model = published.model;
+        this.inference = samples -> Arrays.stream(outputs.apply(samples))
+                .map(output -> Prediction.newBuilder()
+                        .setLabel(TrainableModel.mostProbable(output))
+                        .addAllProbabilities(sample(output).getValuesList())
+                        .build())
+                .toList();
+    }
+
+    /** The model of a round; 0 is the latest. */
+    public static RemoteModel find(Session session, String project, int round) {
+        ProcessId id = session.process(Kind.PROJECT, project);
+        session.project(id);
+        return new RemoteModel(session, published(session, id, round));
+    }
+
+    public static Model published(Session session, ProcessId project, int round) {
+        var request =
+                GetModelRequest.newBuilder().setProject(Ids.toProto(project)).setRound(round);
+        return session.await(session.gateway().getModel(request.build())).getModel();
+    }
+
+    public static ModelDefinition definition(Model model) {
+        Recipe recipe = model.getRecipe();
+        return recipe.hasManifest()
+                ? ModelManifest.parse(recipe.getManifest().getContent().toByteArray())
+                : new ModelSpec(
+                        ModelSpec.Architecture.ofLabel(recipe.getModel()),
+                        recipe.getRows(),
+                        recipe.getCols(),
+                        recipe.getClasses());
+    }
+
+    public Model model() {
+        return model;
+    }
+
+    /** The number of the predicted class of each input. */
+    public List<Long> classify(String input, ImageSets images) {
+        ModelDefinition definition = definition(model);
+        if (definition instanceof ModelSpec spec) {
+            return predict(Samples.read(input, images, spec)).stream()
+                    .map(prediction -> (long) prediction.getLabel())
+                    .toList();
+        }
+        Predictor predictor = predictor((ModelManifest) definition);
+        if (predictor.labels().isEmpty()) {
+            throw CliException.users(
+                    "OPTIONS_INVALID", "the model predicts a number, not a class", "name a classifier");
+        }
+        List<Long> classes = new ArrayList<>();
+        predictor.predict(
+                new ModelFiles.InputFile(Path.of(input), Optional.empty(), Optional.empty()),
+                note -> {},
+                (origin, truth, output) -> classes.add((long) TrainableModel.mostProbable(output)));
+        return classes;
+    }
+
+    /** Runs a built-in network. */
+    public List<Prediction> predict(Samples samples) {
+        int capacity = InputBatch.capacity(definition(model).schema().input());
+        List<Prediction> predictions = new ArrayList<>();
+        while (predictions.size() < samples.values().size()) {
+            predictions.addAll(inference.apply(samples.values().stream()
+                    .skip(predictions.size())
+                    .limit(capacity)
+                    .map(RemoteModel::sample)
+                    .toList()));
+        }
+        return predictions;
+    }
+
+    /** Fetches the preprocessing files, so that inputs are encoded here and only predicted by the gateway. */
+    public Predictor predictor(ModelManifest manifest) {
+        return new Predictor(
+                manifest,
+                fetch(manifest.preprocessing(), MAX_PREPROCESSING_BYTES),
+                inputs ->
+                        inference
+                                .apply(IntStream.range(0, inputs.count())
+                                        .mapToObj(i -> sample(inputs, i))
+                                        .toList())
+                                .stream()
+                                .map(RemoteModel::output)
+                                .toArray(float[][]::new));
+    }
+
+    /** The model's parameters, or those of one layer of a built-in network, as named tensors. */
+    public byte[] safetensors(Path canonical, Optional<String> layer) throws IOException {
+        Parameters parameters = decode(BoundedInput.read(canonical, Parameters.size(Parameters.MAX_COUNT), "a model"));
+        ModelDefinition definition = definition(model);
+        if (definition instanceof ModelSpec spec) {
+            var layers = spec.layers().stream()
+                    .filter(each -> layer.map(each.name()::equals).orElse(true))
+                    .toList();
+            return ModelFiles.installed().safetensors(spec, layers, parameters);
+        }
+        return ModelFiles.installed().safetensors(download((ModelManifest) definition, parameters));
+    }
+
+    /** The trainable tensors of a manifest's model. */
+    public List<TrainableModel.TensorShape> tensors() {
+        var manifest = (ModelManifest) definition(model);
+        return ModelFamily.named(manifest.family())
+                .open(manifest, fetch(manifest.frozen(), Runtime.getRuntime().maxMemory() / 4), 1)
+                .tensors();
+    }
+
+    /** Downloads the trained parameters, of which the model has {@code count}. */
+    public Parameters parameters(int count) {
+        return decode(
+                session.await(session.client().getBlob(new BlobId(Ids.hash(model.getId())), Parameters.size(count))));
+    }
+
+    /** Downloads the other files that the model needs to run on this machine. */
+    public SavedModel download(ModelManifest manifest, Parameters parameters) {
+        return new SavedModel(
+                manifest,
+                fetch(manifest.frozen(), Runtime.getRuntime().maxMemory() / 4),
+                fetch(manifest.preprocessing(), MAX_PREPROCESSING_BYTES),
+                parameters);
+    }
+
+    private static Parameters decode(byte[] encoded) {
+        try {
+            return Parameters.decode(encoded);
+        } catch (MalformedParameters e) {
+            throw CliException.users(
+                    "MODEL_UNUSABLE", "the published blob is not a model: " + e.getMessage(), "ask for another round");
+        }
+    }
+
+    private Map<String, byte[]> fetch(Map<String, BlobRef> blobs, long limit) {
+        long size = blobs.values().stream().mapToLong(BlobRef::size).sum();
+        if (size > limit) {
+            throw CliException.users(
+                    "MODEL_UNUSABLE",
+                    "the model's files have " + (size >> 20) + " MiB, and the limit is " + (limit >> 20),
+                    "use a smaller model; for frozen weights, raise AUTONET_HEAP");
+        }
+        Map<String, byte[]> contents = new HashMap<>();
+        blobs.forEach((name, blob) ->
+                contents.put(name, session.await(session.client().getBlob(blob.id(), blob.size()))));
+        return contents;
+    }
+
+    private List<Prediction> infer(List<Sample> samples) {
+        var request = InferRequest.newBuilder()
+                .setProject(model.getProject())
+                .setRound(model.getRound())
+                .addAllInputs(samples);
+        List<Prediction> predictions =
+                session.await(session.gateway().infer(request.build())).getPredictionsList();
+        int classes = definition(model).schema().target() instanceof ExampleSchema.Classes target ? target.count() : 0;
+        if (predictions.size() != samples.size()
+                || predictions.stream().anyMatch(each -> each.getProbabilitiesCount() != classes)) {
+            throw CliException.ours(
+                    "MODEL_UNUSABLE",
+                    "the gateway's predictions do not match the request",
+                    "ask another node with --gateway");
+        }
+        return predictions;
+    }
+
+    /** One input as an inference request carries it. */
+    public static Sample sample(EncodedExamples inputs, int index) {
+        ExampleSchema.Input shape = inputs.schema().input();
+        if (shape instanceof ExampleSchema.Pixels) {
+            float[] pixels = new float[shape.maxBytes()];
+            inputs.copyImage(index, pixels, 0);
+            return sample(pixels);
+        }
+        var sample = Sample.newBuilder();
+        if (shape instanceof ExampleSchema.Features features) {
+            IntStream.range(0, features.numeric()).forEach(k -> sample.addValues(inputs.numeric(index, k)));
+            IntStream.range(0, features.categories().size()).forEach(k -> sample.addCodes(inputs.category(index, k)));
+        } else {
+            Arrays.stream(inputs.tokens(index)).forEach(sample::addCodes);
+        }
+        return sample.build();
+    }
+
+    public static Sample sample(float[] values) {
+        var sample = Sample.newBuilder();
+        for (float value : values) {
+            sample.addValues(value);
+        }
+        return sample.build();
+    }
+
+    private static float[] output(Prediction prediction) {
+        float[] probabilities = new float[prediction.getProbabilitiesCount()];
+        for (int i = 0; i < probabilities.length; i++) {
+            probabilities[i] = prediction.getProbabilities(i);
+        }
+        return probabilities.length == 0 ? new float[] {prediction.getValue()} : probabilities;
+    }
+}

@@ -1,0 +1,91 @@
+package computer.autonet.service.serve;
+
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/** Runs requests in order on a fixed number of threads. A request takes its place before its body is read, which bounds memory. */
+public final class RequestQueue {
+    private static final long SHUTDOWN_SECONDS = 10;
+
+    private final Semaphore places;
+    private final ThreadPoolExecutor workers;
+
+    public RequestQueue(int parallel, int waiting) {
+        places = new Semaphore(parallel + waiting);
+        workers = new ThreadPoolExecutor(parallel, parallel, 0, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), work -> {
+            var thread = new Thread(work, "autonet-serve");
+            thread.setDaemon(true);
+            return thread;
+        });
+    }
+
+    /** Reads the body and queues {@code handler}, or throws status 429. */
+    void submit(ApiResponder responder, Supplier<CompletionStage<byte[]>> body, Consumer<byte[]> handler) {
+        dropDisconnected();
+        if (!places.tryAcquire()) {
+            throw new ApiError(429, "rate_limit_exceeded", null, "the server's queue is full; try again shortly");
+        }
+        var unused = body.get()
+                .thenAccept(bytes -> workers.execute(new QueuedRequest(responder, () -> handler.accept(bytes))))
+                .exceptionally(failure -> {
+                    places.release();
+                    responder.fail(failure);
+                    return null;
+                });
+    }
+
+    private void dropDisconnected() {
+        for (Runnable waiting : workers.getQueue()) {
+            if (waiting instanceof QueuedRequest request
+                    && request.responder.isDisconnected()
+                    && workers.remove(request)) {
+                places.release();
+                request.responder.fail(ApiError.disconnected());
+            }
+        }
+    }
+
+    /** The number of requests that wait for a thread. */
+    int waiting() {
+        dropDisconnected();
+        return workers.getQueue().size();
+    }
+
+    /** Returns whether all requests ended in time. */
+    boolean shutdown() {
+        workers.shutdown();
+        try {
+            return workers.awaitTermination(SHUTDOWN_SECONDS, TimeUnit.SECONDS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return false;
+        }
+    }
+
+    private final class QueuedRequest implements Runnable {
+        private final ApiResponder responder;
+        private final Runnable handler;
+
+        QueuedRequest(ApiResponder responder, Runnable handler) {
+            this.responder = responder;
+            this.handler = handler;
+        }
+
+        @Override
+        public void run() {
+            try {
+                responder.requireConnected();
+                handler.run();
+            } catch (RuntimeException | LinkageError | VirtualMachineError e) {
+                responder.fail(e);
+            } finally {
+                places.release();
+            }
+        }
+    }
+}

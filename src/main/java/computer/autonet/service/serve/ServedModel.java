@@ -1,0 +1,47 @@
+package computer.autonet.service.serve;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** An open model, with the name by which requests select it. */
+public record ServedModel(
+        String name,
+        Optional<CompletionModel> generator,
+        Optional<EmbeddingModel> embeddings,
+        Optional<PredictionModel> predictions)
+        implements AutoCloseable {
+    static ServedModel of(String name, CompletionModel generator) {
+        return new ServedModel(name, Optional.of(generator), Optional.empty(), Optional.empty());
+    }
+
+    static ServedModel of(String name, PredictionModel predictions) {
+        return new ServedModel(name, Optional.empty(), Optional.empty(), Optional.of(predictions));
+    }
+
+    /** The paths at which it answers. */
+    public List<String> endpoints() {
+        return Stream.of(
+                        generator.filter(CompletionModel::hasChatTemplate).map(any -> ApiRoutes.CHAT),
+                        generator.map(any -> ApiRoutes.COMPLETIONS),
+                        embeddings.map(any -> ApiRoutes.EMBEDDINGS),
+                        predictions.map(any -> ApiRoutes.PREDICT))
+                .flatMap(Optional::stream)
+                .toList();
+    }
+
+    <T> T require(Optional<T> capability) {
+        return capability.orElseThrow(() -> new ApiError(
+                400,
+                "model_not_supported",
+                "model",
+                "the model " + ApiError.quote(name) + " does not support this endpoint; use "
+                        + String.join(" or ", endpoints())));
+    }
+
+    @Override
+    public void close() {
+        generator.ifPresent(CompletionModel::close);
+        embeddings.ifPresent(EmbeddingModel::close);
+    }
+}

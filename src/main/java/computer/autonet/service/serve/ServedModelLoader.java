@@ -1,0 +1,94 @@
+package computer.autonet.service.serve;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import computer.autonet.ml.data.folder.ModelFolder;
+import computer.autonet.ml.data.hub.ModelHub;
+import computer.autonet.ml.data.hub.PretrainedModel;
+import computer.autonet.ml.language.LanguageModels;
+import computer.autonet.ml.model.bert.SentenceEncoder;
+import computer.autonet.ml.training.DispatchingTrainer;
+import computer.autonet.port.training.ModelDefinition;
+import computer.autonet.port.training.ModelManifest;
+import computer.autonet.port.training.ModelSpec;
+import computer.autonet.port.training.SavedModel;
+import computer.autonet.port.training.TrainableModel;
+import computer.autonet.port.training.Trainer;
+import computer.autonet.terminal.CliException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/** Opens models that run in this process. */
+public record ServedModelLoader(int threads, Consumer<String> progress) {
+    /** Opens a folder that {@code train} wrote, or a Hugging Face model by folder or name. */
+    public ServedModel local(String name, String source) {
+        Path folder = Path.of(source);
+        boolean hubName = source.contains("/") && !Files.exists(folder);
+        if (!hubName && (ModelFolder.holdsModel(folder) || !Files.exists(folder.resolve(ModelHub.CONFIG)))) {
+            return open(name, ModelFolder.read(folder));
+        }
+        if (!isEncoder(new ModelHub(System.getenv(), progress).file(source, ModelHub.CONFIG))) {
+            return open(name, LanguageModels.load(source, progress));
+        }
+        var pretrained = new PretrainedModel(PretrainedModel.fetch(source, progress));
+        SentenceEncoder encoder = SentenceEncoder.pretrained(pretrained.folder(), threads);
+        return new ServedModel(
+                name,
+                Optional.empty(),
+                Optional.of(new LocalEmbeddingModel(encoder, pretrained.tokenizer(), encoder)),
+                Optional.empty());
+    }
+
+    private static boolean isEncoder(Path config) {
+        try {
+            return new ObjectMapper()
+                    .readTree(config.toFile())
+                    .path("model_type")
+                    .asText()
+                    .contains("bert");
+        } catch (IOException e) {
+            throw CliException.io("MODEL_MALFORMED", config, e);
+        }
+    }
+
+    /** Downloads a project's model, so that requests never wait for a node's training thread. */
+    public ServedModel published(String name, RemoteModel remote) {
+        progress.accept("downloading the model of round " + remote.model().getRound());
+        ModelDefinition definition = RemoteModel.definition(remote.model());
+        if (definition instanceof ModelManifest manifest) {
+            return open(name, remote.download(manifest, remote.parameters(manifest.parameterCount())));
+        }
+        var spec = (ModelSpec) definition;
+        Trainer trainer = DispatchingTrainer.withThreads(1);
+        float[] parameters = remote.parameters(trainer.parameterCount(spec)).toArray();
+        return ServedModel.of(
+                name,
+                PredictionModel.of(
+                        spec,
+                        inputs -> trainer.predict(spec, parameters, inputs)
+                                .toCompletableFuture()
+                                .join()
+                                .probabilities()));
+    }
+
+    ServedModel open(String name, SavedModel saved) {
+        if (LanguageModels.generatesText(saved.manifest())) {
+            return ServedModel.of(name, new LocalCompletionModel(LanguageModels.open(saved, threads)));
+        }
+        TrainableModel model = saved.open(threads);
+        float[] parameters = saved.parameters().toArray();
+        PredictionModel predictions =
+                PredictionModel.of(new Predictor(saved.manifest(), saved.preprocessing(), inputs -> {
+                    synchronized (model) {
+                        return model.predict(parameters, inputs);
+                    }
+                }));
+        Optional<EmbeddingModel> embeddings = Optional.ofNullable(
+                        saved.preprocessing().get(ModelHub.TOKENIZER))
+                .flatMap(tokenizer -> SentenceEncoder.of(model, parameters)
+                        .map(encoder -> new LocalEmbeddingModel(encoder, tokenizer, model)));
+        return new ServedModel(name, Optional.empty(), embeddings, Optional.of(predictions));
+    }
+}

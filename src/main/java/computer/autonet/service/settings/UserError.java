@@ -1,0 +1,31 @@
+package computer.autonet.service.settings;
+
+import computer.autonet.adapter.journal.JournalException;
+
+/** An error that the user can correct: a code, what is wrong, and what to do. Ends the program with status 2. */
+public final class UserError extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+
+    public UserError(String code, String what, String remedy) {
+        super(code + ": " + what + "; " + remedy);
+    }
+
+    public UserError(String code, String what, String remedy, Throwable cause) {
+        super(code + ": " + what + "; " + remedy, cause);
+    }
+
+    /** @param told what is wrong and what to do, separated by a semicolon */
+    public UserError(String code, String told, Throwable cause) {
+        super(code + ": " + told, cause);
+    }
+
+    /** A failure whose message has that form already. */
+    public UserError(RuntimeException told) {
+        super(String.valueOf(told.getMessage()), told);
+    }
+
+    /** A failure of the journal, whose message has that form, too. */
+    public UserError(JournalException told) {
+        super("JOURNAL_" + told.getMessage(), told);
+    }
+}

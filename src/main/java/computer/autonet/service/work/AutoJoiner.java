@@ -1,0 +1,305 @@
+package computer.autonet.service.work;
+
+import computer.autonet.base.Amount;
+import computer.autonet.base.Causes;
+import computer.autonet.base.Hash;
+import computer.autonet.base.Identity;
+import computer.autonet.base.Kind;
+import computer.autonet.base.ProcessId;
+import computer.autonet.base.Tables;
+import computer.autonet.client.NetworkClient;
+import computer.autonet.client.NetworkInfo;
+import computer.autonet.client.Observed;
+import computer.autonet.client.ProjectReviews;
+import computer.autonet.engine.work.Participant;
+import computer.autonet.engine.work.Stake;
+import computer.autonet.port.keys.Keys;
+import computer.autonet.protocol.account.AccountCommand;
+import computer.autonet.protocol.account.AccountState;
+import computer.autonet.protocol.account.KeyUse;
+import computer.autonet.protocol.crypto.SigningKey;
+import computer.autonet.protocol.law.Law;
+import computer.autonet.protocol.project.Member;
+import computer.autonet.protocol.project.MemberKey;
+import computer.autonet.protocol.project.ProjectCommand;
+import computer.autonet.protocol.project.ProjectState;
+import computer.autonet.protocol.project.Stage;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds projects with owner-supplied data, joins those that a {@link JoinPolicy} accepts, and leaves idle ones (JOIN-03, JOIN-04).
+ * Each participant then checks the data and its own speed before it stakes. One thread does all the work.
+ */
+public final class AutoJoiner implements AutoCloseable {
+    static final Duration IDLE = Duration.ofMinutes(10);
+    private static final long SCAN_SECONDS = 2;
+    private static final long WITHDRAWAL_MILLIS = 20_000;
+    /** A scan lists all processes, so on a large network the pause grows with the time that the listing takes. */
+    private static final int PAUSE_PER_LISTING = 10;
+
+    private static final long MAX_PAUSE_MILLIS = 30_000;
+
+    /** This machine's part in one project. */
+    private static final class Engagement {
+        final Map<MemberKey, Participant> started = new HashMap<>();
+        long activeMillis;
+        int round;
+        boolean leaving;
+        /** The length of the project's log when this machine left; 0 if it may join. */
+        long leftAtSlot;
+
+        String said = "";
+    }
+
+    private final NetworkClient client;
+    private final ProjectWork work;
+    private final Keys keys;
+    private final JoinPolicy policy;
+    private final Console console;
+    private final Map<MemberKey, ParticipantConfig> candidates = new LinkedHashMap<>();
+    private final Map<ProcessId, Engagement> engagements = new HashMap<>();
+    private final Set<ProcessId> ignored = new HashSet<>();
+    private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(scan -> {
+        var thread = new Thread(scan, "autonet-auto");
+        thread.setDaemon(true);
+        return thread;
+    });
+    private @Nullable StakeBudget budget;
+    private long nextScanMillis;
+    private long nextWithdrawalMillis;
+    private String lastTrouble = "";
+
+    public AutoJoiner(
+            NetworkClient client,
+            ProjectWork work,
+            Keys keys,
+            List<ParticipantConfig> jobs,
+            JoinPolicy policy,
+            Console console) {
+        this.client = client;
+        this.work = work;
+        this.keys = keys;
+        this.policy = policy;
+        this.console = console;
+        jobs.forEach(job -> candidates.put(
+                new MemberKey(job.role(), keys.signer(job.identity()).identity()), job));
+        work.delegateOwnerData(candidates.keySet());
+    }
+
+    public void start() {
+        String names =
+                candidates.values().stream().map(ParticipantConfig::identity).collect(Collectors.joining(", "));
+        console.say("auto", "looking for funded projects as " + names, event -> event.with("identities", names));
+        var unused = timer.scheduleWithFixedDelay(
+                () -> reporting(() -> scan(System.currentTimeMillis())), 0, SCAN_SECONDS, TimeUnit.SECONDS);
+    }
+
+    private void reporting(Runnable action) {
+        try {
+            action.run();
+        } catch (RuntimeException e) {
+            String trouble = String.valueOf(Causes.of(e).getMessage());
+            if (!trouble.equals(lastTrouble) && !timer.isShutdown()) {
+                console.say(
+                        "trouble",
+                        "auto tries again: " + trouble,
+                        event -> event.with("who", "auto").with("what", trouble));
+            }
+            lastTrouble = trouble;
+        }
+    }
+
+    void scan(long nowMillis) {
+        if (nowMillis < nextScanMillis) {
+            return;
+        }
+        StakeBudget stakes = prepared();
+        if (nowMillis >= nextWithdrawalMillis) {
+            nextWithdrawalMillis = nowMillis + WITHDRAWAL_MILLIS;
+            reporting(this::withdrawStakes);
+        }
+        long began = client.timer().millis();
+        List<ProcessId> processes = await(client.processes());
+        nextScanMillis = nowMillis
+                + Math.min(MAX_PAUSE_MILLIS, PAUSE_PER_LISTING * (client.timer().millis() - began));
+        for (ProcessId process : processes) {
+            if (process.kind() == Kind.PROJECT && !ignored.contains(process)) {
+                reporting(() -> review(process, stakes, nowMillis));
+            }
+        }
+    }
+
+    /** At the first scan, registers encryption keys so that owners can name these identities with {@code --member}. */
+    private StakeBudget prepared() {
+        if (budget == null) {
+            NetworkInfo network = await(client.network());
+            candidates.forEach((member, job) -> {
+                AccountState account = account(member.identity().address());
+                if (account.keys(KeyUse.ENCRYPTION).changes().isEmpty()
+                        && !account.balance().isZero()) {
+                    SigningKey key = keys.signer(job.identity());
+                    await(client.submit(
+                            key,
+                            network.owned(Kind.ACCOUNT, member.identity().address()),
+                            AccountCommand.RegisterKey.derived(KeyUse.ENCRYPTION, key, network.id(), 0)));
+                }
+            });
+            work.resumeValidators(candidates.values());
+            budget = new StakeBudget(policy, ProcessId.committee(network.id()));
+        }
+        return budget;
+    }
+
+    private void review(ProcessId id, StakeBudget stakes, long nowMillis) {
+        Observed<ProjectState> seen = await(client.project(id));
+        if (!(seen.state() instanceof ProjectState.Founded project)) {
+            return;
+        }
+        if (project.terms().ownerData().isEmpty() || project.stage() instanceof Stage.Complete) {
+            if (project.terms().ownerData().isPresent()) {
+                leave(id, project);
+            }
+            ignored.add(id);
+            engagements.remove(id);
+            stakes.forget(id);
+            return;
+        }
+        Engagement part = engagements.computeIfAbsent(id, absent -> new Engagement());
+        List<MemberKey> members = candidates.keySet().stream()
+                .filter(member -> project.roster().containsKey(member))
+                .toList();
+        boolean running = !(project.stage() instanceof Stage.Gathering || project.stage() instanceof Stage.Paused);
+        if (part.started.isEmpty() || (!members.isEmpty() && (running || part.round != project.round()))) {
+            part.activeMillis = nowMillis;
+        }
+        part.round = project.round();
+        // After a restart, stakes that are already locked carry duties whatever the policy says.
+        members.forEach(member ->
+                start(id, project, part, member, Tables.at(candidates, member).stake()));
+        part.leaving |= nowMillis - part.activeMillis >= IDLE.toMillis();
+        if (part.leaving && members.isEmpty()) {
+            part.started.values().forEach(participant -> participant.abandon(project.terms()));
+            part.started.clear();
+            part.leaving = false;
+            part.leftAtSlot = project.stage() instanceof Stage.Paused ? 0 : seen.nextSlot();
+            stakes.forget(id);
+            say("left", id, part, "there was no work for " + IDLE.toMinutes() + " minutes");
+        } else if (part.leaving) {
+            leave(id, project);
+        } else if (part.leftAtSlot == 0
+                || project.roster().values().stream().anyMatch(member -> member.since() >= part.leftAtSlot)) {
+            join(id, project, part, stakes);
+        }
+    }
+
+    private void leave(ProcessId id, ProjectState.Founded project) {
+        candidates.forEach((key, job) -> {
+            Member member = project.roster().get(key);
+            if (member != null && !member.leaving()) {
+                await(client.submit(keys.signer(job.identity()), id, new ProjectCommand.Leave(key.role())));
+            }
+        });
+    }
+
+    /** Returns released stakes to the balance once their lock time has ended, so that they can be staked again. */
+    private void withdrawStakes() {
+        NetworkInfo network = await(client.network());
+        candidates.forEach((member, job) -> account(member.identity().address())
+                .locks()
+                .forEach((number, lock) -> {
+                    if (lock.holder().kind() == Kind.PROJECT
+                            && lock.released()
+                            && lock.untilMillis() < network.nowMillis()) {
+                        await(client.submit(
+                                keys.signer(job.identity()),
+                                network.owned(Kind.ACCOUNT, member.identity().address()),
+                                new AccountCommand.Withdraw(number)));
+                    }
+                }));
+    }
+
+    private void join(ProcessId id, ProjectState.Founded project, Engagement part, StakeBudget stakes) {
+        List<MemberKey> waiting = candidates.keySet().stream()
+                .filter(member ->
+                        !part.started.containsKey(member) && project.terms().admits(member.role(), member.identity()))
+                .toList();
+        if (waiting.isEmpty()) {
+            return;
+        }
+        Law law = await(client.law());
+        Optional<String> objection = policy.objection(
+                        project, account(id.hash()).balance(), law)
+                .or(() -> work.courtObjection(project.terms()))
+                .or(() ->
+                        policy.approvedBy().flatMap(court -> new ProjectReviews(client, court).objection(id, project)));
+        if (objection.isPresent()) {
+            say("skips", id, part, objection.get());
+            return;
+        }
+        Map<Identity, AccountState> accounts = new HashMap<>();
+        candidates
+                .keySet()
+                .forEach(member -> accounts.put(
+                        member.identity(), account(member.identity().address())));
+        List<String> unfunded = new ArrayList<>();
+        for (MemberKey member : waiting) {
+            ParticipantConfig job = Tables.at(candidates, member);
+            Amount minimum = project.terms().minimumStake(member.role(), law);
+            Stream.of(job.stake().of(minimum), minimum)
+                    .filter(stake -> stakes.grant(id, member, stake, accounts, law))
+                    .findFirst()
+                    .ifPresentOrElse(
+                            stake -> start(id, project, part, member, Stake.fixed(stake)),
+                            () -> unfunded.add(job.identity()));
+        }
+        if (!unfunded.isEmpty()) {
+            say("skips", id, part, "--max-stake or the balance leaves no stake for " + String.join(", ", unfunded));
+        }
+    }
+
+    private void start(ProcessId id, ProjectState.Founded project, Engagement part, MemberKey member, Stake stake) {
+        if (!part.started.containsKey(member)) {
+            var job = new ParticipantConfig(
+                    member.role(), Tables.at(candidates, member).identity(), stake, Optional.empty());
+            work.join(id, project.terms(), job).ifPresent(participant -> part.started.put(member, participant));
+        }
+    }
+
+    private void say(String word, ProcessId id, Engagement part, String why) {
+        if (!why.equals(part.said)) {
+            part.said = why;
+            console.say(
+                    word,
+                    id.hash().brief() + ": " + why,
+                    event -> event.with("project", id).with("why", why));
+        }
+    }
+
+    private AccountState account(Hash owner) {
+        return await(client.account(owner)).state();
+    }
+
+    private static <T> T await(CompletionStage<T> answer) {
+        return answer.toCompletableFuture().join();
+    }
+
+    @Override
+    public void close() {
+        timer.shutdownNow();
+    }
+}

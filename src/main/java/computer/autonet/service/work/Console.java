@@ -1,0 +1,146 @@
+package computer.autonet.service.work;
+
+import computer.autonet.base.Amount;
+import computer.autonet.base.Identity;
+import computer.autonet.base.ProcessId;
+import computer.autonet.port.training.Metric;
+import computer.autonet.protocol.project.MemberKey;
+import computer.autonet.protocol.project.RoundSummary;
+import computer.autonet.terminal.OutputOptions;
+import computer.autonet.terminal.Report;
+import java.time.Instant;
+import java.time.LocalTime;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
+import java.time.temporal.ChronoUnit;
+import java.util.Locale;
+import java.util.function.UnaryOperator;
+
+/** Prints the events of a node or worker, each as one line of text or one JSON object. */
+public record Console(OutputOptions output) implements ProjectWork.Listener {
+    private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("HH:mm:ss", Locale.ROOT);
+
+    @Override
+    public void joined(ProcessId project, String name) {
+        say(
+                "works for",
+                project + " '" + name + "'",
+                event -> event.with("project", project).with("name", name));
+    }
+
+    @Override
+    public void ended(ProcessId project, RoundSummary round) {
+        String outcome = round.voided().isPresent()
+                ? round.voided().get().outcome() + "; the round is repeated"
+                : round.accepted().size() + " accepted, " + round.rejected().size() + " rejected, model "
+                        + round.model().orElseThrow();
+        RoundRemarks remarks = RoundRemarks.in(round);
+        say(
+                "round " + round.round(),
+                project.hash().brief() + " " + outcome + remarks.text(Identity::brief),
+                "round",
+                event -> event.with("project", project)
+                        .with("round", round.round())
+                        .with("accepted", round.accepted().size())
+                        .with("rejected", round.rejected().size())
+                        .with("silent", round.silent().size())
+                        .with("who was not averaged", remarks.unaveraged())
+                        .with("who was rejected", remarks.rejected())
+                        .with("who was silent", remarks.silent())
+                        .with("who forged", remarks.forged())
+                        .with("void", round.voided())
+                        .with("model", round.model()));
+        round.report()
+                .ifPresent(report -> say(
+                        "metric",
+                        project.hash().brief() + " after round " + round.round() + ": " + report.metric() + " "
+                                + Metric.format(report.metric(), report.value()),
+                        event -> event.with("project", project)
+                                .with("round", round.round())
+                                .with("metric", report.metric())
+                                .with("value", report.value())));
+    }
+
+    @Override
+    public void stopped(ProcessId project, String why) {
+        if (why.isEmpty()) {
+            say("complete", project.hash().brief(), event -> event.with("project", project));
+        } else {
+            say(
+                    "paused",
+                    project.hash().brief() + " " + why
+                            + "; once that is fixed, the owner continues it with project resume, or ends it with "
+                            + "project close",
+                    event -> event.with("project", project).with("why", why));
+        }
+    }
+
+    @Override
+    public void resumed(ProcessId project) {
+        say("continues", project.hash().brief(), event -> event.with("project", project));
+    }
+
+    @Override
+    public void failed(ProcessId project, Throwable cause) {
+        String why = String.valueOf(cause.getMessage());
+        say(
+                "cannot",
+                "work for " + project.hash().brief() + ": " + why,
+                event -> event.with("project", project).with("why", why));
+    }
+
+    @Override
+    public void waiting(ProcessId project, String why) {
+        say(
+                "waits for",
+                project + ": " + why,
+                event -> event.with("project", project).with("why", why));
+    }
+
+    @Override
+    public void discloses(ProcessId project, String identity, String what) {
+        say(
+                "data",
+                identity + " in " + project.hash().brief() + ": " + what,
+                event -> event.with("project", project).with("who", identity).with("what", what));
+    }
+
+    /** What holds as long as the node runs, such as an address. Only for people. */
+    public void fact(String word, String text) {
+        output.line(line(word, text), new Report());
+    }
+
+    private static String line(String word, String text) {
+        return String.format("%-10s %s", word, text);
+    }
+
+    /** Only a charge needs anybody's attention; the rest stands in the metrics and in the account. */
+    @Override
+    public void moved(ProcessId holder, MemberKey member, ProjectWork.Flow flow, Amount amount) {
+        if (flow == ProjectWork.Flow.CHARGED) {
+            String who = member.role().label() + " " + member.identity().brief();
+            say(
+                    "charged",
+                    who + " " + amount.toTokens(4) + " ATN of its stake for "
+                            + holder.kind().label() + " " + holder.hash().brief()
+                            + "; see docs/spec/stake.md for the reasons",
+                    event -> event.with(holder.kind().label(), holder)
+                            .with("role", member.role().label())
+                            .with("who", member.identity())
+                            .with("amount", amount));
+        }
+    }
+
+    /** @param fields what JSON says besides the event's name, which is {@code word} */
+    public void say(String word, String text, UnaryOperator<Report> fields) {
+        say(word, text, word, fields);
+    }
+
+    private void say(String word, String text, String event, UnaryOperator<Report> fields) {
+        Instant now = Instant.now().truncatedTo(ChronoUnit.SECONDS);
+        String time = LocalTime.ofInstant(now, ZoneId.systemDefault()).format(TIME);
+        output.line(
+                line(word, (time + "  " + text).stripTrailing()),
+                fields.apply(new Report().with("time", now.toString()).with("event", event)));
+    }
+}

@@ -1,0 +1,80 @@
+package computer.autonet.service.work;
+
+import computer.autonet.base.ProcessId;
+import computer.autonet.client.NetworkClient;
+import computer.autonet.codec.RefusalWording;
+import computer.autonet.engine.work.Participant;
+import computer.autonet.engine.work.WorkEngine;
+import computer.autonet.engine.work.training.Duties;
+import computer.autonet.engine.work.training.HoldoutSource;
+import computer.autonet.port.keys.Keys;
+import computer.autonet.port.training.Examples;
+import computer.autonet.protocol.crypto.SigningKey;
+import computer.autonet.protocol.process.Refusal;
+import computer.autonet.protocol.project.MemberKey;
+import computer.autonet.protocol.project.ProjectTerms;
+import computer.autonet.service.settings.UserError;
+
+/** Starts one participant for one project, after checking its data and its consent to share them (JOIN-01, JOIN-02). */
+record ParticipantStarter(NetworkClient client, WorkEngine engine, Keys keys, ProjectWork.Listener listener) {
+    Participant start(ParticipantConfig job, ProcessId project, ProjectTerms terms) {
+        SigningKey key = keys.signer(job.identity());
+        if (!terms.admits(job.role(), key.identity())) {
+            Refusal refusal = terms.notAdmitted(new MemberKey(job.role(), key.identity()));
+            throw new UserError(
+                    refusal.code().name(),
+                    RefusalWording.plain(refusal.detail()),
+                    RefusalWording.plain(refusal.remedy()));
+        }
+        return switch (job.role()) {
+            case PROPOSER -> proposer(job, key, project, terms);
+            case SOLVER -> solver(job, key, project, terms);
+            case COORDINATOR -> engine.coordinator(key, project, job.stake(), Duties.OWED);
+            case AGGREGATOR -> engine.aggregator(key, project, job.stake(), Duties.OWED);
+        };
+    }
+
+    private Participant proposer(ParticipantConfig job, SigningKey key, ProcessId project, ProjectTerms terms) {
+        String disclosure = "each held-out set is uploaded, and anyone can read it after its round";
+        requireConsent(job, disclosure);
+        HoldoutSource holdout = LocalData.of(job.requiredData(), terms.recipe(), client)
+                .holdout(terms, client.law().toCompletableFuture().join());
+        listener.discloses(project, job.identity(), disclosure);
+        return engine.proposer(key, project, job.stake(), holdout, Duties.OWED);
+    }
+
+    private Participant solver(ParticipantConfig job, SigningKey key, ProcessId project, ProjectTerms terms) {
+        if (terms.ownerData().isPresent()) {
+            job.data()
+                    .ifPresent(data -> listener.discloses(
+                            project,
+                            job.identity(),
+                            "the project supplies its own data; " + data.set() + " is neither used nor uploaded"));
+            return engine.solver(key, project, job.stake(), Duties.OWED);
+        }
+        Examples examples =
+                LocalData.of(job.requiredData(), terms.recipe(), client).training();
+        String disclosure = "only model updates are uploaded, not the examples";
+        if (!terms.privateData()) {
+            disclosure = "all " + examples.count() + " examples are uploaded, and "
+                    + (terms.safeguardsOrNone().openData() ? "anyone" : "each round's coordinators") + " can read them"
+                    + (terms.challenges()
+                                    .filter(challenges -> !challenges.openData())
+                                    .isPresent()
+                            ? "; a challenge makes them public"
+                            : "");
+            requireConsent(job, disclosure);
+        }
+        listener.discloses(project, job.identity(), disclosure);
+        return engine.solver(key, project, job.stake(), examples, Duties.OWED);
+    }
+
+    private static void requireConsent(ParticipantConfig job, String disclosure) {
+        if (job.requiredData().keepPrivate()) {
+            throw new UserError(
+                    "DATA_WOULD_BE_SHARED",
+                    "in this project " + disclosure,
+                    "be a solver in a project created with --private-data, or leave out --keep-data-private");
+        }
+    }
+}

@@ -1,0 +1,113 @@
+package computer.autonet.service.work;
+
+import computer.autonet.base.Identity;
+import computer.autonet.engine.work.training.WorkEvent;
+import computer.autonet.engine.work.training.WorkListener;
+import computer.autonet.protocol.role.Role;
+import java.time.Instant;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** Prints participants' progress and errors. An error is printed once, not at every retry. */
+public final class WorkReporter implements WorkListener {
+    private final Console console;
+    private final boolean acts;
+    /** What each participant has in its way: of a coordinator, it can be something for its projects and something for the committee. */
+    private final Map<String, Set<String>> troubles = new ConcurrentHashMap<>();
+
+    private final Set<Integer> rounds = new TreeSet<>();
+
+    /** @param acts whether each act is printed, too */
+    public WorkReporter(Console console, boolean acts) {
+        this.console = console;
+        this.acts = acts;
+    }
+
+    /** How many rounds had an act of a participant. */
+    public synchronized int rounds() {
+        return rounds.size();
+    }
+
+    @Override
+    public void on(Identity who, Role role, WorkEvent event) {
+        String name = role.label() + " " + who.brief();
+        if (event instanceof WorkEvent.Troubled troubled) {
+            trouble(name, troubled.what());
+            return;
+        }
+        if (event instanceof WorkEvent.Halted halted) {
+            Instant since = Instant.ofEpochMilli(halted.sinceMillis());
+            isNew(name, "halted");
+            console.say(
+                    "halted",
+                    name + " is paused: no checkpoint covers events since " + since
+                            + "; it resumes automatically when two thirds of the validators' stake sign again "
+                            + "(committee show)",
+                    report -> report.with("who", name).with("since", since.toString()));
+            return;
+        }
+        if (troubles.remove(name) != null) {
+            console.say("resolved", name + " continues", report -> report.with("who", name));
+        }
+        if (event instanceof WorkEvent.StakeTooLow low) {
+            console.say(
+                    "stake",
+                    name + " staked " + low.stake() + " ATN and is no longer selected: the minimum stake is "
+                            + low.least() + " ATN; run project leave for it, then start this program again",
+                    report ->
+                            report.with("who", name).with("staked", low.stake()).with("least", low.least()));
+        } else if (event instanceof WorkEvent.StakeRenewed e) {
+            Instant until = Instant.ofEpochMilli(e.untilMillis());
+            console.say(
+                    "renewed",
+                    name + " locked its " + e.purpose() + " stake of " + e.stake() + " ATN until " + until,
+                    report -> report.with("who", name)
+                            .with("purpose", e.purpose())
+                            .with("staked", e.stake())
+                            .with("until", until));
+        } else if (event instanceof WorkEvent.Unfetched e) {
+            console.say(
+                    "unfetched",
+                    name + " counts blob " + e.blob().hash().brief() + " as unreadable: " + e.why(),
+                    report -> report.with("who", name).with("blob", e.blob()).with("why", e.why()));
+        } else if (event instanceof WorkEvent.Staked && acts) {
+            console.say("staked", "as " + role.label(), report -> report.with("role", role.label()));
+        } else if (event instanceof WorkEvent.Proposed e) {
+            act(e.round(), "proposed, and committed to a held-out set");
+        } else if (event instanceof WorkEvent.Committed e) {
+            act(e.round(), "trained and committed");
+        } else if (event instanceof WorkEvent.Opened e) {
+            act(e.round(), "measured and voted");
+        } else if (event instanceof WorkEvent.Averaged e) {
+            act(e.round(), "averaged the updates");
+        }
+    }
+
+    private void trouble(String who, String what) {
+        if (isNew(who, what)) {
+            console.say(
+                    "trouble",
+                    who + " tries again: " + what,
+                    report -> report.with("who", who).with("what", what));
+        }
+    }
+
+    private boolean isNew(String who, String what) {
+        return troubles.computeIfAbsent(who, any -> ConcurrentHashMap.newKeySet())
+                .add(what);
+    }
+
+    private void act(int round, String what) {
+        synchronized (this) {
+            rounds.add(round);
+        }
+        if (acts) {
+            console.say(
+                    "did",
+                    "round " + round + ": " + what,
+                    report -> report.with("round", round).with("what", what));
+        }
+    }
+}

@@ -1,0 +1,150 @@
+package computer.autonet.terminal;
+
+import computer.autonet.audit.ExportException;
+import computer.autonet.base.Causes;
+import computer.autonet.base.TerminalText;
+import computer.autonet.client.Failures;
+import computer.autonet.client.RefusedException;
+import computer.autonet.client.UnreachableException;
+import computer.autonet.codec.EarlierReleaseException;
+import computer.autonet.codec.UnknownVersionException;
+import computer.autonet.port.ChainException;
+import computer.autonet.port.file.FileTooLargeException;
+import computer.autonet.port.file.IoFailure;
+import computer.autonet.port.file.UnusableFileException;
+import computer.autonet.port.keys.KeysException;
+import computer.autonet.port.llm.JudgeException;
+import computer.autonet.port.training.TrainingException;
+import computer.autonet.port.workload.WorkloadException;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.io.UncheckedIOException;
+import java.nio.file.InvalidPathException;
+import java.util.Objects;
+import java.util.Optional;
+import picocli.CommandLine;
+import picocli.CommandLine.IExecutionExceptionHandler;
+import picocli.CommandLine.IParameterExceptionHandler;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.ParseResult;
+import picocli.CommandLine.UnmatchedArgumentException;
+
+/** Maps any failure to one line {@code CODE: cause; remedy} on stderr and an exit status (CLI-02). */
+public final class Errors implements IExecutionExceptionHandler, IParameterExceptionHandler {
+    @Override
+    public int handleExecutionException(Exception failure, CommandLine command, ParseResult parsed) {
+        if (failure instanceof ParameterException misuse) {
+            return handleParseException(misuse, new String[0]);
+        }
+        Throwable cause = Causes.of(failure);
+        PrintWriter err = command.getErr();
+        Optional<CliException> expected =
+                explain(cause instanceof UncheckedIOException io ? Objects.requireNonNull(io.getCause()) : cause);
+        if (expected.isPresent()) {
+            err.println(expected.get().getMessage());
+            return expected.get().exit();
+        }
+        err.println(TerminalText.escape("INTERNAL: " + cause + "; this is a bug, please report it with this trace"));
+        var trace = new StringWriter();
+        cause.printStackTrace(new PrintWriter(trace));
+        trace.toString().lines().map(TerminalText::escape).forEach(err::println);
+        return CliException.OURS;
+    }
+
+    /** Empty for a bug. */
+    private static Optional<CliException> explain(Throwable cause) {
+        String message = String.valueOf(cause.getMessage());
+        if (cause instanceof CliException ended) {
+            return Optional.of(ended);
+        }
+        if (cause instanceof RefusedException refused && refused.code().equals("UNKNOWN_METHOD")) {
+            return Optional.of(CliException.users(
+                    "NO_GATEWAY",
+                    "the server is not an Autonet gateway",
+                    "name one with --gateway HOST:PORT, which a node tells when it starts"));
+        }
+        if (cause instanceof RefusedException
+                || cause instanceof WorkloadException
+                || cause instanceof KeysException
+                || cause instanceof TrainingException) {
+            return Optional.of(CliException.worded(CliException.USERS, message));
+        }
+        if (cause instanceof ChainException chain) {
+            return Optional.of(
+                    switch (chain.reason()) {
+                        case UNREACHABLE, NOT_CONFIRMED, REQUEST_REFUSED, REVERTED ->
+                            CliException.worded(CliException.OURS, message);
+                        default -> CliException.worded(CliException.USERS, message);
+                    });
+        }
+        if (cause instanceof JudgeException) {
+            return Optional.of(CliException.worded(CliException.OURS, message));
+        }
+        if (cause instanceof EarlierReleaseException) {
+            return Optional.of(CliException.users(
+                    "EARLIER_RELEASE",
+                    String.valueOf(cause.getMessage()),
+                    "nothing was changed, convert the data folder or export with " + Program.called()
+                            + " migrate OLD --out NEW (docs/upgrade.md)"));
+        }
+        if (cause instanceof ExportException) {
+            return Optional.of(CliException.users("EXPORT_UNUSABLE", message));
+        }
+        return UnknownVersionException.behind(cause)
+                .map(newer -> CliException.users(
+                        "VERSION_UNKNOWN", "the network uses a later version: " + newer.found(), newer.remedy()))
+                .or(() -> explainIo(cause));
+    }
+
+    private static Optional<CliException> explainIo(Throwable cause) {
+        if (cause instanceof UnreachableException) {
+            String what = IoFailure.withoutJavaNames(String.valueOf(cause.getMessage()));
+            // A node that answered has given the remedy that fits.
+            boolean advised =
+                    cause.getCause() != null && Failures.said(cause.getCause()).isPresent();
+            return Optional.of(
+                    advised
+                            ? CliException.worded(CliException.OURS, "UNAVAILABLE: " + what)
+                            : CliException.ours("UNAVAILABLE", what, "try again, or ask another node with --gateway"));
+        }
+        if (cause instanceof InvalidPathException path) {
+            return Optional.of(
+                    CliException.users("FILE_UNUSABLE", "'" + path.getInput() + "' is not a valid path", "correct it"));
+        }
+        if (cause instanceof IOException io) {
+            String code = io instanceof FileTooLargeException
+                    ? "TOO_LARGE"
+                    : io instanceof UnusableFileException ? "FILE_UNREADABLE" : "FILE_UNUSABLE";
+            return Optional.of(CliException.users(code, IoFailure.of(io).toString()));
+        }
+        return Optional.empty();
+    }
+
+    @Override
+    public int handleParseException(ParameterException misuse, String[] arguments) {
+        CommandLine command = misuse.getCommandLine();
+        String what = String.valueOf(misuse.getMessage())
+                .replaceAll("is not an? (int|long|Integer|Long)$", "is not a whole number")
+                .replaceAll("is not a (double|float)$", "is not a number")
+                .replaceAll("(?s)cannot convert ('.*') to [\\w. ]+ \\(java\\..*", "$1 is not valid here");
+        if (misuse instanceof UnmatchedArgumentException unmatched
+                && !unmatched.isUnknownOption()
+                && !command.getSubcommands().isEmpty()) {
+            what = "there is no command '" + unmatched.getUnmatched().get(0) + "'"
+                    + unmatched.getSuggestions().stream()
+                            .findFirst()
+                            .map(like -> ", but " + like)
+                            .orElse("");
+        }
+        command.getErr().println("USAGE: " + TerminalText.escape(what) + "; see " + called(command) + " --help");
+        return CliException.USERS;
+    }
+
+    /** The command as the user would type it again. */
+    private static String called(CommandLine command) {
+        String name = command.getCommandSpec().qualifiedName();
+        int space = name.indexOf(' ');
+        return Program.called() + (space < 0 ? "" : name.substring(space));
+    }
+}

@@ -1,0 +1,165 @@
+package computer.autonet.terminal;
+
+import computer.autonet.base.HostPort;
+import computer.autonet.base.Kind;
+import computer.autonet.base.ProcessId;
+import computer.autonet.client.Trust;
+import computer.autonet.port.file.BoundedInput;
+import computer.autonet.port.file.IoFailure;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Stream;
+import javax.net.ssl.SSLContext;
+import picocli.CommandLine.Option;
+
+/** The gateway to connect to. From a comma-separated list, the first reachable one is used. */
+@Topic("Gateway")
+public final class GatewayAddress {
+    private static final int MAX_PEM_BYTES = 4 << 20;
+
+    @Option(
+            names = "--gateway",
+            paramLabel = "HOST:PORT",
+            defaultValue = "${env:AUTONET_GATEWAY:-127.0.0.1:9090}",
+            description = "The node's gateway (default: 127.0.0.1:9090; AUTONET_GATEWAY).")
+    public String gateway = "127.0.0.1:9090";
+
+    /** How many of them were given up. */
+    private int gone;
+
+    @Option(
+            names = "--ca",
+            paramLabel = "FILE",
+            defaultValue = "${env:AUTONET_CA:-}",
+            description = "CA certificate for a gateway that uses TLS, such as the ca.crt from network create "
+                    + "(AUTONET_CA).")
+    String authority = "";
+
+    @Option(
+            names = "--client-certificate",
+            paramLabel = "DIR",
+            defaultValue = "${env:AUTONET_CLIENT_CERTIFICATE:-}",
+            description = "For mutual TLS: a folder with your tls.crt and tls.key (AUTONET_CLIENT_CERTIFICATE).")
+    String certificate = "";
+
+    /** A gateway without TLS. */
+    public static GatewayAddress of(HostPort address) {
+        var place = new GatewayAddress();
+        place.gateway = address.toString();
+        return place;
+    }
+
+    /** @param authority the file of the one that signed its certificate; empty: it has no TLS */
+    public static GatewayAddress of(HostPort address, String authority) {
+        GatewayAddress place = of(address);
+        place.authority = authority;
+        return place;
+    }
+
+    /**
+     * Whom to trust there, and what to show; nobody is asked who he is if no authority is named.
+     *
+     * @throws CliException if a file has no certificate or key
+     */
+    Optional<SSLContext> tls() {
+        Optional<Path> own = certificate.isEmpty() ? Optional.empty() : Optional.of(Path.of(certificate));
+        if (authority.isEmpty()) {
+            if (own.isPresent()) {
+                throw CliException.users(
+                        "CA_MISSING",
+                        "--client-certificate requires --ca",
+                        "pass the gateway's CA certificate with --ca");
+            }
+            return Optional.empty();
+        }
+        SSLContext trusting;
+        try {
+            BoundedInput.requireSize(Path.of(authority), MAX_PEM_BYTES, "a PEM file");
+            trusting = Trust.in(Path.of(authority));
+        } catch (IOException e) {
+            throw CliException.users(
+                    "CA_UNREADABLE",
+                    "--ca " + authority + ": " + IoFailure.reason(e),
+                    "name a PEM file with certificates");
+        }
+        try {
+            if (own.isPresent()) {
+                for (String name : List.of("tls.key", "tls.crt")) {
+                    BoundedInput.requireSize(own.get().resolve(name), MAX_PEM_BYTES, "a PEM file");
+                }
+            }
+            return Optional.of(own.isPresent() ? Trust.in(Path.of(authority), own) : trusting);
+        } catch (IOException e) {
+            throw CliException.users(
+                    "CERTIFICATE_UNREADABLE",
+                    "--client-certificate " + certificate + ": "
+                            + IoFailure.of(e).cause(),
+                    "name a folder with tls.crt and its tls.key (PKCS #8 without a password)");
+        }
+    }
+
+    /**
+     * Where it listens; of several the first that was not given up.
+     *
+     * @throws CliException if one of them is no address
+     */
+    public HostPort address() {
+        return addresses().get(gone);
+    }
+
+    /** Gives up the one that was asked; false, and nothing changes, if there is no other. */
+    public boolean next() {
+        boolean another = gone + 1 < addresses().size();
+        gone += another ? 1 : 0;
+        return another;
+    }
+
+    private List<HostPort> addresses() {
+        String from = gateway.equals(System.getenv("AUTONET_GATEWAY")) ? "AUTONET_GATEWAY: " : "";
+        try {
+            List<HostPort> addresses =
+                    Stream.of(gateway.split(",", -1)).map(HostPort::parse).toList();
+            if (addresses.stream().allMatch(address -> address.port() > 0)) {
+                return addresses;
+            }
+        } catch (IllegalArgumentException e) {
+            throw CliException.users("GATEWAY_INVALID", from + e.getMessage());
+        }
+        throw CliException.users(
+                "GATEWAY_INVALID",
+                from + "no node listens at port 0",
+                "write the port that the node printed at its start");
+    }
+
+    /** The process with this id. Only a short id needs a connection, to look it up (CLI-12). */
+    public ProcessId process(Kind kind, String text) {
+        if (!Session.isShort(text)) {
+            return Parse.process(kind, text);
+        }
+        try (Session session = new GrpcConnector().connect(this, Duration.ofMinutes(1))) {
+            return session.process(kind, text);
+        }
+    }
+
+    /** What to do about a failed handshake. The JDK tells its causes apart only by their text. */
+    static String tlsRemedy(String failure) {
+        String text = failure.toLowerCase(Locale.ROOT);
+        if (text.contains("unrecognized ssl message")) {
+            return "that port has no TLS: leave out --ca and AUTONET_CA, or name the right port";
+        }
+        if (text.contains("hostname") || text.contains("subject alternative")) {
+            return "use a host name that its certificate lists, or have one issued with network certify --host";
+        }
+        if (text.contains("validity") || text.contains("expired")) {
+            return "check this machine's clock, or have the certificate renewed with network certify";
+        }
+        if (text.matches("(?s).*received fatal alert: .*(certificate|unknown_ca).*")) {
+            return "show a certificate that the gateway trusts with --client-certificate";
+        }
+        return "pass its CA certificate with --ca";
+    }
+}

@@ -1,0 +1,51 @@
+package computer.autonet.terminal;
+
+import computer.autonet.audit.LogSource;
+import computer.autonet.base.BlobId;
+import computer.autonet.base.Bytes;
+import computer.autonet.base.HostPort;
+import computer.autonet.base.ProcessId;
+import computer.autonet.client.GatewayApi;
+import computer.autonet.v1.GetNetworkRequest;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/** Reads a network's logs through a gateway's public API. */
+public final class GatewayLogSource implements LogSource {
+    /** For one answer. */
+    private static final Duration PATIENCE = Duration.ofMinutes(5);
+
+    private final Session session;
+
+    public GatewayLogSource(Session session) {
+        this.session = session;
+    }
+
+    /** Over a gateway that is open already, in this JVM or outside. */
+    public static GatewayLogSource of(GatewayApi gateway) {
+        return new GatewayLogSource(new Session(gateway, new HostPort("localhost", 0), PATIENCE, () -> {}));
+    }
+
+    @Override
+    public String genesisJson() {
+        return session.await(session.gateway().getNetwork(GetNetworkRequest.getDefaultInstance()))
+                .getGenesis()
+                .toStringUtf8();
+    }
+
+    @Override
+    public List<ProcessId> processes() {
+        return session.await(session.client().processes());
+    }
+
+    @Override
+    public List<Bytes> entries(ProcessId process, long fromSlot) {
+        return session.await(session.client().stored(process, fromSlot, PART, PART_BYTES));
+    }
+
+    @Override
+    public Optional<byte[]> blob(BlobId id) {
+        return session.await(session.client().findBlob(id));
+    }
+}

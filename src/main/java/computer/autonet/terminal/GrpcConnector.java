@@ -1,0 +1,69 @@
+package computer.autonet.terminal;
+
+import computer.autonet.base.HostPort;
+import computer.autonet.client.RemoteGateway;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.net.UnknownHostException;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.logging.Level;
+import java.util.logging.Logger;
+import javax.net.ssl.SSLContext;
+
+/** Opens sessions over gRPC. */
+public final class GrpcConnector implements Connector {
+    /** A gateway that takes longer to accept a connection is not there for a person who waits. */
+    private static final Duration MOST_TO_CONNECT = Duration.ofSeconds(10);
+
+    /** So that a command's own patience, which says more, ends first. */
+    private static final Duration MARGIN = Duration.ofSeconds(1);
+
+    /** gRPC warns here of optional TLS providers that it does not need. Held, because a collected logger forgets its level. */
+    private static final Logger TLS_PROVIDERS = Logger.getLogger("io.grpc.okhttp.internal.Platform");
+
+    @Override
+    public Session connect(GatewayAddress place, Duration timeout) {
+        RemoteGateway gateway = open(place, timeout.plus(MARGIN));
+        return new Session(gateway, place.address(), timeout, gateway::close);
+    }
+
+    /**
+     * A gateway that accepts connections: of several the first.
+     *
+     * @param patience how long one answer may take
+     * @throws CliException if nobody does
+     */
+    public static RemoteGateway open(GatewayAddress place, Duration patience) {
+        TLS_PROVIDERS.setLevel(Level.SEVERE);
+        Optional<SSLContext> tls = place.tls();
+        while (true) {
+            HostPort address = place.address();
+            try {
+                tryToConnect(address, Math.min(patience.toMillis(), MOST_TO_CONNECT.toMillis()));
+                return tls.map(trusting -> RemoteGateway.at(address, trusting, patience))
+                        .orElseGet(() -> RemoteGateway.at(address, patience));
+            } catch (CliException nobody) {
+                if (!place.next()) {
+                    throw nobody;
+                }
+            }
+        }
+    }
+
+    private static void tryToConnect(HostPort address, long millis) {
+        try (var socket = new Socket()) {
+            // Tried first, because a channel does not report why it cannot connect.
+            socket.connect(new InetSocketAddress(InetAddress.getByName(address.host()), address.port()), (int) millis);
+        } catch (UnknownHostException e) {
+            throw CliException.unanswered(
+                    "HOST_UNKNOWN",
+                    "no host " + address.host() + " is known to this machine",
+                    "correct the host name, or use an IP address, such as 127.0.0.1:" + address.port());
+        } catch (IOException e) {
+            throw Session.nothingAnswers(address);
+        }
+    }
+}

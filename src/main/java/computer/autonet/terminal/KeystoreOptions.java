@@ -1,0 +1,126 @@
+package computer.autonet.terminal;
+
+import computer.autonet.base.Hash;
+import computer.autonet.port.keys.KeyFiles;
+import computer.autonet.protocol.crypto.SigningKey;
+import computer.autonet.protocol.program.ProgramState;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** Flags that locate the user's keystore and its password. */
+@Topic("Keystore")
+public final class KeystoreOptions {
+    private static final String PASSWORD = "AUTONET_KEYSTORE_PASSWORD";
+    private static final Pattern HEX = Pattern.compile("[0-9a-fA-F]{64}");
+
+    @Option(
+            names = "--keystore",
+            paramLabel = "FILE",
+            defaultValue = "${env:AUTONET_KEYSTORE:-${sys:user.home}/.autonet/keys.p12}",
+            description = "PKCS#12 file of identities (default: ~/.autonet/keys.p12; AUTONET_KEYSTORE).")
+    public Path keystore = Path.of("keys.p12");
+
+    @Option(
+            names = "--password-file",
+            paramLabel = "FILE",
+            description =
+                    "File whose first line is the keystore's password; else " + PASSWORD + ", else you are asked.")
+    @Nullable
+    Path passwordFile;
+
+    private KeyFiles.@Nullable Store opened;
+
+    /** Once per command, however many identities it names: a user types the password once. */
+    public KeyFiles.Store open(KeyFiles files) {
+        KeyFiles.Store known = opened;
+        if (known == null) {
+            known = openAnew(files);
+            opened = known;
+        }
+        return known;
+    }
+
+    /** Java calls a home that it does not know {@code ?}: keys would go into a folder of that name, wherever one stands. */
+    private void requireHome() {
+        if (keystore.startsWith("?")) {
+            throw CliException.users(
+                    "HOME_MISSING",
+                    "HOME is not set, so the default keystore cannot be located",
+                    "set HOME, or name the file with --keystore");
+        }
+    }
+
+    private KeyFiles.Store openAnew(KeyFiles files) {
+        requireHome();
+        if (Files.notExists(keystore)) {
+            throw CliException.users(
+                    "FILE_MISSING",
+                    "there is no keystore at " + keystore,
+                    "make one with " + Program.called() + " key create NAME, or name yours with --keystore");
+        }
+        return files.open(
+                keystore, Password.find(passwordFile, PASSWORD, "the keystore's", "Password of " + keystore + ": "));
+    }
+
+    /** Opens the keystore, or makes one. */
+    public KeyFiles.Store openOrCreate(KeyFiles files) throws IOException {
+        requireHome();
+        if (Files.exists(keystore)) {
+            return open(files);
+        }
+        Path folder = keystore.toAbsolutePath().getParent();
+        if (folder != null) {
+            Files.createDirectories(folder);
+        }
+        String prompt = "Password for the new keystore " + keystore + ": ";
+        return files.create(
+                keystore, Password.choose(passwordFile, "--password-file", PASSWORD, "the keystore's", prompt));
+    }
+
+    public SigningKey signer(KeyFiles files, String name) {
+        return open(files).signer(name);
+    }
+
+    /**
+     * What a user means by an owner: {@code kind:HEX} of a process, the 64 digits of an address or its 43 letters as programs
+     * write it, or a name in the keystore.
+     */
+    public Hash owner(KeyFiles files, String text) {
+        if (text.contains(":")) {
+            return Parse.process(text).hash();
+        }
+        if (Session.isShort(text)
+                && ProgramState.id(text).isEmpty()
+                && !open(files).names().contains(text)) {
+            // Anyone can make a key whose address starts with eight given digits.
+            throw CliException.users(
+                    "NAME_UNKNOWN",
+                    "'" + text + "' is neither a name in " + keystore + " nor a whole address",
+                    "write all 64 digits, as --json prints them");
+        }
+        return HEX.matcher(text).matches()
+                ? Hash.ofHex(text)
+                : ProgramState.id(text)
+                        .orElseGet(() -> signer(files, text).identity().address());
+    }
+
+    /** An owner that may also be a short process id, which the gateway completes. */
+    public Hash owner(CliContext context, GatewayOptions gateway, String text) {
+        return owner(context.keyFiles(), gateway.completeOwner(context.connector(), text));
+    }
+
+    /** The only identity that the keystore holds. */
+    public String onlyName(KeyFiles files) {
+        List<String> names = open(files).names();
+        if (names.size() != 1) {
+            throw CliException.users(
+                    "NAME_MISSING", keystore + " holds " + names.size() + " identities", "name one of " + names);
+        }
+        return names.get(0);
+    }
+}

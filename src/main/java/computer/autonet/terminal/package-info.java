@@ -1,0 +1,5 @@
+/** Options, sessions, parsing and output that commands and services share. */
+@NullMarked
+package computer.autonet.terminal;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,226 @@
+package computer.autonet.cli.market;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigFactory;
+import computer.autonet.app.demo.LocalMarket;
+import computer.autonet.base.Amount;
+import computer.autonet.base.Asset;
+import computer.autonet.base.Bytes;
+import computer.autonet.base.Hash;
+import computer.autonet.base.Identity;
+import computer.autonet.base.Kind;
+import computer.autonet.base.ProcessId;
+import computer.autonet.client.NetworkClient;
+import computer.autonet.client.Subscription;
+import computer.autonet.client.market.MarketClient;
+import computer.autonet.engine.market.InferenceProvider;
+import computer.autonet.engine.market.PublishedModels;
+import computer.autonet.ml.data.dataset.ReadOptions;
+import computer.autonet.ml.language.LanguageModels;
+import computer.autonet.port.Evaluators;
+import computer.autonet.port.market.MarketModel;
+import computer.autonet.port.training.SavedModel;
+import computer.autonet.protocol.account.AccountCommand;
+import computer.autonet.protocol.account.Mandate;
+import computer.autonet.protocol.account.Right;
+import computer.autonet.protocol.crypto.SigningKey;
+import computer.autonet.protocol.message.DataItem;
+import computer.autonet.protocol.process.Input;
+import computer.autonet.protocol.program.ProgramState;
+import computer.autonet.service.node.NodeConfig;
+import computer.autonet.testkit.LocalModels;
+import computer.autonet.testkit.Patience;
+import computer.autonet.testkit.TestMarket;
+import computer.autonet.testkit.TinyLlama;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The market's commands against a real node. */
+@Tag("integration")
+class MarketCommandsTest {
+    @TempDir
+    Path folder;
+
+    @Test
+    void paidAnswersEqualFreeOnesAndACheckChallengesALie() throws Exception {
+        SavedModel model = LocalModels.train(
+                LocalModels.PENGUINS,
+                ReadOptions.of(Optional.of("species"), Optional.empty(), Optional.empty()),
+                Optional.empty());
+        try (TestMarket network = TestMarket.start(folder.resolve("node"), model)) {
+            var terminal = new MarketTerminal(folder, network.node());
+            ProcessId court = network.local().market().terms().court();
+            JsonNode created = terminal.ok("market create --as rival --royalty 20% --project " + network.project()
+                    + " --court " + court.brief());
+            assertThat(created.get("founderOwnsProject").asBoolean()).isFalse();
+            assertThat(terminal.ok("market list").get("markets")).hasSize(2);
+            var market = new MarketClient(
+                    network.client(), ProcessId.parse(created.get("market").asText()));
+            String infer = "infer --as buyer --market " + market.id().brief() + " --input " + LocalModels.PENGUINS;
+            String serve = "market serve " + market.id() + " --as rival --price 0.001";
+            assertThat(terminal.run(infer + " --budget 1").err()).startsWith("NO_PROVIDER");
+            assertThat(terminal.run(infer + " --check 200%").err()).startsWith("FLAG_INVALID");
+            assertThat(terminal.run(serve).err()).startsWith("COURT_NOT_ACCEPTED");
+
+            var provider = new Thread(() -> terminal.ok(serve + " --accept-court " + court));
+            provider.start();
+            Patience.await("an offer", 30, () -> !market.offers().isEmpty());
+            JsonNode paid = terminal.ok(infer + " --budget 1 --check 100%");
+            assertThat(paid.get("predictions"))
+                    .hasSize(344)
+                    .isEqualTo(terminal.ok("infer --project " + network.project() + " --input " + LocalModels.PENGUINS)
+                            .get("predictions"));
+            assertThat(paid.get("cost").asText()).isEqualTo("0.344");
+            assertThat(terminal.run(infer + " --budget 0.3").err()).contains("INSUFFICIENT_FUNDS");
+            provider.interrupt();
+            provider.join();
+            assertThat(terminal.ok("market show " + market.id())
+                            .at("/providers/0/status")
+                            .asText())
+                    .isEqualTo("leaving");
+
+            var lies = new PublishedModels((definition, parameters, blobs) ->
+                    (request, units, cancelled) -> new MarketModel.Output(Bytes.EMPTY, units));
+            try (var liar = new InferenceProvider(
+                            market,
+                            LocalMarket.key("provider"),
+                            new InferenceProvider.Listing(TestMarket.PRICE, Amount.ofTokens(100), 1, 0),
+                            lies,
+                            Runnable::run,
+                            line -> {})
+                    .start()) {
+                assertThat(terminal.run(infer + " --check 100%").err())
+                        .contains("ANSWER_FALSE", "challenged in trial:");
+                assertThat(terminal.run(infer).err()).contains("ANSWER_INVALID", "market challenge");
+            }
+            assertThat(terminal.ok("market challenge --as buyer " + market.id() + " "
+                                    + market.state().answered().lastKey())
+                            .get("fees")
+                            .asText())
+                    .isEqualTo("3");
+            assertThat(terminal.ok("market close --as buyer " + market.id())
+                            .get("returned")
+                            .asText())
+                    .isEqualTo("0.5872");
+        }
+    }
+
+    @Test
+    void market10PeopleAndProgramsBuyTextByTheTokenWhereNothingIsFree() throws IOException {
+        SavedModel model =
+                LanguageModels.load(TinyLlama.write(folder.resolve("llama")).toString(), line -> {});
+        Config config = ConfigFactory.parseString("autonet.gateway.free-inference = false")
+                .withFallback(NodeConfig.embedded(folder.resolve("node"), -1));
+        try (var local = new LocalMarket(config, model, Duration.ofMinutes(5), Duration.ofMinutes(5))) {
+            MarketClient market = local.market();
+            var terminal = new MarketTerminal(folder, local.node());
+            String infer = "infer --as buyer --budget 1 --market " + market.id();
+            JsonNode paid = terminal.ok(infer + " --prompt Hi --max-tokens 5 --check 100%");
+            assertThat(paid.at("/requests/0/units").asInt())
+                    .isEqualTo(paid.at("/answer/prompt_tokens").asInt() + 5);
+            Path request = Files.writeString(
+                    folder.resolve("request.json"),
+                    "\ufeff{\"max_tokens\": 5,\r\n\"messages\": [{\"role\": \"user\", \"content\": \"Hi\"}]}");
+            assertThat(terminal.ok(infer + " --request " + request).get("answer"))
+                    .isEqualTo(paid.get("answer"));
+            assertThatThrownBy(() -> market.await(
+                            local.node().api().infer(computer.autonet.v1.InferRequest.getDefaultInstance())))
+                    .hasMessageContaining("for free");
+            buyAsProgram(market);
+        }
+    }
+
+    /** One purchase is answered, one declined, one too small for any price, and one beyond the mandate. */
+    private static void buyAsProgram(MarketClient market) {
+        SigningKey owner = LocalMarket.key("rival");
+        NetworkClient client = market.client();
+        ProcessId program = market.await(client.submit(item(
+                        owner,
+                        Optional.empty(),
+                        """
+    Handlers.add('go', 'Go', function(message)
+      local good = '{"prompt":"abc","max_tokens":2}'
+      for _, buy in ipairs({ { '1', good }, { '1', '{}' }, { '0.00001', good }, { '1', good } }) do
+        Send({ Target = message.Data, Action = 'Buy-Answer', Payment = buy[1], Mandate = Owner .. '/1', Data = buy[2] })
+      end
+    end)
+    """,
+                        Map.of(
+                                "Type",
+                                "Process",
+                                "On-Boot",
+                                "Data",
+                                "Module",
+                                ProgramState.text(
+                                        Evaluators.library("lua").orElseThrow().hash())))))
+                .process();
+        market.await(client.submit(
+                owner,
+                market.await(client.network())
+                        .owned(Kind.ACCOUNT, owner.identity().address()),
+                new AccountCommand.GrantMandate(
+                        new Mandate(
+                                new Identity(program.hash()),
+                                List.of(Right.TRANSFER),
+                                Optional.empty(),
+                                Amount.ofTokens(3),
+                                0,
+                                Long.MAX_VALUE,
+                                0,
+                                Asset.ATN),
+                        0)));
+        Map<String, String> outcomes = new ConcurrentHashMap<>();
+        try (Subscription watch = client.watch(program, 0, entry -> {
+            if (entry.draft().input() instanceof Input.FromProcess) {
+                var letter = computer.autonet.protocol.program.Letter.of(program.hash(), entry.draft(), 0);
+                outcomes.put(
+                        letter.tag("Reference").orElseThrow(),
+                        letter.tag("Code").or(() -> letter.tag("Cost")).orElseThrow());
+            }
+        })) {
+            market.await(client.submit(item(
+                    owner,
+                    Optional.of(program.hash()),
+                    ProgramState.text(market.id().hash()),
+                    Map.of("Type", "Message", "Action", "Go"))));
+            Patience.await("four outcomes", 60, () -> outcomes.size() == 4);
+        }
+        assertThat(outcomes)
+                .isEqualTo(Map.of("1", "0.0005", "2", "INVALID_ARGUMENT", "3", "NO_CAPACITY", "4", "BEYOND_MANDATE"));
+        Patience.await(
+                "the change",
+                10,
+                () -> market.await(client.account(owner.identity().address()))
+                        .state()
+                        .balance()
+                        .toString()
+                        .equals("9999.9995"));
+    }
+
+    private static DataItem item(SigningKey key, Optional<Hash> target, String data, Map<String, String> tags) {
+        return DataItem.sign(
+                key,
+                target,
+                Optional.empty(),
+                Stream.of(tags, Map.of("Data-Protocol", "ao", "Variant", "ao.TN.1"))
+                        .flatMap(some -> some.entrySet().stream())
+                        .map(tag -> new computer.autonet.protocol.message.Tag(tag.getKey(), tag.getValue()))
+                        .toList(),
+                Bytes.of(data.getBytes(UTF_8)));
+    }
+}

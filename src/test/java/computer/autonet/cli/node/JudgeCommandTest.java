@@ -1,0 +1,166 @@
+package computer.autonet.cli.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.sun.net.httpserver.HttpServer;
+import com.typesafe.config.ConfigFactory;
+import computer.autonet.adapter.keystore.Pkcs12KeyFiles;
+import computer.autonet.base.Amount;
+import computer.autonet.base.Asset;
+import computer.autonet.base.Hash;
+import computer.autonet.base.Identity;
+import computer.autonet.base.Kind;
+import computer.autonet.base.ProcessId;
+import computer.autonet.base.Tables;
+import computer.autonet.client.NetworkClient;
+import computer.autonet.client.NodeGateway;
+import computer.autonet.protocol.account.AccountCommand;
+import computer.autonet.protocol.account.AccountState;
+import computer.autonet.protocol.account.KeyUse;
+import computer.autonet.protocol.court.CourtCommand;
+import computer.autonet.protocol.court.CourtState;
+import computer.autonet.protocol.crypto.Ed25519Key;
+import computer.autonet.protocol.crypto.SigningKey;
+import computer.autonet.protocol.genesis.Genesis;
+import computer.autonet.protocol.trial.CourtTerms;
+import computer.autonet.testkit.FirstGenesis;
+import computer.autonet.testkit.InMemoryNetwork;
+import computer.autonet.v1.GatewayServiceHandlerFactory;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import org.apache.pekko.actor.ActorSystem;
+import org.apache.pekko.http.javadsl.Http;
+import org.apache.pekko.stream.SystemMaterializer;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import picocli.CommandLine;
+
+/** A judge that comes to a court over the wire. */
+class JudgeCommandTest {
+    private static final SigningKey JUDGE =
+            Ed25519Key.ofSeed(Hash.digest("judge").toArray());
+
+    private final ActorSystem system = ActorSystem.create(
+            "judge",
+            ConfigFactory.parseString("pekko.fail-mixed-versions = off\npekko.http.server.enable-http2 = on")
+                    .withFallback(ConfigFactory.defaultReference()));
+    private final Genesis genesis = FirstGenesis.of(
+            "judge",
+            1_000_000,
+            new TreeMap<Identity, Amount>(Map.of(JUDGE.identity(), Amount.ofTokens(100))),
+            Ed25519Key.ofSeed(Hash.digest("treasury").toArray()).identity(),
+            List.of(JUDGE.identity()));
+    private final InMemoryNetwork network =
+            new InMemoryNetwork(genesis, SystemMaterializer.get(system).materializer());
+
+    @AfterEach
+    void end() {
+        system.terminate();
+    }
+
+    private ProcessId court() {
+        var client = new NetworkClient(
+                new NodeGateway(network, SystemMaterializer.get(system).materializer()));
+        var terms = new CourtTerms(3, Amount.ofTokens(1), Amount.ofTokens(2), 60_000, 60_000, 60_000, 60_000, 2);
+        return client.submit(
+                        JUDGE,
+                        account(),
+                        new AccountCommand.Create(
+                                new CourtCommand.Found(JUDGE.identity(), "fair", terms), Amount.ZERO, Asset.ATN))
+                .toCompletableFuture()
+                .join()
+                .created()
+                .get(0);
+    }
+
+    private ProcessId account() {
+        return ProcessId.owned(
+                Kind.ACCOUNT, genesis.networkId(), JUDGE.identity().address());
+    }
+
+    @Test
+    void trial11ItEnlistsOnlyWithAModelThatAnswersAndCanReadWhatIsPrivate(@TempDir Path temp) throws Exception {
+        ProcessId court = court();
+        Path password = Files.writeString(temp.resolve("password"), "a long password\n");
+        new Pkcs12KeyFiles()
+                .create(temp.resolve("keys.p12"), "a long password".toCharArray())
+                .add("judge", JUDGE);
+        Path key = Files.writeString(temp.resolve("key"), "secret\n");
+        int port = Http.get(system)
+                .newServerAt("127.0.0.1", 0)
+                .bind(GatewayServiceHandlerFactory.create(network, system))
+                .toCompletableFuture()
+                .get(20, TimeUnit.SECONDS)
+                .localAddress()
+                .getPort();
+        var enlisted = new CountDownLatch(1);
+        network.onEntry(() -> {
+            if (!((CourtState.Founded) network.state(court)).jurors().isEmpty()) {
+                enlisted.countDown();
+            }
+        });
+        HttpServer endpoint = endpoint();
+        String address = "http://127.0.0.1:" + endpoint.getAddress().getPort();
+        Function<String, JudgeCommand> serve = model -> CommandLine.populateCommand(
+                new JudgeCommand(),
+                "--court=" + court.hash(),
+                "--as=judge",
+                "--endpoint=" + address + "/v1",
+                "--endpoint=" + address + "/missing",
+                "--model=" + model,
+                "--key-file=" + key,
+                "--keystore=" + temp.resolve("keys.p12"),
+                "--password-file=" + password,
+                "--work-dir=" + temp.resolve("work"),
+                "--gateway=127.0.0.1:" + port);
+        var judging = new Thread(new FutureTask<>(serve.apply("small")));
+        try {
+            long entries = network.entries();
+            assertThatThrownBy(serve.apply("large")::call).hasMessageStartingWith("OTHER_MODEL: 'small' answered");
+            assertThat(network.entries()).as("nothing is locked").isEqualTo(entries);
+            judging.start();
+            assertThat(enlisted.await(60, TimeUnit.SECONDS)).isTrue();
+            var juror = Tables.at(((CourtState.Founded) network.state(court)).jurors(), JUDGE.identity());
+            assertThat(juror.model()).isEqualTo("small");
+            assertThat(juror.stake()).isEqualTo(Amount.ofTokens(10));
+            assertThat(((AccountState) network.state(account()))
+                            .keys(KeyUse.ENCRYPTION)
+                            .now())
+                    .isPresent();
+            assertThatThrownBy(serve.apply("large")::call)
+                    .hasMessageContainingAll("enlisted with the model 'small'", "court resign");
+        } finally {
+            endpoint.stop(0);
+            judging.interrupt();
+            judging.join(TimeUnit.SECONDS.toMillis(20));
+        }
+        assertThat(judging.isAlive()).isFalse();
+    }
+
+    private static HttpServer endpoint() throws IOException {
+        byte[] answer = """
+            {"model": "small", "choices": [{"logprobs": {"content": [{"top_logprobs": [{"token": "1", "logprob": 0}]}]}}]}
+            """.getBytes(StandardCharsets.UTF_8);
+        HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        server.createContext("/v1", exchange -> {
+            exchange.sendResponseHeaders(200, answer.length);
+            exchange.getResponseBody().write(answer);
+            exchange.close();
+        });
+        server.start();
+        return server;
+    }
+}

@@ -1,0 +1,118 @@
+package computer.autonet.cli.train;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import computer.autonet.base.Hash;
+import computer.autonet.base.Identity;
+import computer.autonet.cli.progress.Screen;
+import computer.autonet.client.Subscription;
+import computer.autonet.engine.work.training.WorkListener;
+import computer.autonet.ml.data.dataset.DataImporter;
+import computer.autonet.ml.data.dataset.ReadOptions;
+import computer.autonet.ml.training.DispatchingTrainer;
+import computer.autonet.port.training.Examples;
+import computer.autonet.port.training.Trace;
+import computer.autonet.port.training.Trainer;
+import computer.autonet.port.training.TrainingPlan;
+import computer.autonet.port.training.TrainingPoint;
+import computer.autonet.protocol.crypto.Ed25519Key;
+import computer.autonet.protocol.project.MemberKey;
+import computer.autonet.protocol.project.ProjectEvent;
+import computer.autonet.protocol.project.RoundSummary;
+import computer.autonet.protocol.role.Role;
+import computer.autonet.testkit.TinyLlama;
+import java.io.OutputStream;
+import java.io.PrintStream;
+import java.lang.reflect.Proxy;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import picocli.CommandLine;
+
+/** One of three solvers changes the last bit of one LoRA weight in the middle of an otherwise honest training. */
+@Tag("integration")
+class ForgedAdapterTest {
+    private final Trainer honest = DispatchingTrainer.withThreads(1);
+
+    private Trainer.Trained forge(TrainingPlan plan, float[] base, Examples examples) {
+        TrainingPoint point = TrainingPoint.start(base);
+        List<Hash> roots = new ArrayList<>(List.of(point.root()));
+        while (point.step() < plan.steps()) {
+            point = honest.advance(plan, point, examples).toCompletableFuture().join();
+            if (roots.size() == 2) {
+                point.parameters()[0] = Math.nextUp(point.parameters()[0]);
+            }
+            roots.add(point.root());
+        }
+        return new Trainer.Trained(point.parameters(), new Trace(roots));
+    }
+
+    private Trainer forger() {
+        return (Trainer) Proxy.newProxyInstance(
+                Trainer.class.getClassLoader(),
+                new Class<?>[] {Trainer.class},
+                (self, method, arguments) -> switch (method.getName()) {
+                    case "train" ->
+                        CompletableFuture.supplyAsync(() ->
+                                forge((TrainingPlan) arguments[0], (float[]) arguments[1], (Examples) arguments[2]));
+                    case "withBlobs" -> self;
+                    case "hashCode" -> 0;
+                    default -> method.invoke(honest, arguments);
+                });
+    }
+
+    @Test
+    void replayConvictsTheForgerAndAcceptsTheOthers(@TempDir Path folder) throws Exception {
+        var flags = new RecipeFlags();
+        new CommandLine(flags)
+                .parseArgs(
+                        "--model=" + TinyLlama.write(folder.resolve("base")),
+                        "--rounds=1",
+                        "--batch=1",
+                        "--steps=12",
+                        "--samples=0");
+        Path text = Files.writeString(folder.resolve("text"), "To be, or not to be. ".repeat(100));
+        var screen = new Screen(
+                new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8), false, () -> {});
+        Queue<Trainer> forgers = new ArrayDeque<>(List.of(forger()));
+        var ended = new CompletableFuture<RoundSummary>();
+        try (var importer = new DataImporter(ReadOptions.DEFAULTS, note -> {})) {
+            var locations = new TrainWorkflow.Locations(folder, Optional.empty(), Optional.empty(), Optional.empty());
+            TrainingJob job = new TrainWorkflow(screen, importer, honest, locations)
+                    .prepare(text, flags)
+                    .job();
+            try (var network = new EmbeddedNetwork(
+                            folder.resolve("run"),
+                            job,
+                            role -> role == Role.SOLVER && !forgers.isEmpty() ? forgers.remove() : honest,
+                            WorkListener.NONE);
+                    Subscription watch = network.session()
+                            .client()
+                            .watch(
+                                    network.start(screen),
+                                    0,
+                                    entry -> entry.draft().events().forEach(event -> {
+                                        if (event instanceof ProjectEvent.AttemptEnded attempt) {
+                                            ended.complete(attempt.summary());
+                                        }
+                                    }))) {
+                RoundSummary round = ended.get(5, TimeUnit.MINUTES);
+                Identity first = Ed25519Key.ofSeed(
+                                Hash.digest("autonet/train/solver-1").toArray())
+                        .identity();
+                assertThat(round.wrong()).map(MemberKey::identity).containsExactly(first);
+                assertThat(round.accepted()).hasSize(2).doesNotContain(first);
+            }
+        }
+    }
+}

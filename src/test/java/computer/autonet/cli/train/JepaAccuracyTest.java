@@ -1,0 +1,93 @@
+package computer.autonet.cli.train;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import computer.autonet.ml.data.dataset.DataAnalysis;
+import computer.autonet.ml.data.dataset.DataImporter;
+import computer.autonet.ml.data.dataset.Preprocessing;
+import computer.autonet.ml.data.dataset.ReadOptions;
+import computer.autonet.ml.data.folder.ModelCard;
+import computer.autonet.ml.data.folder.ModelFolder;
+import computer.autonet.ml.model.RandomExamples;
+import computer.autonet.ml.model.jepa.JepaFamily;
+import computer.autonet.port.training.BlobRef;
+import computer.autonet.port.training.ModelFamily;
+import computer.autonet.port.training.ModelManifest;
+import computer.autonet.port.training.SavedModel;
+import computer.autonet.protocol.learning.Parameters;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** JEPA on Fashion-MNIST at 14×14 pixels, through the embedded network. */
+@Tag("models")
+@Timeout(1_800)
+class JepaAccuracyTest {
+    @TempDir
+    Path folder;
+
+    @Test
+    void theRankDoublesAndTheProbeGainsThreePoints() throws IOException {
+        JsonNode metrics = new TrainRuns(folder)
+                .train("encoder", "fashion", "--model=jepa", "--probe=fashion", "--threads=1")
+                .get("metrics");
+
+        System.out.println(metrics);
+        // The floor keeps a weak untrained encoder from passing for a gain: one with larger random weights scores
+        // 72.1%.
+        assertThat(metrics.get("accuracy").asDouble())
+                .isGreaterThanOrEqualTo(metrics.get("baselineAccuracy").asDouble() + 0.03)
+                .isGreaterThanOrEqualTo(0.751);
+        assertThat(metrics.get("effectiveRank").asDouble())
+                .isGreaterThanOrEqualTo(2 * metrics.get("baselineEffectiveRank").asDouble());
+        assertThat(metrics.get("collapsed").asBoolean()).isFalse();
+    }
+
+    /** JEPA-07 */
+    @Test
+    void aRunWithoutTheStopGradientIsReportedAsCollapsed() throws IOException {
+        Path ablated = folder.resolve("ablated");
+        try (var importer = new DataImporter(ReadOptions.DEFAULTS, note -> {})) {
+            DataAnalysis data = importer.analyzeUnlabelled(Path.of("fashion"));
+            var files =
+                    Map.of(Preprocessing.FILE, BlobRef.of(data.preprocessing().toBytes()));
+            var family = new JepaFamily();
+            ModelManifest manifest = family.design(
+                            new ModelFamily.Request(
+                                    files, RandomExamples.of(data.schema(), 1, 1), 1, Optional.empty(), 0),
+                            64,
+                            false)
+                    .manifest();
+            ModelFolder.write(
+                    ablated,
+                    new SavedModel(
+                            manifest,
+                            Map.of(),
+                            data.files(),
+                            Parameters.of(family.open(manifest, Map.of(), 1).initial(1))),
+                    new ModelCard("", List.of(), Map.of(), List.of(), "", List.of(), ""));
+        }
+
+        JsonNode metrics = new TrainRuns(folder)
+                .train(
+                        "encoder",
+                        "fashion",
+                        "--from",
+                        ablated,
+                        "--solvers=1",
+                        "--rounds=1",
+                        "--steps=300",
+                        "--threads=1")
+                .get("metrics");
+
+        System.out.println(metrics);
+        assertThat(metrics.get("collapsed").asBoolean()).isTrue();
+    }
+}

@@ -1,0 +1,85 @@
+package computer.autonet.cli.train;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import computer.autonet.testkit.LanguageReference;
+import computer.autonet.testkit.LocalModels;
+import computer.autonet.testkit.Printed;
+import computer.autonet.testkit.PythonPeer;
+import computer.autonet.testkit.TinyLlama;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+class LanguageTrainingTest {
+    @TempDir
+    Path folder;
+
+    @Test
+    @Tag("integration")
+    void chatsGiveAnAdapterThatGeneratesAndADivergingRunSaysSo() throws IOException {
+        Path chats = Files.write(
+                folder.resolve("chats.jsonl"),
+                IntStream.range(0, 100).mapToObj(i -> """
+                {"messages": [{"role": "user", "content": "%d"}, {"role": "assistant", "content": "yes"}]}""".formatted(i)).toList());
+        var runs = new TrainRuns(folder);
+        Path tuned = folder.resolve("tuned");
+
+        JsonNode result = runs.train(
+                "tuned",
+                chats,
+                "--model",
+                TinyLlama.write(folder.resolve("base")),
+                "--rounds=1",
+                "--steps=60",
+                "--batch=1",
+                "--learning-rate=0.02");
+
+        assertThat(result.get("task").asText()).isEqualTo("generation");
+        assertThat(result.at("/metrics/loss").asDouble())
+                .isPositive()
+                .isLessThan(result.at("/metrics/baselineLoss").asDouble() - 1);
+        assertThat(tuned.resolve("adapter_config.json"))
+                .content()
+                .contains("\"r\" : 8")
+                .doesNotContain(folder.toString());
+        assertThat(Printed.by("predict", tuned.toString(), "--chat", "--prompt=77", "--temperature=0"))
+                .startsWith("y");
+        assertThatThrownBy(() -> LocalModels.predict(tuned, chats)).hasMessageContaining("--prompt");
+        assertThat(Printed.by(
+                        runs.command("worse", chats, "--from", tuned, "--rounds=1", "--steps=4", "--learning-rate=1")))
+                .containsPattern("training diverged.*--learning-rate");
+
+        Path base = tuned.resolve("base/001.safetensors");
+        Files.write(base, Arrays.copyOf(Files.readAllBytes(base), 5_000));
+        assertThatThrownBy(() -> LocalModels.predict(tuned, "--prompt=a"))
+                .hasMessageContaining("truncated in tensor 'model.embed_tokens.weight'");
+    }
+
+    @Test
+    @Tag("models")
+    @Timeout(3_600)
+    void threeSolversTeachSmolLmShakespeareAndPeftLoadsTheAdapter() throws Exception {
+        Path text = LanguageReference.shakespeare();
+        PythonPeer.interpreter();
+        Path tuned = folder.resolve("tuned");
+
+        JsonNode result =
+                new TrainRuns(folder).trainForked("tuned", text, "--model", LanguageReference.SMOL_LM, "--lora=8");
+
+        System.out.println(result.get("metrics"));
+        LanguageReference.assertSameLogits(folder, LanguageReference.smolLm(), tuned);
+        assertThat(result.get("rounds")).allMatch(round -> round.get("accepted").asInt() == 3);
+        assertThat(result.at("/metrics/loss").asDouble())
+                .isPositive()
+                .isLessThan(result.at("/metrics/baselineLoss").asDouble() - 0.4);
+    }
+}

@@ -1,0 +1,324 @@
+package computer.autonet.cli.train;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import computer.autonet.base.Identity;
+import computer.autonet.ml.weights.OnnxGraphBuilder;
+import computer.autonet.ml.weights.OnnxTensor;
+import computer.autonet.ml.weights.Safetensors;
+import computer.autonet.port.keys.Keys;
+import computer.autonet.service.node.NodeKeystore;
+import computer.autonet.testkit.Forked;
+import computer.autonet.testkit.LocalModels;
+import computer.autonet.testkit.Printed;
+import computer.autonet.testkit.TinyLlama;
+import computer.autonet.testkit.TinyProject;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The commands of docs/training.md against a node in another JVM. */
+@Tag("models")
+@Timeout(1_800)
+class RemoteTrainingTest {
+    @TempDir
+    Path folder;
+
+    private Path network() {
+        return folder.resolve("net");
+    }
+
+    @BeforeEach
+    void createNetwork() {
+        Printed.by(TrainRuns.words("network", "create", "--out", network(), "--nodes", "a,b"));
+    }
+
+    private Forked node(Object... flags) throws IOException {
+        return Forked.start(
+                folder.resolve("node.txt"),
+                List.of(),
+                TrainRuns.words(
+                        "node",
+                        "--config",
+                        network().resolve("a.node.conf"),
+                        "--gateway-port",
+                        0,
+                        "--operator-port",
+                        -1,
+                        List.of(flags)));
+    }
+
+    private static List<String> gateway(Forked node) throws Exception {
+        node.await("joined", 90);
+        return List.of("--gateway", node.await("gateway", 1));
+    }
+
+    @Test
+    void anAutomaticNodeAndWorkerTrainADetachedProjectThatIsPaidForOnce() throws Exception {
+        var runs = new TrainRuns(folder);
+        try (Forked node = node("--auto");
+                Forked worker = Forked.start(
+                        folder.resolve("worker.txt"),
+                        List.of(),
+                        TrainRuns.words(
+                                "worker",
+                                "--auto",
+                                gateway(node),
+                                TrainRuns.identity(network(), "b", "solver-1"),
+                                "--work-dir",
+                                folder.resolve("work")))) {
+            List<Object> job = List.of(
+                    TrainRuns.PENGUINS,
+                    "--label",
+                    "species",
+                    "--rounds",
+                    2,
+                    "--budget",
+                    500,
+                    gateway(node),
+                    TrainRuns.identity(network(), "owner", "owner"));
+            String project = runs.train("model", job, "--solvers", 4, "--publish-data", "--detach")
+                    .get("project")
+                    .asText();
+
+            JsonNode result = runs.train("model", "--resume", project, gateway(node));
+
+            assertThat(result.get("rounds").findValuesAsText("accepted")).containsExactly("4", "4");
+            assertThat(worker.await("metric", 30)).contains("accuracy");
+            assertThat(runs.train("again", job, "--solvers", 4, "--publish-data")
+                            .get("project")
+                            .asText())
+                    .isEqualTo(project);
+
+            Keys keys =
+                    NodeKeystore.existing(network().resolve("a.p12"), network().resolve("a.password"));
+            List<String> members = Stream.of(
+                            "solver-1",
+                            "solver-2",
+                            "solver-3",
+                            "coordinator-1",
+                            "coordinator-2",
+                            "coordinator-3",
+                            "aggregator")
+                    .map(name -> keys.signer(name).identity().toString())
+                    .toList();
+            JsonNode encrypted = runs.train("members", job, "--from", folder.resolve("model"), "--member", members);
+            assertThat(encrypted.get("participants").findValuesAsText("identity"))
+                    .containsExactlyInAnyOrderElementsOf(members);
+        }
+    }
+
+    @Test
+    void aSolverOnDjlTrainsAnEncoderOnPrivateUnlabelledImages() throws Exception {
+        try (Forked node = staffedNode(Path.of("fashion"))) {
+            String project = createProject(
+                    node,
+                    "--dataset=fashion",
+                    "--model=jepa",
+                    "--private-data",
+                    "--solvers=1",
+                    "--rounds=1",
+                    "--steps=240",
+                    "--phase-seconds=600");
+            try (Forked worker = Forked.start(
+                    folder.resolve("worker.txt"),
+                    List.of(),
+                    TrainRuns.words(
+                            "worker",
+                            "--engine=djl",
+                            "--data=fashion",
+                            "--project=" + project,
+                            "--work-dir=" + folder.resolve("work"),
+                            gateway(node),
+                            TrainRuns.identity(network(), "b", "solver-1")))) {
+                assertThat(worker.await("done", 1_200)).contains("worked in 1 round");
+            }
+
+            JsonNode result =
+                    new TrainRuns(folder).train("model", "--resume", project, gateway(node), "--probe=fashion");
+            assertThat(result.at("/rounds/0/accepted").asInt()).isOne();
+            assertSolverIsPaid(result);
+            assertThat(result.at("/metrics/accuracy").asDouble()).isGreaterThan(0.5);
+            assertOneLayerIsFetched(gateway(node), project, "target.patches");
+        }
+    }
+
+    private void assertOneLayerIsFetched(List<String> gateway, String project, String name) throws IOException {
+        Path file = folder.resolve("layer.safetensors");
+        Printed.by(TrainRuns.words("model", "get", project, gateway, "--layer", name, "--out", file));
+        var layer = Safetensors.read(ByteBuffer.wrap(Files.readAllBytes(file)));
+        var whole = Safetensors.read(ByteBuffer.wrap(Files.readAllBytes(folder.resolve("model/model.safetensors"))));
+        assertThat(layer.names())
+                .hasSize(2)
+                .allSatisfy(tensor -> assertThat(layer.tensor(tensor))
+                        .usingRecursiveComparison()
+                        .isEqualTo(whole.tensor(tensor)));
+    }
+
+    @Test
+    void aLanguageModelIsTunedOnTheOwnersChats() throws Exception {
+        try (Forked node = node("--auto")) {
+            JsonNode result = new TrainRuns(folder)
+                    .train(
+                            "model",
+                            chats(0),
+                            "--model",
+                            TinyLlama.write(folder.resolve("base")),
+                            "--rounds=1",
+                            "--steps=20",
+                            "--batch=1",
+                            "--learning-rate=0.02",
+                            "--budget=100",
+                            "--publish-data",
+                            gateway(node),
+                            TrainRuns.identity(network(), "owner", "owner"));
+
+            assertThat(result.at("/rounds/0/accepted").asInt()).isEqualTo(3);
+            assertLossFell(result);
+        }
+    }
+
+    @Test
+    void aLanguageModelIsTunedOnASolversChats() throws Exception {
+        assertLossFell(trainOnSolverData(
+                chats(0),
+                chats(100),
+                "--model",
+                TinyLlama.write(folder.resolve("base")),
+                "--max-tokens=48",
+                "--steps=20",
+                "--batch=1"));
+        assertThat(folder.resolve("model/adapter_config.json")).exists();
+    }
+
+    @Test
+    void aGraphIsTrainedOnASolversTexts() throws Exception {
+        var graph = new OnnxGraphBuilder();
+        String ids = graph.fixedInput("input_ids", OnnxTensor.ElementType.INT64, 1, 8);
+        String embedded = graph.node("Flatten", graph.node("Gather", graph.weight("embed.weight", 5, 4), ids));
+        Path file = Files.write(
+                LocalModels.tinyEncoder(folder.resolve("base")).resolve("net.onnx"),
+                graph.finish(graph.node("MatMul", embedded, graph.uniform("fc.weight", 0, 0, 32, 2)), 2));
+
+        JsonNode result = trainOnSolverData(reviews(0), reviews(32), "--model", file, "--text=text", "--label=y");
+
+        assertThat(result.at("/metrics/accuracy").asDouble()).isEqualTo(1);
+        assertThat(folder.resolve("model/model.onnx")).hasSize(Files.size(file));
+    }
+
+    private static void assertLossFell(JsonNode result) {
+        assertThat(result.at("/metrics/loss").asDouble())
+                .isPositive()
+                .isLessThan(result.at("/metrics/baselineLoss").asDouble() - 0.3);
+    }
+
+    private Path chats(int first) throws IOException {
+        return Files.write(
+                folder.resolve(first + ".jsonl"),
+                IntStream.range(first, first + 60)
+                        .mapToObj(i -> """
+                {"messages": [{"role": "user", "content": "%d"}, {"role": "assistant", "content": "yes"}]}""".formatted(i))
+                        .toList());
+    }
+
+    /** Distinct texts of six words, labelled by the first. */
+    private Path reviews(int first) throws IOException {
+        var table = new StringBuilder("text,y\n");
+        for (int row = first; row < first + 32; row++) {
+            for (int word = 0; word < 6; word++) {
+                table.append((row >> word) % 2 == 0 ? "good " : "bad ");
+            }
+            table.append(row % 2 == 0 ? ",up\n" : ",down\n");
+        }
+        return Files.writeString(folder.resolve(first + ".csv"), table);
+    }
+
+    /** One replayed round with one solver, which must be paid. */
+    private JsonNode trainOnSolverData(Path data, Path heldOut, Object... options) throws Exception {
+        try (Forked node = staffedNode(heldOut, data)) {
+            String project = createProject(
+                    node,
+                    "--dataset",
+                    data,
+                    "--solvers=1",
+                    "--rounds=1",
+                    "--phase-seconds=600",
+                    "--learning-rate-micros=20000",
+                    List.of(options));
+            JsonNode result =
+                    new TrainRuns(folder).train("model", "--resume", project, gateway(node), "--test", heldOut);
+            assertSolverIsPaid(result);
+            return result;
+        }
+    }
+
+    private static void assertSolverIsPaid(JsonNode result) {
+        assertThat(result.get("participants"))
+                .anyMatch(paid -> paid.get("role").asText().equals("solver")
+                        && paid.get("earned").asDouble() > 0);
+    }
+
+    /** A node with a proposer, a committee, an aggregator, and a solver for each data set. */
+    private Forked staffedNode(Path heldOut, Path... solverData) throws IOException {
+        var work = new StringBuilder("""
+                { role = proposer, identity = proposer, data.set = "%s" }, { role = aggregator, identity = aggregator }
+                { role = coordinator, identity = coordinator-1 }, { role = coordinator, identity = coordinator-2 }
+                { role = coordinator, identity = coordinator-3 }
+                """.formatted(heldOut));
+        for (int i = 0; i < solverData.length; i++) {
+            work.append("{ role = solver, identity = solver-%d, data.set = \"%s\" }%n".formatted(i + 1, solverData[i]));
+        }
+        return node("--work", work, "--sponsors", TinyProject.owner(network()).identity());
+    }
+
+    private String createProject(Forked node, Object... options) throws Exception {
+        Identity proposer = NodeKeystore.existing(
+                        network().resolve("a.p12"), network().resolve("a.password"))
+                .signer("proposer")
+                .identity();
+        return new ObjectMapper()
+                .readTree(Printed.by(TrainRuns.words(
+                        "project",
+                        "create",
+                        "--name=test",
+                        "--truths=1",
+                        "--fund=300",
+                        "--json",
+                        "--proposer=" + proposer,
+                        List.of(options),
+                        gateway(node),
+                        TrainRuns.identity(network(), "owner", "owner"))))
+                .get("project")
+                .asText();
+    }
+
+    @Test
+    void solversTrainOnTheirOwnTables() throws Exception {
+        var runs = new TrainRuns(folder);
+        try (Forked node = staffedNode(
+                runs.penguins("held-out.csv", row -> row % 3 == 0),
+                runs.penguins("all.csv", row -> row % 3 == 1),
+                runs.penguins("two-species.csv", row -> row % 3 == 2 && row < 270))) {
+            String project = createProject(node, "--dataset", TrainRuns.PENGUINS, "--label=species", "--solvers=2");
+
+            JsonNode result =
+                    runs.train("model", "--resume", project, gateway(node), "--test", folder.resolve("held-out.csv"));
+
+            assertThat(result.at("/metrics/accuracy").asDouble()).isGreaterThan(0.9);
+            assertThat(node.text()).contains("each round's coordinators can read them");
+            assertThat(Printed.by(TrainRuns.words("project", "show", project, gateway(node))))
+                    .contains("3 classes", "accuracy");
+        }
+    }
+}

@@ -1,0 +1,77 @@
+package computer.autonet.cli.train;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import computer.autonet.app.Main;
+import computer.autonet.testkit.Printed;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import picocli.CommandLine;
+
+/** The product's main job on the embedded network. */
+@Tag("integration")
+@Timeout(600)
+class TrainCommandTest {
+    @TempDir
+    Path folder;
+
+    @Test
+    void aTableBecomesAVerifiedModelThatDoesNotDependOnTheFilesForm() throws IOException {
+        var runs = new TrainRuns(folder);
+        JsonNode result = runs.train("model", TrainRuns.PENGUINS, "--label", "species", "--rounds", 2, "--threads", 2);
+
+        assertThat(result.get("task").asText()).isEqualTo("classification");
+        assertThat(result.at("/metrics/accuracy").asDouble()).isBetween(0.95, 1.0);
+        assertThat(result.get("rounds").findValuesAsText("accepted")).containsExactly("3", "3");
+        assertThat(Main.run("verify", result.get("export").asText())).isZero();
+        assertThat(Printed.by(TrainRuns.words(
+                        "predict", folder.resolve("model"), runs.penguins("new.csv", row -> row == 200))))
+                .contains("Gentoo")
+                .doesNotContain("Adelie");
+
+        String european = Files.readString(Path.of(TrainRuns.PENGUINS))
+                .replace(',', ';')
+                .replace('.', ',')
+                .replace("\n", "\r\n");
+        Path other = Files.writeString(folder.resolve("Pinguine.CSV"), european, StandardCharsets.UTF_16);
+        assertThat(runs.train("other", other, "--label", "species", "--rounds", 2, "--threads", 1)
+                        .get("model"))
+                .isEqualTo(result.get("model"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "--gateway 127.0.0.1:1 --as a --budget 5, CONSENT_MISSING",
+        "--gateway 127.0.0.1:1 --publish-data, FLAG_MISSING",
+        "--detach, FLAG_INVALID",
+        "--publish-data, FLAG_INVALID",
+        "--gateway 127.0.0.1:1 --phase-seconds 2m, CONSENT_MISSING",
+        "--rounds 0, FLAG_INVALID",
+        "--coordinators 2, FLAG_INVALID",
+        "--learning-rate NaN, FLAG_INVALID",
+        "--lora 8, FLAG_INVALID",
+        "--model cnn, MODEL_UNSUPPORTED",
+        "--model resnet, MODEL_UNSUPPORTED"
+    })
+    void wrongOptionsAreRefusedBeforeANetworkIsUsed(String flags, String code) {
+        var command = new TrainCommand();
+        String[] words = new TrainRuns(folder)
+                .command("model", TrainRuns.PENGUINS, "--label", "species", List.of(flags.split(" ", -1)), "--json");
+        new CommandLine(command).parseArgs(Arrays.copyOfRange(words, 1, words.length));
+
+        assertThatThrownBy(command::call).hasMessageStartingWith(code + ": ");
+        assertThat(folder.resolve("model-run")).doesNotExist();
+    }
+}

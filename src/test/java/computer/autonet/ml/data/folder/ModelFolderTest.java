@@ -1,0 +1,114 @@
+package computer.autonet.ml.data.folder;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import computer.autonet.ml.data.dataset.ReadOptions;
+import computer.autonet.port.training.SavedModel;
+import computer.autonet.testkit.LocalModels;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Arrays;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class ModelFolderTest {
+    @TempDir
+    Path temp;
+
+    private static SavedModel train(String label) {
+        return LocalModels.train(LocalModels.PENGUINS, ReadOptions.labelled(label), Optional.empty());
+    }
+
+    @Test
+    void data12ANewModelReplacesAnOldOneAndKeepsOtherFiles() throws IOException {
+        Path folder = temp.resolve("deep/model");
+        ModelFolder.write(folder, train("body_mass_g"), LocalModels.CARD);
+        Files.writeString(folder.resolve("notes.txt"), "mine");
+        var ownerOnly = PosixFilePermissions.fromString("rw-------");
+        Path weights = Files.setPosixFilePermissions(folder.resolve("model.safetensors"), ownerOnly);
+        SavedModel model = train("species");
+        ModelFolder.write(folder, model, LocalModels.CARD);
+        assertThat(Files.getPosixFilePermissions(weights)).isEqualTo(ownerOnly);
+        assertThat(ModelFolder.read(folder).id()).isEqualTo(model.id());
+        assertThat(ModelFolder.read(folder).manifest()).isEqualTo(model.manifest());
+        assertThat(temp.resolve("deep").toFile().list()).containsExactly("model");
+        assertThat(folder.toFile().list())
+                .containsExactlyInAnyOrder("README.md", "config.json", "model.onnx", "model.safetensors", "notes.txt");
+        assertThat(folder.resolve("README.md"))
+                .content()
+                .contains("round 1: 50.0%", "bob  solver  3 ATN", "seed: 1", "autonet verify export")
+                .doesNotContain("\n# <b>");
+    }
+
+    @Test
+    void data12AReplacementThatStopsAtAnyFileLeavesAWholeModel() throws IOException {
+        SavedModel old = train("body_mass_g");
+        SavedModel model = train("species");
+        ModelFolder.write(temp, old, LocalModels.CARD);
+        String[] names = {"README.md", "config.json", "model.onnx", "model.safetensors"};
+        for (String name : names) {
+            // A folder in the file's place makes its rename fail.
+            Files.delete(temp.resolve(name));
+            Path obstacle = Files.createDirectory(temp.resolve(name));
+            Path draft = temp.resolve("draft");
+            ModelFolder.write(draft, model, LocalModels.CARD);
+            var update = new FolderUpdate(temp);
+            update.commit(draft);
+            assertThatThrownBy(update::finish).isInstanceOf(IOException.class);
+            assertThat(ModelFolder.read(temp).id()).as(name).isEqualTo(model.id());
+
+            Files.delete(obstacle);
+            ModelFolder.write(temp, old, LocalModels.CARD);
+            assertThat(ModelFolder.read(temp).id()).isEqualTo(old.id());
+            assertThat(temp.toFile().list()).containsExactlyInAnyOrder(names);
+        }
+    }
+
+    @Test
+    void data12AnUpdateKeepsOtherFilesOfASubfolder() throws IOException {
+        Path base = Files.createDirectory(temp.resolve("base"));
+        Files.writeString(base.resolve("weights"), "old");
+        Files.writeString(base.resolve("notes"), "mine");
+        Files.writeString(Files.createDirectories(temp.resolve("draft/base")).resolve("weights"), "new");
+        var update = new FolderUpdate(temp);
+        update.commit(temp.resolve("draft"));
+        assertThat(update.locate("base/weights")).hasContent("new");
+        update.finish();
+        assertThat(base.resolve("weights")).hasContent("new");
+        assertThat(base.resolve("notes")).hasContent("mine");
+    }
+
+    @Test
+    void data12ChangedLabelsOrWeightsAreNoticedButLineEndsAreNot() throws IOException {
+        SavedModel model = train("species");
+        ModelFolder.write(temp, model, LocalModels.CARD);
+        Path config = temp.resolve("config.json");
+        String json = Files.readString(config);
+        Files.writeString(config, json.replace("Gentoo", "Emperor"));
+        assertThatThrownBy(() -> ModelFolder.read(temp)).hasMessageContaining("config.json was changed");
+        Files.writeString(config, "\uFEFF" + json.replace("\n", "\r\n"));
+        assertThat(ModelFolder.read(temp).id()).isEqualTo(model.id());
+        Path weights = temp.resolve("model.safetensors");
+        byte[] bytes = Files.readAllBytes(weights);
+        bytes[bytes.length - 4] ^= 1;
+        Files.write(weights, bytes);
+        assertThatThrownBy(() -> ModelFolder.read(temp)).hasMessageContaining("model.safetensors was changed");
+        Files.write(weights, Arrays.copyOf(bytes, 100));
+        assertThatThrownBy(() -> ModelFolder.read(temp)).hasMessageContaining("model.safetensors is damaged");
+    }
+
+    @Test
+    void data12FilesThatAreNotAModelsAreNeverReplaced() throws IOException {
+        Path readme = Files.writeString(temp.resolve("README.md"), "mine");
+        assertThatThrownBy(() -> ModelFolder.requireWritable(temp)).hasMessageContaining("README.md would be replaced");
+        assertThatThrownBy(() -> ModelFolder.requireWritable(readme.resolve("model")))
+                .hasMessageContaining("is not a folder");
+        assertThatThrownBy(() -> ModelFolder.read(temp)).hasMessageStartingWith("MODEL_NOT_FOUND");
+        ModelFolder.requireWritable(temp.resolve("new/model"));
+        assertThat(temp.toFile().list()).containsExactly("README.md");
+    }
+}

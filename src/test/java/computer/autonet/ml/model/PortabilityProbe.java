@@ -1,0 +1,73 @@
+package computer.autonet.ml.model;
+
+import computer.autonet.ml.model.jepa.JepaFamily;
+import computer.autonet.ml.model.llama.SampleDecoder;
+import computer.autonet.ml.tensor.CpuFeatures;
+import computer.autonet.port.training.TrainingException;
+import computer.autonet.testkit.Subprocess;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Prints the vector width and the hashes of runs that are large enough for threads, micro-batches and the JIT compiler. */
+public final class PortabilityProbe {
+    /** These define class cpu-2. Code that changes one needs a new family name. */
+    public static final String HASHES = """
+            LLAMA bf23b72c06da220add61c4012d63c095
+            GENERATION 580721a7e56aa6bc145df2b6c25c984d
+            JEPA 92adef09ca953b82c7329bebc3d7bf45
+            TABLE 9d1e22b1b67549537e79160507f4a411
+            REGRESSION 85ac652b95065117d0085758ccf8225d
+            IMAGE f5a6e502b81bb7190c1eedd7adce2eb1
+            TINY_IMAGE 36053df17bfb66bb157dfe84e6c3f754
+            GRAPH a0a7d05066f50a9c10c7ee63cf7e12cc
+            FROZEN_TEXT 3bebdbae3dda4b7aaafd92456a5c2b19
+            LORA_TEXT 98dee5dd7ff5bbfdced0e9d742df86bc
+            """;
+
+    private PortabilityProbe() {}
+
+    /** Runs the probe with the launcher's flag for the Vector API; {@code java} is the command with its options. */
+    static String run(String... java) throws IOException, InterruptedException {
+        List<String> command = new ArrayList<>(List.of(java));
+        command.addAll(List.of(
+                "-XX:+UseSerialGC",
+                "-Xmx256m",
+                "--add-exports=java.base/jdk.internal.module=ALL-UNNAMED",
+                "-cp",
+                System.getProperty("java.class.path"),
+                PortabilityProbe.class.getName()));
+        return Subprocess.output(command);
+    }
+
+    private static String jepaHash(int threads) {
+        ReproducibleFamily family = new JepaFamily();
+        KnownAnswer small = family.knownAnswer();
+        var run = new KnownAnswer(
+                small.design(), RandomExamples.of(small.examples().schema(), 40, 2), "");
+        return "JEPA " + run.compute(family, threads).substring(0, 32) + "\n";
+    }
+
+    static String hashes(int threads) {
+        return SampleDecoder.hashes(threads)
+                + jepaHash(threads)
+                + Stream.of(SampleModel.values())
+                        .map(sample -> sample + " "
+                                + new KnownAnswer(sample.design(), sample.examples(60), "")
+                                        .compute(sample.family(), threads)
+                                        .substring(0, 32)
+                                + "\n")
+                        .collect(Collectors.joining());
+    }
+
+    public static void main(String[] arguments) {
+        try {
+            Stream.of(SampleModel.values()).forEach(sample -> KnownAnswer.requireOnce(sample.family()));
+            System.out.print(CpuFeatures.vectorBits() + " bits\n" + hashes(1) + hashes(2));
+        } catch (TrainingException e) {
+            System.out.print(e.getMessage());
+        }
+    }
+}

@@ -1,0 +1,81 @@
+package computer.autonet.ml.tensor;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.Arrays;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+class KernelsTest {
+    static Stream<Kernels> kernels() {
+        assertThat(CpuFeatures.loadVectorModule()).isTrue();
+        return Stream.of(ScalarKernels.INSTANCE, new VectorKernels());
+    }
+
+    /** KERNEL-01 */
+    @ParameterizedTest
+    @MethodSource("kernels")
+    void eachElementOfAProductIsOneAscendingChainOfFusedMultiplyAdds(Kernels kernels) {
+        var random = new SplittableRandom(1);
+        for (int[] size :
+                new int[][] {{1, 1, 1}, {12, 192, 48}, {5, 400, 49}, {530, 7, 25}, {2, 193, 100}, {19, 30, 8}}) {
+            MatrixView a =
+                    FloatMatrix.uniform(size[1], size[0], 1, random).view().transpose();
+            MatrixView b = FloatMatrix.uniform(size[1], size[2], 1, random).view();
+            MatrixView c = FloatMatrix.uniform(size[0] + 2, size[2] + 2, 1, random)
+                    .view()
+                    .block(1, 1, size[0], size[2]);
+            float[] expected = c.values().clone();
+            for (int i = 0; i < c.rows(); i++) {
+                for (int j = 0; j < c.columns(); j++) {
+                    for (int p = 0; p < b.rows(); p++) {
+                        expected[c.index(i, j)] =
+                                Math.fma(a.values()[a.index(i, p)], b.values()[b.index(p, j)], expected[c.index(i, j)]);
+                    }
+                }
+            }
+            Gemm.multiplyAdd(a, Panels.onDemand(kernels, b), c, ParallelLoop.SERIAL);
+            assertThat(c.values()).as(Arrays.toString(size)).isEqualTo(expected);
+        }
+    }
+
+    /** KERNEL-02 */
+    @ParameterizedTest
+    @MethodSource("kernels")
+    void theExponentialIsAccurateOverItsRange(Kernels kernels) {
+        float[] x = FloatMatrix.uniform(1, 5_001, 50, new SplittableRandom(1)).values();
+        float[] y = x.clone();
+        kernels.exp(y, 0, y.length);
+        assertThat(IntStream.range(0, x.length)
+                        .mapToDouble(i -> Math.abs(y[i] / StrictMath.exp(x[i]) - 1))
+                        .max()
+                        .orElseThrow())
+                .isLessThan(3e-7);
+    }
+
+    /** KERNEL-02: whether a run diverged must not depend on the machine either. */
+    @Test
+    void extremeValuesGiveTheSameResultsOnVectorsAndScalars() {
+        var random = new SplittableRandom(1);
+        float[] x = Arrays.copyOf(
+                new float[] {Float.NaN, 0, -0f, Float.POSITIVE_INFINITY, Float.NEGATIVE_INFINITY, Float.MIN_VALUE},
+                10_000);
+        for (int i = 6; i < x.length; i++) {
+            x[i] = Float.intBitsToFloat(random.nextInt());
+        }
+        List<float[][]> results = kernels()
+                .map(kernels -> {
+                    float[][] result = new float[2][x.length];
+                    kernels.gelu(x, result[0], result[1], 0, x.length);
+                    return result;
+                })
+                .toList();
+        assertThat(results.get(0)[0][0]).isNaN();
+        assertThat(Arrays.deepEquals(results.get(0), results.get(1))).isTrue();
+    }
+}

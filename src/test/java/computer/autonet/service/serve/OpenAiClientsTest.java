@@ -1,0 +1,86 @@
+package computer.autonet.service.serve;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.within;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import computer.autonet.adapter.llm.ChatEndpoint;
+import computer.autonet.adapter.llm.ChatJudge;
+import computer.autonet.ml.data.hub.PretrainedModel;
+import computer.autonet.testkit.PythonPeer;
+import computer.autonet.testkit.Subprocess;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Unmodified clients use real models through {@code serve}. */
+@Tag("models")
+@Tag("computing")
+class OpenAiClientsTest {
+    private static final String MODEL = "HuggingFaceTB/SmolLM2-135M-Instruct";
+    private static final String KEY = "sk-test";
+    private static final Path CLIENTS = Path.of(System.getProperty("user.home"), ".cache/autonet/openai");
+
+    private static ServerUnderTest server;
+
+    @BeforeAll
+    static void start(@TempDir Path folder) throws IOException {
+        assumeTrue(Files.isDirectory(CLIENTS.resolve("node_modules")), "left out: run src/test/openai/install");
+        server = ServerUnderTest.start(
+                MODEL, PretrainedModel.DEFAULT, "--api-key-file", Files.writeString(folder.resolve("key"), KEY));
+    }
+
+    @AfterAll
+    static void stop() {
+        Optional.ofNullable(server).ifPresent(ServerUnderTest::close);
+    }
+
+    private static JsonNode run(String... client) throws IOException, InterruptedException {
+        return ServerUnderTest.JSON.readTree(Subprocess.output(Stream.concat(
+                        Stream.of(client), Stream.of(server.url().toString(), KEY, MODEL, PretrainedModel.DEFAULT))
+                .toList()));
+    }
+
+    private static double[] numbers(JsonNode list) {
+        return list.valueStream().mapToDouble(JsonNode::asDouble).toArray();
+    }
+
+    @Test
+    void bothOpenAiPackagesListChatStreamAndEmbed() throws Exception {
+        JsonNode python = run(CLIENTS.resolve("bin/python").toString(), "src/test/openai/client.py");
+        assertThat(python.get("text").asText()).contains("Paris");
+        assertThat(run("env", "NODE_PATH=" + CLIENTS.resolve("node_modules"), "node", "src/test/openai/client.cjs"))
+                .isEqualTo(python);
+
+        String reference = PythonPeer.run(
+                Path.of("src/test/python/sentence_embedding.py"),
+                PretrainedModel.fetch(PretrainedModel.DEFAULT, note -> {}).toString(),
+                "The cat sits outside");
+        assertThat(numbers(python.get("embedding")))
+                .containsExactly(numbers(ServerUnderTest.JSON.readTree(reference)), within(1e-5));
+    }
+
+    @Test
+    void theJudgePassesItsCheckOfTheEndpoint() {
+        List<String> notices = new ArrayList<>();
+        var endpoint = new ChatEndpoint(server.url(), MODEL, Optional.of(KEY), Duration.ofMinutes(10));
+        new ChatJudge(List.of(endpoint), false, notices::add).check();
+        // So small a model may rule wrongly, but nothing may be wrong with the endpoint.
+        assertThat(notices).allMatch(notice -> notice.contains("easy trial question"));
+        // The log probabilities show the judge that this model, without a schema, does not begin with a number.
+        assertThatThrownBy(new ChatJudge(endpoint)::check)
+                .hasMessageStartingWith("NO_RULING: the model begins with 'The'");
+    }
+}

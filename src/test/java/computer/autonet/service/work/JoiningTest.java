@@ -1,0 +1,347 @@
+package computer.autonet.service.work;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigFactory;
+import computer.autonet.adapter.work.WorkFolder;
+import computer.autonet.base.Amount;
+import computer.autonet.base.Asset;
+import computer.autonet.base.BlobId;
+import computer.autonet.base.Hash;
+import computer.autonet.base.Kind;
+import computer.autonet.base.ProcessId;
+import computer.autonet.base.Tables;
+import computer.autonet.client.NetworkClient;
+import computer.autonet.client.NodeGateway;
+import computer.autonet.codec.KnownVersions;
+import computer.autonet.engine.work.SoftmaxTrainer;
+import computer.autonet.engine.work.Stake;
+import computer.autonet.engine.work.WorkEngine;
+import computer.autonet.engine.work.training.WorkListener;
+import computer.autonet.ml.data.DataSets;
+import computer.autonet.port.keys.Keys;
+import computer.autonet.port.training.BlobSource;
+import computer.autonet.port.training.Examples;
+import computer.autonet.port.training.ModelSpec;
+import computer.autonet.port.training.Trainer;
+import computer.autonet.port.training.TrainingPlan;
+import computer.autonet.protocol.account.AccountCommand;
+import computer.autonet.protocol.committee.CommitteeState;
+import computer.autonet.protocol.crypto.Ed25519Key;
+import computer.autonet.protocol.crypto.SigningKey;
+import computer.autonet.protocol.genesis.Genesis;
+import computer.autonet.protocol.law.Law;
+import computer.autonet.protocol.learning.Parameters;
+import computer.autonet.protocol.project.OwnerData;
+import computer.autonet.protocol.project.PhaseTimes;
+import computer.autonet.protocol.project.ProjectCommand;
+import computer.autonet.protocol.project.ProjectState;
+import computer.autonet.protocol.project.ProjectTerms;
+import computer.autonet.protocol.role.Role;
+import computer.autonet.terminal.OutputOptions;
+import computer.autonet.testkit.InMemoryNetwork;
+import computer.autonet.testkit.Local;
+import computer.autonet.testkit.Patience;
+import computer.autonet.testkit.TinyProject;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.ForkJoinPool;
+import java.util.function.BooleanSupplier;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import picocli.CommandLine;
+import picocli.CommandLine.Mixin;
+
+/** JOIN-01, JOIN-02, JOIN-03, JOIN-04: when a solver stakes, on a network in memory. */
+@Timeout(120)
+class JoiningTest {
+    private static final SigningKey OWNER =
+            Ed25519Key.ofSeed(Hash.digest("owner").toArray());
+    private static final SigningKey ME = Ed25519Key.ofSeed(Hash.digest("me").toArray());
+    private static final long MINUTE = 60_000;
+    private static final Keys KEYS = new Keys() {
+        @Override
+        public List<String> names() {
+            return List.of("me");
+        }
+
+        @Override
+        public SigningKey signer(String name) {
+            return ME;
+        }
+    };
+    private static final ModelSpec DIGITS = new ModelSpec(ModelSpec.Architecture.MLP, 8, 8, 10);
+
+    @TempDir
+    Path folder;
+
+    private final Local local = new Local();
+    private final StringWriter printed = new StringWriter();
+    private final Trainer trainer = new SoftmaxTrainer(ForkJoinPool.commonPool());
+    private InMemoryNetwork network;
+    private NetworkClient client;
+    private Console console;
+    private ProjectWork work;
+
+    private static final class Host {
+        @Mixin
+        OutputOptions output = new OutputOptions();
+    }
+
+    @BeforeEach
+    void start() {
+        var funds =
+                new TreeMap<>(Map.of(OWNER.identity(), Amount.ofTokens(10_000), ME.identity(), Amount.ofTokens(1_000)));
+        network = new InMemoryNetwork(
+                new Genesis(
+                        "auto",
+                        KnownVersions.latest(),
+                        1_000_000_000,
+                        funds,
+                        Tables.empty(),
+                        OWNER.identity(),
+                        List.of()),
+                local.materializer());
+        client = new NetworkClient(new NodeGateway(network, local.materializer()));
+        var host = new Host();
+        new CommandLine(host).setOut(new PrintWriter(printed));
+        console = new Console(host.output);
+        work = new ProjectWork(client, engine(), KEYS, List.of(), ForkJoinPool.commonPool(), console);
+    }
+
+    private WorkEngine engine() {
+        return new WorkEngine(
+                client, trainer, new WorkFolder(folder), ForkJoinPool.commonPool(), () -> true, WorkListener.NONE);
+    }
+
+    @AfterEach
+    void stop() {
+        work.close();
+        local.close();
+    }
+
+    private AutoJoiner joiner(String minPay, String maxStake) {
+        return new AutoJoiner(
+                client,
+                work,
+                KEYS,
+                List.of(new ParticipantConfig(Role.SOLVER, "me", Stake.USUAL, Optional.empty())),
+                JoinPolicy.parse(minPay, maxStake),
+                console);
+    }
+
+    private ProcessId project(long reward, long funds) {
+        BlobId shard = Local.await(
+                client.putBlob(
+                        OWNER,
+                        DataSets.digits().examples().select(new int[] {0, 1, 2}).toBytes()),
+                10);
+        BlobId initial = Local.await(
+                client.putBlob(OWNER, Parameters.of(trainer.initial(DIGITS, 1)).encode()), 10);
+        ProjectTerms terms = ProjectTerms.withOwnerData(
+                "p",
+                TrainingPlan.standard(DIGITS, 1).toRecipe(),
+                initial,
+                1,
+                Amount.ofTokens(reward),
+                2,
+                3,
+                3,
+                PhaseTimes.each(MINUTE),
+                0,
+                new OwnerData(List.of(shard), shard, Optional.empty(), false, false));
+        ProcessId account = Local.await(client.network(), 10)
+                .owned(Kind.ACCOUNT, OWNER.identity().address());
+        return Local.await(
+                        client.submit(
+                                OWNER,
+                                account,
+                                new AccountCommand.Create(
+                                        new ProjectCommand.Found(OWNER.identity(), terms),
+                                        Amount.ofTokens(funds),
+                                        Asset.ATN)),
+                        10)
+                .created()
+                .get(0);
+    }
+
+    private ProjectState.Founded state(ProcessId project) {
+        return (ProjectState.Founded) network.state(project);
+    }
+
+    private void awaitBalance(long atn) {
+        Patience.await(
+                "a balance of " + atn,
+                10,
+                () -> Local.await(client.account(ME.identity().address()), 10)
+                        .state()
+                        .balance()
+                        .equals(Amount.ofTokens(atn)));
+    }
+
+    @Test
+    void onlyAFundedProjectThatPaysEnoughIsJoined() {
+        ProcessId unfunded = project(100, 99);
+        ProcessId cheap = project(10, 100);
+        ProcessId good = project(100, 100);
+
+        joiner("5", "").scan(0);
+
+        Patience.await("a stake", 10, () -> !state(good).roster().isEmpty());
+        assertThat(printed.toString())
+                .contains(unfunded.hash().brief() + ": its escrow", cheap.hash().brief() + ": it pays 3.5");
+        awaitBalance(900);
+    }
+
+    @Test
+    void join05AProjectWithoutApprovalIsSkipped() {
+        ProcessId project = project(100, 100);
+        JoinPolicy policy =
+                JoinPolicy.parse("0", "").withApproval(Hash.digest("court").toHex());
+        new AutoJoiner(
+                        client,
+                        work,
+                        KEYS,
+                        List.of(new ParticipantConfig(Role.SOLVER, "me", Stake.USUAL, Optional.empty())),
+                        policy,
+                        console)
+                .scan(0);
+        assertThat(printed.toString()).contains(project.hash().brief() + ": its owner has not asked");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void work16AValidatorReturnsAfterARestartWithoutAProject(boolean auto) {
+        ProcessId committee =
+                ProcessId.committee(Local.await(client.network(), 10).id());
+        BooleanSupplier present = () -> Local.await(client.committee(), 10).state().members().values().stream()
+                .anyMatch(CommitteeState.Member::present);
+        try (WorkEngine before = engine()) {
+            before.validator(ME, committee);
+            Patience.await("a seat", 10, present);
+            Local.await(before.leaveCommittee().thenApply(left -> true), 10);
+        }
+        assertThat(present.getAsBoolean()).isFalse();
+
+        var jobs = List.of(new ParticipantConfig(Role.COORDINATOR, "me", Stake.USUAL, Optional.empty()));
+        try (var after =
+                new ProjectWork(client, engine(), KEYS, auto ? List.of() : jobs, ForkJoinPool.commonPool(), console)) {
+            if (auto) {
+                new AutoJoiner(client, after, KEYS, jobs, JoinPolicy.parse("0", ""), console).scan(0);
+            } else {
+                new ProjectTargets(Optional.empty(), List.of()).begin(after, error -> {});
+            }
+            Patience.await("its return", 10, present);
+        }
+    }
+
+    @Test
+    void aBridgeNodeSeatsItsCoordinatorsWithinTheStakeLimit() {
+        Keys keys = new Keys() {
+            @Override
+            public List<String> names() {
+                return List.of("coordinator-1", "coordinator-2", "coordinator-3", "solver-1");
+            }
+
+            @Override
+            public SigningKey signer(String name) {
+                return OWNER;
+            }
+        };
+        assertThat(JoinPolicy.parse("0", "").validators(List.of(), keys, Law.FIRST))
+                .hasSize(3);
+        assertThat(JoinPolicy.parse("0", "1499").validators(List.of(), keys, Law.FIRST))
+                .map(ParticipantConfig::identity)
+                .containsExactly("coordinator-1", "coordinator-2");
+    }
+
+    @Test
+    void theStakeLimitHoldsOverAllProjects() {
+        List<ProcessId> projects = List.of(project(100, 100), project(100, 100), project(100, 100));
+        AutoJoiner joiner = joiner("0", "160");
+
+        joiner.scan(0);
+        awaitBalance(850);
+        joiner.scan(MINUTE);
+
+        assertThat(projects)
+                .filteredOn(project -> state(project).roster().isEmpty())
+                .singleElement()
+                .satisfies(skipped ->
+                        assertThat(printed.toString()).contains(skipped.hash().brief() + ": --max-stake"));
+    }
+
+    @Test
+    void stakesReturnFromFinishedAndIdleProjects() {
+        ProcessId finished = project(100, 100);
+        ProcessId idle = project(100, 100);
+        AutoJoiner joiner = joiner("0", "");
+        joiner.scan(0);
+        awaitBalance(800);
+
+        Local.await(client.submit(OWNER, finished, new ProjectCommand.Close()), 10);
+        joiner.scan(MINUTE);
+        assertThat(state(finished).roster()).isEmpty();
+        assertThat(state(idle).roster()).hasSize(1);
+
+        for (int minutes = 0; minutes < 4; minutes++) {
+            network.pass(1_000);
+            client.forgetClock();
+            joiner.scan(AutoJoiner.IDLE.toMillis() + minutes * MINUTE);
+        }
+        assertThat(state(idle).roster()).isEmpty();
+        awaitBalance(1_000);
+    }
+
+    @Test
+    void privateDataIsNotOfferedToAProjectThatSharesIt() {
+        ProcessId project = new TinyProject(1, 2, 3, PhaseTimes.each(MINUTE)).found(client, OWNER);
+        for (Role role : List.of(Role.SOLVER, Role.PROPOSER)) {
+            var job = new ParticipantConfig(
+                    role,
+                    "me",
+                    Stake.USUAL,
+                    Optional.of(new ParticipantConfig.Data("digits", 1, 0, 1, "iid", false, true)));
+            assertThatThrownBy(() -> work.join(project, state(project).terms(), job))
+                    .hasMessageStartingWith("DATA_WOULD_BE_SHARED");
+        }
+    }
+
+    @Test
+    void dataMustHaveTheModelsShapeButNotAllItsClasses() {
+        assertThat(digits(DIGITS, false).count()).isEqualTo(900);
+        assertThat(digits(DIGITS, true).count()).isEqualTo(1_797);
+        var wider = new ModelSpec(ModelSpec.Architecture.MLP, 8, 8, 12);
+        assertThat(digits(wider, false).schema()).isEqualTo(wider.schema());
+        assertThatThrownBy(() -> digits(new ModelSpec(ModelSpec.Architecture.MLP, 12, 12, 10), false))
+                .hasMessageContainingAll("EXAMPLES_MISMATCH", "8x8", "12x12");
+    }
+
+    private static Examples digits(ModelSpec model, boolean whole) {
+        return new LocalData(
+                        new ParticipantConfig.Data("digits", 1, 0, 1, "iid", whole, false),
+                        model,
+                        BlobSource.of(List.of()))
+                .training();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"stak = 5", "data.shard = 1", "data.share = 0.5"})
+    void aMistypedParticipantSettingIsRefused(String setting) {
+        Config config = ConfigFactory.parseString(
+                "autonet.work = [{ role = solver, identity = me, data.set = digits, " + setting + " }]");
+        assertThatThrownBy(() -> ParticipantConfig.all(config)).hasMessageStartingWith("CONFIG_INVALID");
+    }
+}

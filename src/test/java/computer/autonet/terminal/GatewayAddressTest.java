@@ -1,0 +1,53 @@
+package computer.autonet.terminal;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import computer.autonet.adapter.keystore.TlsAuthority;
+import computer.autonet.base.HostPort;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class GatewayAddressTest {
+    @TempDir
+    private Path folder;
+
+    private final GatewayAddress place = GatewayAddress.of(new HostPort("127.0.0.1", 9090));
+
+    @Test
+    void gate26WhatIsMissingForACertificateIsNamed() throws Exception {
+        assertThat(place.tls()).isEmpty();
+        TlsAuthority.create(folder, "clients")
+                .issue(folder.resolve("alice"), "alice", List.of("alice"), Duration.ofDays(1));
+        place.certificate = folder.resolve("alice").toString();
+        assertThatThrownBy(place::tls).hasMessageStartingWith("CA_MISSING: --client-certificate requires --ca");
+        place.authority = folder.resolve("ca.key").toString();
+        assertThatThrownBy(place::tls).hasMessageStartingWith("CA_UNREADABLE: --ca " + place.authority);
+        place.authority = folder.resolve("ca.crt").toString();
+        assertThat(place.tls()).isPresent();
+        Files.copy(folder.resolve("alice/tls.crt"), folder.resolve("tls.crt"));
+        Files.writeString(folder.resolve("tls.key"), "-----BEGIN RSA PRIVATE KEY-----");
+        place.certificate = folder.toString();
+        assertThatThrownBy(place::tls)
+                .hasMessageStartingWith("CERTIFICATE_UNREADABLE: --client-certificate " + folder)
+                .hasMessageContaining("name a folder with tls.crt and its tls.key");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "Unsupported or unrecognized SSL message,leave out --ca",
+        "Cannot verify hostname: node,host name",
+        "PKIX path validation failed: validity check failed,renewed",
+        "Received fatal alert: bad_certificate,--client-certificate",
+        "PKIX path building failed,pass its CA certificate"
+    })
+    void cli11EachHandshakeFailureHasItsOwnRemedy(String failure, String remedy) {
+        assertThat(GatewayAddress.tlsRemedy(failure)).contains(remedy);
+    }
+}
