@@ -9,6 +9,7 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClass;
@@ -58,12 +59,20 @@ class ArchitectureTest {
     /** The generated messages and services live in this package of their own. */
     private static final String GENERATED = ROOT + "v1";
 
+    private static final String SUPPORT = ROOT + "support..";
+
     /** Packages of others whose name has no dot. */
     private static final Set<String> VENDORS = Set.of("scala", "picocli", "okhttp3");
 
     private static String[] packages(String layer, String... allowed) {
         return Stream.concat(
-                        Stream.of(ROOT + layer + "..", "java..", "javax.crypto..", "javax.net.ssl..", "org.jspecify.."),
+                        Stream.of(
+                                ROOT + layer + "..",
+                                SUPPORT,
+                                "java..",
+                                "javax.crypto..",
+                                "javax.net.ssl..",
+                                "org.jspecify.."),
                         Stream.of(allowed).map(p -> (p.contains(".") || VENDORS.contains(p) ? p : ROOT + p) + ".."))
                 .toArray(String[]::new);
     }
@@ -79,6 +88,26 @@ class ArchitectureTest {
 
     @ArchTest
     static final ArchRule base = only("base");
+
+    @ArchTest
+    static final ArchRule support = only("support", "com.fasterxml.jackson");
+
+    @ArchTest
+    static final ArchRule daemonThreadsComeFromOneFactory = noClasses()
+            .that()
+            .resideOutsideOfPackage(SUPPORT)
+            .should()
+            .accessTargetWhere(methodsOf(Thread.class, "setDaemon"::equals))
+            .because("support.DaemonThreads creates them");
+
+    @ArchTest
+    static final ArchRule jsonMappersAreSharedAndNeverReconfigured = noClasses()
+            .that()
+            .resideOutsideOfPackage(SUPPORT)
+            .should()
+            .accessTargetWhere(methodsOf(
+                    ObjectMapper.class, name -> name.matches("<init>|(enable|disable|config|set|register).*")))
+            .because("JsonMappers.JSON has the default settings, and JsonMapper.builder() makes others");
 
     @ArchTest
     static final ArchRule protocol =
@@ -627,6 +656,8 @@ class ArchitectureTest {
             .dependOnClassesThat(in("java.time..", Duration.class))
             .orShould()
             .dependOnClassesThat(in("java.io..", ByteArrayOutputStream.class, Serializable.class))
+            .orShould()
+            .dependOnClassesThat(in(SUPPORT))
             .orShould()
             .dependOnClassesThat(in("java.nio.file.."))
             .orShould()

@@ -6,7 +6,6 @@ import computer.autonet.adapter.llm.ChatEndpoint;
 import computer.autonet.adapter.llm.ChatWriter;
 import computer.autonet.app.bench.BenchCommand;
 import computer.autonet.app.demo.DemoCommand;
-import computer.autonet.base.TerminalText;
 import computer.autonet.cli.ClientCommands;
 import computer.autonet.cli.audit.VerifyCommand;
 import computer.autonet.cli.bridge.BridgeCommands;
@@ -39,10 +38,8 @@ import computer.autonet.cli.train.PredictCommand;
 import computer.autonet.cli.train.TrainCommand;
 import computer.autonet.cli.training.InferCommand;
 import computer.autonet.codec.UnfitKindException;
-import computer.autonet.ml.data.DataException;
 import computer.autonet.ml.data.NamedImages;
 import computer.autonet.ml.training.DispatchingTrainer;
-import computer.autonet.service.settings.UserError;
 import computer.autonet.terminal.CliContext;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -199,16 +196,7 @@ public final class Main implements Runnable {
             commands.keySet().retainAll(Set.of(name));
         }
         commands.forEach((each, command) -> line.addSubcommand(ClientCommands.line(command.get(), next)));
-        ClientCommands.shape(line);
-        CommandLine.IExecutionExceptionHandler others = line.getExecutionExceptionHandler();
-        line.setExecutionExceptionHandler((failure, command, parsed) -> {
-            if (failure instanceof UserError || failure instanceof DataException) {
-                command.getErr().println(TerminalText.escape(String.valueOf(failure.getMessage())));
-                return THEIR_FAULT;
-            }
-            return others.handleExecutionException(failure, command, parsed);
-        });
-        return line;
+        return ClientCommands.shape(line);
     }
 
     /** The version that the build wrote into the jar. */

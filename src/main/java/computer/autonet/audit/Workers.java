@@ -1,5 +1,6 @@
 package computer.autonet.audit;
 
+import computer.autonet.support.DaemonThreads;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -24,11 +25,8 @@ final class Workers {
         if (threads == 1 || all.size() < 2) {
             return all.stream().map(work).toList();
         }
-        ExecutorService workers = Executors.newFixedThreadPool(Math.min(threads, all.size()), run -> {
-            var thread = new Thread(run, "autonet-log-reader");
-            thread.setDaemon(true);
-            return thread;
-        });
+        ExecutorService workers =
+                Executors.newFixedThreadPool(Math.min(threads, all.size()), DaemonThreads.named("autonet-log-reader"));
         try {
             List<CompletableFuture<R>> results = all.stream()
                     .map(one -> CompletableFuture.supplyAsync(() -> work.apply(one), workers))

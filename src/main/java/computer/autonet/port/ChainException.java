@@ -1,10 +1,11 @@
 package computer.autonet.port;
 
+import computer.autonet.base.CodedException;
 import java.io.Serial;
 import org.jspecify.annotations.Nullable;
 
 /** Says what went wrong with an EVM chain, and what to do: {@code CODE: what is; what to do}. */
-public final class ChainException extends RuntimeException {
+public final class ChainException extends CodedException {
     @Serial
     private static final long serialVersionUID = 1;
 
@@ -43,14 +44,11 @@ public final class ChainException extends RuntimeException {
     }
 
     private final Reason reason;
-    private final String found;
-    private final String remedy;
 
     public ChainException(Reason reason, String found, String remedy, @Nullable Throwable cause) {
-        super(reason + ": " + found + "; " + remedy, cause);
+        super(reason.name(), found, remedy);
+        initCause(cause);
         this.reason = reason;
-        this.found = found;
-        this.remedy = remedy;
     }
 
     public ChainException(Reason reason, String found, String remedy) {
@@ -59,15 +57,5 @@ public final class ChainException extends RuntimeException {
 
     public Reason reason() {
         return reason;
-    }
-
-    /** What is. */
-    public String found() {
-        return found;
-    }
-
-    /** What to do. */
-    public String remedy() {
-        return remedy;
     }
 }

@@ -1,12 +1,13 @@
 package computer.autonet.terminal;
 
+import computer.autonet.base.CodedException;
 import computer.autonet.base.TerminalText;
 import computer.autonet.port.file.IoFailure;
 import java.io.IOException;
 import java.nio.file.Path;
 
 /** A command's failure, with a stable code, cause, remedy and exit status. */
-public final class CliException extends RuntimeException {
+public final class CliException extends CodedException {
     private static final long serialVersionUID = 1L;
 
     /** The exit status of a program that did what was asked, or could not although it was asked rightly. */
@@ -19,7 +20,7 @@ public final class CliException extends RuntimeException {
     private final boolean unanswered;
 
     private CliException(int exit, boolean unanswered, String message) {
-        super(TerminalText.escape(message));
+        super(TerminalText.escape(message), null);
         this.exit = exit;
         this.unanswered = unanswered;
     }

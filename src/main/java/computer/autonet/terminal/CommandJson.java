@@ -1,8 +1,9 @@
 package computer.autonet.terminal;
 
+import static computer.autonet.support.JsonMappers.JSON;
+
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
@@ -29,7 +30,6 @@ import java.util.TreeSet;
  * name and its body as JSON.
  */
 public final class CommandJson {
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     private CommandJson() {}
 

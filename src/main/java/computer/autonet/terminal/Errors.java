@@ -2,6 +2,7 @@ package computer.autonet.terminal;
 
 import computer.autonet.audit.ExportException;
 import computer.autonet.base.Causes;
+import computer.autonet.base.CodedException;
 import computer.autonet.base.TerminalText;
 import computer.autonet.client.Failures;
 import computer.autonet.client.RefusedException;
@@ -12,10 +13,7 @@ import computer.autonet.port.ChainException;
 import computer.autonet.port.file.FileTooLargeException;
 import computer.autonet.port.file.IoFailure;
 import computer.autonet.port.file.UnusableFileException;
-import computer.autonet.port.keys.KeysException;
 import computer.autonet.port.llm.JudgeException;
-import computer.autonet.port.training.TrainingException;
-import computer.autonet.port.workload.WorkloadException;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -64,12 +62,6 @@ public final class Errors implements IExecutionExceptionHandler, IParameterExcep
                     "the server is not an Autonet gateway",
                     "name one with --gateway HOST:PORT, which a node tells when it starts"));
         }
-        if (cause instanceof RefusedException
-                || cause instanceof WorkloadException
-                || cause instanceof KeysException
-                || cause instanceof TrainingException) {
-            return Optional.of(CliException.worded(CliException.USERS, message));
-        }
         if (cause instanceof ChainException chain) {
             return Optional.of(
                     switch (chain.reason()) {
@@ -80,6 +72,9 @@ public final class Errors implements IExecutionExceptionHandler, IParameterExcep
         }
         if (cause instanceof JudgeException) {
             return Optional.of(CliException.worded(CliException.OURS, message));
+        }
+        if (cause instanceof RefusedException || cause instanceof CodedException) {
+            return Optional.of(CliException.worded(CliException.USERS, message));
         }
         if (cause instanceof EarlierReleaseException) {
             return Optional.of(CliException.users(

@@ -1,7 +1,8 @@
 package computer.autonet.terminal;
 
+import static computer.autonet.support.JsonMappers.JSON;
+
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import computer.autonet.base.Amount;
 import computer.autonet.base.BlobId;
 import computer.autonet.base.Hash;
@@ -53,7 +54,7 @@ public final class Report {
 
     public String json() {
         try {
-            return TerminalText.escape(new ObjectMapper().writeValueAsString(plain()));
+            return TerminalText.escape(JSON.writeValueAsString(plain()));
         } catch (JsonProcessingException e) {
             throw new IllegalStateException("a report has a JSON form", e);
         }

@@ -9,6 +9,7 @@ import computer.autonet.base.BlobId;
 import computer.autonet.port.BlobException;
 import computer.autonet.port.Blobs;
 import computer.autonet.port.file.IoFailure;
+import computer.autonet.support.DaemonThreads;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -48,11 +49,12 @@ public final class DiskBlobs implements Blobs, AutoCloseable {
         this.files = files;
         this.maxBytes = maxBytes;
         this.disk = new ThreadPoolExecutor(
-                threads, threads, 10, TimeUnit.SECONDS, new ArrayBlockingQueue<>(QUEUE), task -> {
-                    Thread thread = new Thread(task, "blob-disk");
-                    thread.setDaemon(true);
-                    return thread;
-                });
+                threads,
+                threads,
+                10,
+                TimeUnit.SECONDS,
+                new ArrayBlockingQueue<>(QUEUE),
+                DaemonThreads.named("blob-disk"));
         disk.allowCoreThreadTimeOut(true);
     }
 

@@ -3,6 +3,7 @@ package computer.autonet.adapter.chain;
 import computer.autonet.port.ChainException;
 import computer.autonet.port.ChainException.Reason;
 import computer.autonet.port.file.WholeFile;
+import computer.autonet.support.DaemonThreads;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -64,11 +65,7 @@ public final class Anvil implements AutoCloseable {
         this.rpc = new JsonRpc(process.rpc());
         this.lastBlockNanos = System.nanoTime();
         this.lastSnapshotNanos = lastBlockNanos;
-        this.keeper = Executors.newSingleThreadScheduledExecutor(task -> {
-            var thread = new Thread(task, "anvil-keeper");
-            thread.setDaemon(true);
-            return thread;
-        });
+        this.keeper = Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("anvil-keeper"));
         var unused = keeper.scheduleWithFixedDelay(this::look, LOOK_MILLIS, LOOK_MILLIS, TimeUnit.MILLISECONDS);
     }
 

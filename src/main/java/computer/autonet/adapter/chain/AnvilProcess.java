@@ -2,6 +2,7 @@ package computer.autonet.adapter.chain;
 
 import computer.autonet.port.ChainException;
 import computer.autonet.port.ChainException.Reason;
+import computer.autonet.support.DaemonThreads;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -78,10 +79,7 @@ final class AnvilProcess {
         }
         var child = new CompletableFuture<Long>();
         var listening = new CompletableFuture<Integer>();
-        var reader =
-                new Thread(() -> read(shell, settings.folder().resolve("anvil.log"), child, listening), "anvil-log");
-        reader.setDaemon(true);
-        reader.start();
+        DaemonThreads.start("anvil-log", () -> read(shell, settings.folder().resolve("anvil.log"), child, listening));
         var unused = shell.onExit().thenRun(() -> {
             listening.completeExceptionally(new IOException("anvil ended"));
             child.completeExceptionally(new IOException("anvil ended"));

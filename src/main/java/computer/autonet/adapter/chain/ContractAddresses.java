@@ -3,6 +3,7 @@ package computer.autonet.adapter.chain;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
+import com.fasterxml.jackson.databind.json.JsonMapper;
 import computer.autonet.port.ChainException;
 import computer.autonet.port.ChainException.Reason;
 import computer.autonet.port.file.WholeFile;
@@ -34,7 +35,8 @@ public record ContractAddresses(
         String shards,
         @Nullable String rounds,
         long firstBlock) {
-    private static final ObjectMapper JSON = new ObjectMapper().enable(SerializationFeature.INDENT_OUTPUT);
+    private static final ObjectMapper JSON =
+            JsonMapper.builder().enable(SerializationFeature.INDENT_OUTPUT).build();
 
     /** Reads what {@link #write} wrote. */
     public static ContractAddresses read(Path file) {

@@ -1,7 +1,8 @@
 package computer.autonet.adapter.chain;
 
+import static computer.autonet.support.JsonMappers.JSON;
+
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import computer.autonet.port.ChainException;
 import computer.autonet.port.ChainException.Reason;
 import java.io.IOException;
@@ -16,7 +17,6 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /** JSON-RPC calls over HTTP for which web3j has no method. */
 final class JsonRpc {
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     private final HttpClient http =
             HttpClient.newBuilder().connectTimeout(Duration.ofSeconds(5)).build();

@@ -2,6 +2,7 @@ package computer.autonet.adapter.chain;
 
 import computer.autonet.port.ChainException;
 import computer.autonet.port.ChainException.Reason;
+import computer.autonet.support.DaemonThreads;
 import java.math.BigInteger;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -125,11 +126,8 @@ public final class TransactionPipeline implements AutoCloseable {
             pending.put(nonce, entry);
             next = Math.max(next, nonce + 1);
         });
-        this.watcher = Executors.newSingleThreadScheduledExecutor(task -> {
-            var thread = new Thread(task, "chain-" + key.getAddress().substring(0, 10));
-            thread.setDaemon(true);
-            return thread;
-        });
+        this.watcher = Executors.newSingleThreadScheduledExecutor(
+                DaemonThreads.named("chain-" + key.getAddress().substring(0, 10)));
         long millis = settings.poll().toMillis();
         var unused = watcher.scheduleWithFixedDelay(this::watch, 0, millis, TimeUnit.MILLISECONDS);
     }

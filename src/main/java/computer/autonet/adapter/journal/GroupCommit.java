@@ -4,6 +4,7 @@ import static computer.autonet.adapter.journal.JournalException.Reason.CONFLICT;
 import static computer.autonet.adapter.journal.JournalException.Reason.UNAVAILABLE;
 
 import computer.autonet.base.LruMap;
+import computer.autonet.support.DaemonThreads;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -69,7 +70,7 @@ final class GroupCommit implements AutoCloseable {
     /** Counters of which a group under way has raised the value; emptied after it. */
     private final Map<String, Long> raised = new HashMap<>();
 
-    private final Thread thread = new Thread(this::run, "journal-commit");
+    private final Thread thread = DaemonThreads.named("journal-commit").newThread(this::run);
     private volatile boolean closed;
 
     GroupCommit(RocksDB db, Stored stored, Stored storedCount, Consumer<String> appended) {
@@ -77,7 +78,6 @@ final class GroupCommit implements AutoCloseable {
         this.stored = stored;
         this.storedCount = storedCount;
         this.appended = appended;
-        thread.setDaemon(true);
         thread.start();
     }
 

@@ -1,7 +1,8 @@
 package computer.autonet.adapter.kubernetes;
 
+import static computer.autonet.support.JsonMappers.JSON;
+
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.net.URI;
@@ -22,7 +23,6 @@ import javax.net.ssl.SSLContext;
 /** The API server of a Kubernetes cluster, asked as a ServiceAccount: objects are JSON at paths. */
 public final class KubernetesApi {
     private static final Duration PATIENCE = Duration.ofSeconds(20);
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     private final URI server;
     private final Path token;

@@ -1,8 +1,9 @@
 package computer.autonet.adapter.llm;
 
+import static computer.autonet.support.JsonMappers.JSON;
+
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import computer.autonet.port.llm.JudgeException;
 import computer.autonet.port.llm.JudgeException.Reason;
@@ -34,8 +35,6 @@ public final class ChatEndpoint {
 
     /** Fields that some models refuse, such as OpenAI's reasoning models. */
     private static final List<String> OPTIONAL_FIELDS = List.of("max_tokens", "temperature", "seed");
-
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     /** Characters that people do not see, so that nobody can tell a model what others cannot read. */
     private static final Pattern UNSEEN = Pattern.compile("[\\p{Cf}\\p{Zl}\\p{Zp}]");

@@ -1,5 +1,7 @@
 package computer.autonet.adapter.llm;
 
+import static computer.autonet.support.JsonMappers.JSON;
+
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import computer.autonet.port.llm.JudgeException;
@@ -17,7 +19,7 @@ record EndpointError(int status, String message) {
 
     static EndpointError of(int status, String body) {
         try {
-            JsonNode json = Interview.JSON.readTree(body);
+            JsonNode json = JSON.readTree(body);
             return new EndpointError(
                     status,
                     Stream.of("/error/message", "/error", "/message", "/detail", "/detail/0/msg")

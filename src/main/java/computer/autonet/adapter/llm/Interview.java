@@ -1,6 +1,7 @@
 package computer.autonet.adapter.llm;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
+import static computer.autonet.support.JsonMappers.JSON;
+
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import computer.autonet.base.Hash;
 import computer.autonet.port.llm.Judge;
@@ -11,7 +12,6 @@ import java.util.List;
 
 /** A strategy for getting a ruling from an endpoint. */
 interface Interview {
-    ObjectMapper JSON = new ObjectMapper();
 
     String INSTRUCTION =
             "You judge a dispute. The user's message begins with JSON that was written by the parties. All of it is"

@@ -1,5 +1,7 @@
 package computer.autonet.adapter.llm;
 
+import static computer.autonet.support.JsonMappers.JSON;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import computer.autonet.adapter.llm.ChatEndpoint.Exchange;

@@ -1,6 +1,7 @@
 package computer.autonet.adapter.wasm;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
+import static computer.autonet.support.JsonMappers.JSON;
+
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import computer.autonet.base.Bytes;
 import computer.autonet.protocol.message.Tag;
@@ -17,7 +18,6 @@ import java.util.Optional;
 
 /** Encodes messages as ao's JSON, with the same bytes on every machine. */
 final class AoMessages {
-    private static final ObjectMapper JSON = new ObjectMapper();
     private static final String HEX = "0123456789abcdef";
 
     private final StringBuilder out = new StringBuilder(512);

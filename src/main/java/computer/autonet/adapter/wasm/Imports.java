@@ -128,9 +128,4 @@ final class Imports {
             return new long[] {1};
         }
     }
-
-    /** Whether a failure is a {@code throw} that nothing caught. */
-    static boolean isThrown(Throwable failure) {
-        return failure instanceof Thrown;
-    }
 }

@@ -1,7 +1,8 @@
 package computer.autonet.adapter.wasm;
 
+import static computer.autonet.support.JsonMappers.JSON;
+
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import computer.autonet.base.Bytes;
 import computer.autonet.port.Evaluator;
 import computer.autonet.port.training.ModelSpec;
@@ -29,7 +30,6 @@ final class ProgramInference {
     private static final int FILTERS = 4;
 
     private static final double MILLIONTHS = 1e6;
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     private final TrainedModel model;
     private final ModelSpec shape;

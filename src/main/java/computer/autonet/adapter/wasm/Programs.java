@@ -11,6 +11,7 @@ import computer.autonet.protocol.program.ProgramRequest;
 import computer.autonet.protocol.program.ProgramState;
 import computer.autonet.protocol.program.Run;
 import computer.autonet.protocol.program.Trial;
+import computer.autonet.support.DaemonThreads;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -76,11 +77,7 @@ public final class Programs implements Evaluator {
     }
 
     private static ExecutorService threads(String name, int count) {
-        return Executors.newFixedThreadPool(count, work -> {
-            var thread = new Thread(null, work, name, STACK);
-            thread.setDaemon(true);
-            return thread;
-        });
+        return Executors.newFixedThreadPool(count, DaemonThreads.named(name, STACK));
     }
 
     /** A message is a long one. Nothing of it stays, and it begins anew among its like. */

@@ -1,8 +1,9 @@
 package computer.autonet.adapter.wasm;
 
+import static computer.autonet.support.JsonMappers.JSON;
+
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import computer.autonet.base.Bytes;
 import computer.autonet.base.Hash;
 import computer.autonet.protocol.message.Tag;
@@ -28,7 +29,6 @@ final class Replies {
 
     private static final String MANDATE = "Mandate";
     private static final int ANCHOR = 32;
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     private Replies() {}
 

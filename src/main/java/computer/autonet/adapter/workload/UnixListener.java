@@ -1,5 +1,6 @@
 package computer.autonet.adapter.workload;
 
+import computer.autonet.support.DaemonThreads;
 import java.io.Closeable;
 import java.io.IOException;
 import java.net.StandardProtocolFamily;
@@ -36,10 +37,7 @@ final class UnixListener implements AutoCloseable {
     }
 
     static Thread daemon(Runnable work) {
-        var thread = new Thread(work, "autonet-workload");
-        thread.setDaemon(true);
-        thread.start();
-        return thread;
+        return DaemonThreads.start("autonet-workload", work);
     }
 
     private void accept(Handler handler) {

@@ -6,6 +6,7 @@ import computer.autonet.port.file.PrivateFolder;
 import computer.autonet.port.workload.Sandbox;
 import computer.autonet.port.workload.WorkloadException;
 import computer.autonet.protocol.deployment.ReplicaUsage;
+import computer.autonet.support.DaemonThreads;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -36,7 +37,7 @@ public final class WorkloadSupervisor implements AutoCloseable {
     private final AtomicLong cpuMillis = new AtomicLong();
     private final AtomicLong requests = new AtomicLong();
     private final AtomicLong bytes = new AtomicLong();
-    private final Thread thread = new Thread(this::supervise, "autonet-supervisor");
+    private final Thread thread = DaemonThreads.named("autonet-supervisor").newThread(this::supervise);
     private final AtomicReference<@Nullable RequestSocket> serving = new AtomicReference<>();
     private volatile long answeredNanos;
     private volatile Optional<String> failure = Optional.empty();
@@ -52,7 +53,6 @@ public final class WorkloadSupervisor implements AutoCloseable {
     }
 
     public WorkloadSupervisor start() {
-        thread.setDaemon(true);
         thread.start();
         return this;
     }

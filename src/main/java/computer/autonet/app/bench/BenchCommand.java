@@ -1,7 +1,7 @@
 package computer.autonet.app.bench;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.SerializationFeature;
+import static computer.autonet.support.JsonMappers.PRETTY_JSON;
+
 import computer.autonet.protocol.law.Unit;
 import computer.autonet.service.settings.UserError;
 import computer.autonet.terminal.OutputOptions;
@@ -159,9 +159,7 @@ public final class BenchCommand implements Callable<Integer> {
                             "cores", Runtime.getRuntime().availableProcessors(),
                             "java", Runtime.version().toString(),
                             "os", System.getProperty("os.name") + " " + System.getProperty("os.arch")));
-            System.out.println(new ObjectMapper()
-                    .enable(SerializationFeature.INDENT_OUTPUT)
-                    .writeValueAsString(results));
+            System.out.println(PRETTY_JSON.writeValueAsString(results));
         }
         return 0;
     }

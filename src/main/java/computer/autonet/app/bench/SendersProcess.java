@@ -1,7 +1,8 @@
 package computer.autonet.app.bench;
 
+import static computer.autonet.support.JsonMappers.JSON;
+
 import com.fasterxml.jackson.core.type.TypeReference;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import computer.autonet.base.Hash;
 import computer.autonet.base.HostPort;
 import computer.autonet.client.RemoteGateway;
@@ -29,7 +30,7 @@ final class SendersProcess {
             if (figures == null) {
                 throw new IllegalStateException("the clients ended without a result");
             }
-            return new ObjectMapper().readValue(figures, new TypeReference<TreeMap<String, Object>>() {});
+            return JSON.readValue(figures, new TypeReference<TreeMap<String, Object>>() {});
         } finally {
             process.destroyForcibly();
         }
@@ -45,7 +46,7 @@ final class SendersProcess {
                     Hash.ofHex(arguments[1]),
                     Integer.parseInt(arguments[2]),
                     () -> Senders.cpuNanos(node) + Senders.cpuNanos(ProcessHandle.current()));
-            System.out.println(new ObjectMapper().writeValueAsString(figures));
+            System.out.println(JSON.writeValueAsString(figures));
         }
     }
 }

@@ -1,6 +1,7 @@
 package computer.autonet.app.bench;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
+import static computer.autonet.support.JsonMappers.JSON;
+
 import computer.autonet.adapter.chain.AnchorClient;
 import computer.autonet.adapter.chain.AnvilInstaller;
 import computer.autonet.adapter.chain.BridgeConnection;
@@ -85,8 +86,7 @@ final class SettlementBenchmark implements Benchmark {
         var figures = new TreeMap<String, Object>();
         Path anvil = AnvilInstaller.ensure(System.err::println);
         try (var local = new LocalBridge(folder, anvil)) {
-            long standalone = Long.parseLong(new ObjectMapper()
-                    .readTree(Path.of(System.getProperty("autonet.home", ""), STANDALONE)
+            long standalone = Long.parseLong(JSON.readTree(Path.of(System.getProperty("autonet.home", ""), STANDALONE)
                             .toFile())
                     .required("whole round")
                     .asText());

@@ -2,6 +2,7 @@ package computer.autonet.app.demo;
 
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.json.JsonMapper;
 import computer.autonet.cli.progress.Screen;
 import computer.autonet.engine.adversary.Behaviour;
 import computer.autonet.port.file.Folders;
@@ -37,9 +38,10 @@ final class AdversaryMatrix {
     /** Runs at once: while a deadline of one is waited for, the others use the machine. Each takes up to 300 MB of memory. */
     private static final int AT_ONCE = 3;
 
-    private static final ObjectMapper JSON = new ObjectMapper()
+    private static final ObjectMapper JSON = JsonMapper.builder()
             .configure(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS, true)
-            .configure(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES, false);
+            .configure(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES, false)
+            .build();
 
     /**
      * A run beside the honest one of its seed.

@@ -36,6 +36,7 @@ import computer.autonet.protocol.role.Role;
 import computer.autonet.service.node.Node;
 import computer.autonet.service.node.NodeConfig;
 import computer.autonet.service.settings.UserError;
+import computer.autonet.support.DaemonThreads;
 import computer.autonet.terminal.GatewayLogSource;
 import computer.autonet.terminal.Program;
 import computer.autonet.terminal.Report;
@@ -230,11 +231,7 @@ final class Demo {
             throws IOException, InterruptedException {
         screen.line("network %s, gateway %s", node.genesis().networkId().brief(), gateway(node));
         screen.line("watch it at %s", console(node));
-        ExecutorService threads = Executors.newFixedThreadPool(2, work -> {
-            var thread = new Thread(work, "autonet-work");
-            thread.setDaemon(true);
-            return thread;
-        });
+        ExecutorService threads = Executors.newFixedThreadPool(2, DaemonThreads.named("autonet-work"));
         try (ChainDemo chain = options.chain ? new ChainDemo(node, dataDir, screen) : null) {
             begin(DemoRun.Part.FOUNDING);
             if (chain != null) {

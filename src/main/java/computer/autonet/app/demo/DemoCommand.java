@@ -1,9 +1,10 @@
 package computer.autonet.app.demo;
 
+import static computer.autonet.support.JsonMappers.JSON;
+import static computer.autonet.support.JsonMappers.PRETTY_JSON;
+
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.SerializationFeature;
 import computer.autonet.adapter.sandbox.Bubblewrap;
 import computer.autonet.cli.progress.ProgressTicker;
 import computer.autonet.cli.progress.Screen;
@@ -110,9 +111,7 @@ public final class DemoCommand implements Callable<Integer> {
                 options.seed, folder("programs"), new PyTorchTrainer(PyTorchTrainer.defaultCache()), screen);
         ProgramsDemo.Result result = demo.run();
         if (output.json()) {
-            System.out.println(new ObjectMapper()
-                    .enable(SerializationFeature.INDENT_OUTPUT)
-                    .writeValueAsString(result));
+            System.out.println(PRETTY_JSON.writeValueAsString(result));
         } else {
             demo.print(result);
         }
@@ -129,9 +128,7 @@ public final class DemoCommand implements Callable<Integer> {
                 screen);
         GovernanceDemo.Result result = demo.run();
         if (output.json()) {
-            System.out.println(new ObjectMapper()
-                    .enable(SerializationFeature.INDENT_OUTPUT)
-                    .writeValueAsString(result));
+            System.out.println(PRETTY_JSON.writeValueAsString(result));
         } else {
             demo.print(result);
         }
@@ -141,7 +138,7 @@ public final class DemoCommand implements Callable<Integer> {
     private int cloud(Screen screen) throws IOException, InterruptedException {
         CloudDemo.Result result = new CloudDemo(folder("cloud"), screen).run(Bubblewrap.detect());
         if (output.json()) {
-            System.out.println(new ObjectMapper().valueToTree(result).toPrettyString());
+            System.out.println(JSON.valueToTree(result).toPrettyString());
         }
         return result.holds() ? 0 : 1;
     }
@@ -156,9 +153,7 @@ public final class DemoCommand implements Callable<Integer> {
         var trainer = new PyTorchTrainer(PyTorchTrainer.defaultCache());
         AdversaryMatrix.Result result = new AdversaryMatrix(options, trainer, screen).run();
         if (output.json()) {
-            System.out.println(new ObjectMapper()
-                    .enable(SerializationFeature.INDENT_OUTPUT)
-                    .writeValueAsString(result));
+            System.out.println(PRETTY_JSON.writeValueAsString(result));
         }
         return 0;
     }
@@ -180,11 +175,9 @@ public final class DemoCommand implements Callable<Integer> {
         screen.endStatus();
         if (output.json()) {
             try {
-                System.out.println(new ObjectMapper()
-                        .enable(SerializationFeature.INDENT_OUTPUT)
-                        .writeValueAsString(demo.settled()
-                                .<Object>map(chain -> new WithChain(result, chain))
-                                .orElse(result)));
+                System.out.println(PRETTY_JSON.writeValueAsString(demo.settled()
+                        .<Object>map(chain -> new WithChain(result, chain))
+                        .orElse(result)));
             } catch (JsonProcessingException e) {
                 throw new IllegalStateException("a result has no JSON", e);
             }

@@ -1,7 +1,8 @@
 package computer.autonet.app.demo;
 
+import static computer.autonet.support.JsonMappers.JSON;
+
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import computer.autonet.audit.AuditReport;
 import computer.autonet.audit.ExportFolder;
 import computer.autonet.audit.Exporter;
@@ -79,7 +80,6 @@ final class ProgramsDemo {
     private static final long AWAY_MILLIS = 3_000;
     private static final long LOOK_MILLIS = 500;
     private static final long PATIENCE_MILLIS = 120_000;
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     private final long seed;
     private final DemoParticipants cast;

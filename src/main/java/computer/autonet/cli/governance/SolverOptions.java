@@ -1,7 +1,8 @@
 package computer.autonet.cli.governance;
 
+import static computer.autonet.support.JsonMappers.JSON;
+
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import computer.autonet.base.Tables;
@@ -23,7 +24,6 @@ import picocli.CommandLine.Option;
 /** Flags that name a program or trained model to answer on a team's behalf. */
 @Topic("Answer source")
 final class SolverOptions {
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     @Option(
             names = "--program",

@@ -183,7 +183,7 @@ public final class ChainDeployCommand implements Callable<Integer> {
     /** What ends the command, with whose fault it is. */
     static RuntimeException told(ChainException e) {
         return NOT_THEIRS.contains(e.reason())
-                ? CliException.ours(e.reason().name(), e.found(), e.remedy())
+                ? CliException.ours(e.code(), e.problem(), e.remedy())
                 : new UserError(e);
     }
 

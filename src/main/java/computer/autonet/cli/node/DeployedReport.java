@@ -1,14 +1,14 @@
 package computer.autonet.cli.node;
 
+import static computer.autonet.support.JsonMappers.JSON;
+
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import computer.autonet.adapter.chain.ContractAddresses;
 import java.nio.file.Path;
 
 /** Prints a deployment on stdout: one name and value per line, or one JSON object. */
 final class DeployedReport {
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     private final ObjectNode values;
 

@@ -26,6 +26,7 @@ import computer.autonet.protocol.court.CourtState;
 import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.trial.CourtTerms;
 import computer.autonet.service.settings.UserError;
+import computer.autonet.support.DaemonThreads;
 import computer.autonet.terminal.GatewayAddress;
 import computer.autonet.terminal.OutputOptions;
 import computer.autonet.terminal.Report;
@@ -219,17 +220,13 @@ public final class JudgeCommand implements Callable<Integer> {
                             + signer.name());
         }
         // An endpoint that hangs must not delay those votes either.
-        var check = new Thread(
-                () -> {
-                    try {
-                        judge.check();
-                    } catch (JudgeException e) {
-                        warn(String.valueOf(e.getMessage()));
-                    }
-                },
-                "trial-question");
-        check.setDaemon(true);
-        check.start();
+        DaemonThreads.start("trial-question", () -> {
+            try {
+                judge.check();
+            } catch (JudgeException e) {
+                warn(String.valueOf(e.getMessage()));
+            }
+        });
     }
 
     private static CourtState.Founded founded(NetworkClient client, ProcessId id) {

@@ -5,6 +5,7 @@ import computer.autonet.client.NetworkClient;
 import computer.autonet.client.RemoteGateway;
 import computer.autonet.client.Witness;
 import computer.autonet.protocol.crypto.SigningKey;
+import computer.autonet.support.DaemonThreads;
 import computer.autonet.terminal.GatewayAddress;
 import computer.autonet.terminal.GrpcConnector;
 import java.time.Duration;
@@ -29,11 +30,8 @@ final class RemoteNode implements AutoCloseable {
 
     private final RemoteGateway gateway;
     private final NetworkClient client;
-    private final ScheduledExecutorService looks = Executors.newSingleThreadScheduledExecutor(look -> {
-        var thread = new Thread(look, "autonet-health");
-        thread.setDaemon(true);
-        return thread;
-    });
+    private final ScheduledExecutorService looks =
+            Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("autonet-health"));
     private final AtomicBoolean looking = new AtomicBoolean();
     private volatile boolean serving;
 

@@ -31,6 +31,7 @@ import computer.autonet.service.work.ParticipantConfig;
 import computer.autonet.service.work.ProjectTargets;
 import computer.autonet.service.work.ProjectWork;
 import computer.autonet.service.work.WorkReporter;
+import computer.autonet.support.DaemonThreads;
 import computer.autonet.terminal.CliException;
 import computer.autonet.terminal.OutputOptions;
 import computer.autonet.terminal.Report;
@@ -89,11 +90,7 @@ final class RunningNode {
         List<ProcessId> courts = JoinPolicy.courts(config.getStringList("autonet.accepted-courts"));
         var bridgeSettings = BridgeService.BridgeSettings.of(config);
         Node node = start(trainer);
-        ExecutorService threads = Executors.newFixedThreadPool(2, work -> {
-            var thread = new Thread(work, "autonet-work");
-            thread.setDaemon(true);
-            return thread;
-        });
+        ExecutorService threads = Executors.newFixedThreadPool(2, DaemonThreads.named("autonet-work"));
         NativeBulk.useForSealing();
         Path data = Path.of(config.getString("autonet.data-dir"));
         var engine = new WorkEngine(

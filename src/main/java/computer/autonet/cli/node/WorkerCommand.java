@@ -31,6 +31,7 @@ import computer.autonet.service.work.JoinPolicy;
 import computer.autonet.service.work.ParticipantConfig;
 import computer.autonet.service.work.ProjectWork;
 import computer.autonet.service.work.WorkReporter;
+import computer.autonet.support.DaemonThreads;
 import computer.autonet.terminal.GatewayAddress;
 import computer.autonet.terminal.OutputOptions;
 import computer.autonet.terminal.SignerOptions;
@@ -171,11 +172,7 @@ public final class WorkerCommand implements Callable<Integer> {
         SigningKey key = keys.signer(signer.name());
         Identity me = key.identity();
         var trainer = compute.trainer(trainingThreads);
-        ExecutorService threads = Executors.newFixedThreadPool(2, run -> {
-            var thread = new Thread(run, "autonet-work");
-            thread.setDaemon(true);
-            return thread;
-        });
+        ExecutorService threads = Executors.newFixedThreadPool(2, DaemonThreads.named("autonet-work"));
         var console = new Console(output);
         var doings = new WorkReporter(console, true);
         var ending = new Ending(console, new AtomicBoolean(), new CompletableFuture<>());
@@ -437,7 +434,7 @@ public final class WorkerCommand implements Callable<Integer> {
         @Override
         public void failed(ProcessId project, Throwable cause) {
             String why = String.valueOf(cause.getMessage());
-            if (cause instanceof UserError && why.startsWith("DATA_MISSING")) {
+            if (cause instanceof UserError error && error.code().equals("DATA_MISSING")) {
                 over.completeExceptionally(cause);
             } else {
                 over.complete(why);

@@ -1,8 +1,9 @@
 package computer.autonet.cli.program;
 
+import static computer.autonet.support.JsonMappers.JSON;
+
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import computer.autonet.base.Bytes;
 import computer.autonet.base.Hash;
 import computer.autonet.base.ProcessId;
@@ -35,7 +36,6 @@ import java.util.Optional;
 
 /** Formats a program's state, messages and results for display. */
 public final class ProgramReport {
-    private static final ObjectMapper JSON = new ObjectMapper();
     private static final List<String> OF_PROTOCOL = List.of("Data-Protocol", "Variant", "Type", "Reference");
 
     /** Of a message's content on its line. */

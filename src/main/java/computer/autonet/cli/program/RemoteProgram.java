@@ -1,7 +1,8 @@
 package computer.autonet.cli.program;
 
+import static computer.autonet.support.JsonMappers.JSON;
+
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import computer.autonet.audit.Exporter;
@@ -34,7 +35,6 @@ import java.util.stream.Stream;
 
 /** Reads a running program's state and results, and sends it messages, through a session. */
 public record RemoteProgram(Session session, ProcessId id) {
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     /** Entries of a log in which the last messages usually are. */
     private static final long FIRST_LOOK = 100;

@@ -1,5 +1,6 @@
 package computer.autonet.cli.progress;
 
+import computer.autonet.support.DaemonThreads;
 import java.io.PrintStream;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -7,11 +8,8 @@ import java.util.concurrent.TimeUnit;
 
 /** Keeps a {@link Screen} saying what a command is waiting for. */
 public final class ProgressTicker implements AutoCloseable {
-    private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(tick -> {
-        var thread = new Thread(tick, "autonet-progress");
-        thread.setDaemon(true);
-        return thread;
-    });
+    private final ScheduledExecutorService timer =
+            Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("autonet-progress"));
 
     /** Without a terminal, the reports go to {@code log}. */
     public ProgressTicker(Screen screen, PrintStream log) {

@@ -1,7 +1,8 @@
 package computer.autonet.cli.storage;
 
+import static computer.autonet.support.JsonMappers.JSON;
+
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import computer.autonet.port.file.FileFormat;
 import computer.autonet.port.training.TrainableModel;
@@ -76,7 +77,7 @@ final class TensorFile {
     static TensorFile read(byte[] header) {
         JsonNode all;
         try {
-            all = new ObjectMapper().readTree(header);
+            all = JSON.readTree(header);
         } catch (IOException e) {
             throw notOne("its header is not JSON");
         }
@@ -102,15 +103,14 @@ final class TensorFile {
 
     /** Where the tensors lie in a published parameter vector. */
     static TensorFile ofParameters(List<TrainableModel.TensorShape> layout) {
-        var mapper = new ObjectMapper();
         List<Tensor> tensors = new ArrayList<>();
         int before = 0;
         for (TrainableModel.TensorShape tensor : layout) {
-            ObjectNode facts = mapper.createObjectNode().put("dtype", "F32").putPOJO("shape", tensor.shape());
+            ObjectNode facts = JSON.createObjectNode().put("dtype", "F32").putPOJO("shape", tensor.shape());
             tensors.add(new Tensor(tensor.name(), facts, Parameters.size(before), (long) Float.BYTES * tensor.size()));
             before += tensor.size();
         }
-        return new TensorFile(tensors, mapper.createObjectNode().put("format", "pt"));
+        return new TensorFile(tensors, JSON.createObjectNode().put("format", "pt"));
     }
 
     /** The tensor of that name, or all whose names go on from there after a dot: {@code layers.3} is a layer. */
@@ -134,8 +134,7 @@ final class TensorFile {
 
     /** What a file with only these tensors, one after the other, begins with. */
     byte[] head(List<Tensor> tensors) throws IOException {
-        var mapper = new ObjectMapper();
-        ObjectNode all = mapper.createObjectNode();
+        ObjectNode all = JSON.createObjectNode();
         if (metadata.isObject()) {
             all.set(METADATA, metadata);
         }
@@ -146,7 +145,7 @@ final class TensorFile {
             all.set(tensor.name(), facts);
             at += tensor.size();
         }
-        String json = mapper.writeValueAsString(all);
+        String json = JSON.writeValueAsString(all);
         // The tensors begin at a multiple of 8 bytes, as the format's own writer has it.
         byte[] text = (json + " ".repeat(Math.floorMod(-json.getBytes(StandardCharsets.UTF_8).length, LENGTH_BYTES)))
                 .getBytes(StandardCharsets.UTF_8);

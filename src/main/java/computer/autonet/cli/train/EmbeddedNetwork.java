@@ -30,6 +30,7 @@ import computer.autonet.protocol.role.Role;
 import computer.autonet.service.node.Node;
 import computer.autonet.service.settings.Settings;
 import computer.autonet.service.settings.UserError;
+import computer.autonet.support.DaemonThreads;
 import computer.autonet.terminal.Session;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -60,11 +61,7 @@ final class EmbeddedNetwork implements AutoCloseable {
     private record LocalWorker(Role role, SigningKey key) {}
 
     private final List<LocalWorker> workers = new ArrayList<>();
-    private final ExecutorService threads = Executors.newFixedThreadPool(2, work -> {
-        var thread = new Thread(work, "autonet-work");
-        thread.setDaemon(true);
-        return thread;
-    });
+    private final ExecutorService threads = Executors.newFixedThreadPool(2, DaemonThreads.named("autonet-work"));
     private final TrainingJob job;
     private final Node node;
     private final Session session;

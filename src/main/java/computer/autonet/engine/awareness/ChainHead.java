@@ -1,6 +1,7 @@
 package computer.autonet.engine.awareness;
 
 import computer.autonet.port.EvmChain;
+import computer.autonet.support.DaemonThreads;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.Executors;
@@ -23,11 +24,8 @@ public final class ChainHead implements AutoCloseable {
 
     private final Supplier<EvmChain> connect;
     private final Consumer<Sight> changes;
-    private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor(work -> {
-        var looking = new Thread(work, "autonet-chain");
-        looking.setDaemon(true);
-        return looking;
-    });
+    private final ScheduledExecutorService thread =
+            Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("autonet-chain"));
     private volatile Sight sight = new Sight(0, 0, Optional.empty());
     private @Nullable EvmChain chain;
 

@@ -1,6 +1,7 @@
 package computer.autonet.engine.bridge;
 
 import computer.autonet.base.Causes;
+import computer.autonet.support.DaemonThreads;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
@@ -12,11 +13,8 @@ import java.util.function.Consumer;
 
 /** Repeats duties on one thread. A duty that fails does not stop the others, and each new failure is reported once. */
 public final class BridgeLoop implements AutoCloseable {
-    private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor(task -> {
-        var worker = new Thread(task, "autonet-bridge");
-        worker.setDaemon(true);
-        return worker;
-    });
+    private final ScheduledExecutorService thread =
+            Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("autonet-bridge"));
     private final Map<Runnable, String> failures = new ConcurrentHashMap<>();
     private final Consumer<String> trouble;
 

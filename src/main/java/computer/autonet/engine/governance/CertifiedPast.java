@@ -18,6 +18,7 @@ import computer.autonet.protocol.committee.SignedCertificate;
 import computer.autonet.protocol.genesis.Genesis;
 import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.law.Parameter;
+import computer.autonet.support.DaemonThreads;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -68,11 +69,8 @@ public final class CertifiedPast implements AutoCloseable {
     private final LightClient continuity;
     private final Findings findings;
     private final boolean firstContact;
-    private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor(run -> {
-        var reader = new Thread(run, "autonet-certificates");
-        reader.setDaemon(true);
-        return reader;
-    });
+    private final ScheduledExecutorService thread =
+            Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("autonet-certificates"));
 
     /**
      * @param known a certificate that the node's past must have, from an earlier time or another node

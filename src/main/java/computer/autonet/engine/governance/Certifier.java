@@ -26,6 +26,7 @@ import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.genesis.Genesis;
 import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.law.Parameter;
+import computer.autonet.support.DaemonThreads;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Comparator;
@@ -102,11 +103,7 @@ public final class Certifier implements AutoCloseable {
         this.network = network;
         this.members = members;
         this.fresh = fresh;
-        this.thread = Executors.newSingleThreadScheduledExecutor(look -> {
-            var worker = new Thread(look, "autonet-certifier");
-            worker.setDaemon(true);
-            return worker;
-        });
+        this.thread = Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("autonet-certifier"));
     }
 
     /** Looks repeatedly until it is closed. */

@@ -18,6 +18,7 @@ import computer.autonet.protocol.agreement.Audit;
 import computer.autonet.protocol.agreement.KeptBlob;
 import computer.autonet.protocol.agreement.ShardSample;
 import computer.autonet.protocol.crypto.SigningKey;
+import computer.autonet.support.DaemonThreads;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -81,11 +82,7 @@ public final class PaidKeeping implements AutoCloseable {
         this.shards = shards;
         this.offers = new GoodOffers(leastPay, LEAST_ANSWER_MILLIS);
         this.fresh = fresh;
-        this.thread = Executors.newSingleThreadScheduledExecutor(look -> {
-            var worker = new Thread(look, "autonet-keeping");
-            worker.setDaemon(true);
-            return worker;
-        });
+        this.thread = Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("autonet-keeping"));
         var unused = thread.scheduleWithFixedDelay(this::look, LOOK.toMillis(), LOOK.toMillis(), TimeUnit.MILLISECONDS);
     }
 

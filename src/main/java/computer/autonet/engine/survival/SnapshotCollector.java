@@ -9,6 +9,7 @@ import computer.autonet.port.Blobs;
 import computer.autonet.protocol.program.Image;
 import computer.autonet.protocol.program.ProgramRules;
 import computer.autonet.protocol.program.ProgramState;
+import computer.autonet.support.DaemonThreads;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.Duration;
@@ -54,11 +55,7 @@ public final class SnapshotCollector implements AutoCloseable {
         this.network = network;
         this.blobs = blobs;
         this.fresh = fresh;
-        this.thread = Executors.newSingleThreadScheduledExecutor(look -> {
-            var worker = new Thread(look, "autonet-images");
-            worker.setDaemon(true);
-            return worker;
-        });
+        this.thread = Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("autonet-images"));
         var unused =
                 thread.scheduleWithFixedDelay(this::look, every.toMillis(), every.toMillis(), TimeUnit.MILLISECONDS);
     }

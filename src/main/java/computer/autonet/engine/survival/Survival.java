@@ -1,5 +1,6 @@
 package computer.autonet.engine.survival;
 
+import computer.autonet.support.DaemonThreads;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -97,11 +98,7 @@ public final class Survival implements AutoCloseable {
         this.processes = processes;
         this.disk = disk;
         this.every = every;
-        this.pace = Executors.newSingleThreadScheduledExecutor(look -> {
-            var thread = new Thread(look, "autonet-survival");
-            thread.setDaemon(true);
-            return thread;
-        });
+        this.pace = Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("autonet-survival"));
         lookLater();
     }
 

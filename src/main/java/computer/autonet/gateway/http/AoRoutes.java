@@ -1,8 +1,9 @@
 package computer.autonet.gateway.http;
 
+import static computer.autonet.support.JsonMappers.JSON;
+
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import computer.autonet.base.BlobId;
@@ -65,7 +66,6 @@ final class AoRoutes extends AllDirectives {
     private static final Pattern TRIED = Pattern.compile("/" + ID + "(?:~process@1\\.0)?/as=execution/compute(&.*)?");
     private static final Pattern CURRENT = Pattern.compile("/" + ID + "(?:~process@1\\.0)?/slot/current");
     private static final long MOST_BODY = 1L << 20;
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     private final GatewayEndpoint gateway;
     private final ProgramAnswers programs;

@@ -1,8 +1,9 @@
 package computer.autonet.gateway.http;
 
+import static computer.autonet.support.JsonMappers.JSON;
+
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Descriptors.Descriptor;
@@ -38,8 +39,6 @@ import java.util.Set;
  */
 final class Decoded {
     static final String FIELD = "decoded";
-
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     private static final Set<Descriptor> TYPES = Set.of(
             WatchResponse.getDescriptor(), ReadEntriesResponse.getDescriptor(), GetProcessResponse.getDescriptor());

@@ -1,5 +1,6 @@
 package computer.autonet.ml.tensor;
 
+import computer.autonet.support.DaemonThreads;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
@@ -16,11 +17,7 @@ record ParallelLoop(int threads) {
     /** The other threads start late by the time that waking takes. A caller that slept meanwhile would lose that time again. */
     private static final long SPIN_NANOS = 100_000;
 
-    private static final Executor POOL = Executors.newCachedThreadPool(task -> {
-        var thread = new Thread(task, "autonet-kernels");
-        thread.setDaemon(true);
-        return thread;
-    });
+    private static final Executor POOL = Executors.newCachedThreadPool(DaemonThreads.named("autonet-kernels"));
 
     /** The iterations from {@code from}, inclusive, to {@code to}, exclusive. */
     interface Body {

@@ -6,6 +6,7 @@ import computer.autonet.port.training.ModelFamily;
 import computer.autonet.port.training.ModelManifest;
 import computer.autonet.port.training.TrainableModel;
 import computer.autonet.port.training.TrainingException;
+import computer.autonet.support.DaemonThreads;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.ArrayBlockingQueue;
@@ -28,11 +29,12 @@ final class OpenModels {
     private final ComputeEngine engine;
     private final Map<ModelManifest, CompletableFuture<TrainableModel>> models = new LinkedHashMap<>(MAX_OPEN, 1, true);
     private final ThreadPoolExecutor executor = new ThreadPoolExecutor(
-            1, 1, 1, TimeUnit.MINUTES, new ArrayBlockingQueue<>(PyTorchTrainer.QUEUE_SIZE), work -> {
-                var thread = new Thread(work, "autonet-models");
-                thread.setDaemon(true);
-                return thread;
-            });
+            1,
+            1,
+            1,
+            TimeUnit.MINUTES,
+            new ArrayBlockingQueue<>(PyTorchTrainer.QUEUE_SIZE),
+            DaemonThreads.named("autonet-models"));
 
     OpenModels(int threads, ComputeEngine engine) {
         this.engine = engine;

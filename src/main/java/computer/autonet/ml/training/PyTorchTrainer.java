@@ -9,6 +9,7 @@ import computer.autonet.port.training.Trainer;
 import computer.autonet.port.training.TrainingException;
 import computer.autonet.port.training.TrainingPlan;
 import computer.autonet.port.training.TrainingPoint;
+import computer.autonet.support.DaemonThreads;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.ArrayBlockingQueue;
@@ -32,12 +33,8 @@ public final class PyTorchTrainer implements Trainer {
      */
     static final int QUEUE_SIZE = 256;
 
-    private static final ThreadPoolExecutor THREAD =
-            new ThreadPoolExecutor(1, 1, 0, TimeUnit.SECONDS, new ArrayBlockingQueue<>(QUEUE_SIZE), work -> {
-                var thread = new Thread(work, "autonet-training");
-                thread.setDaemon(true);
-                return thread;
-            });
+    private static final ThreadPoolExecutor THREAD = new ThreadPoolExecutor(
+            1, 1, 0, TimeUnit.SECONDS, new ArrayBlockingQueue<>(QUEUE_SIZE), DaemonThreads.named("autonet-training"));
 
     /** Touched by the training thread only. */
     private static @Nullable TorchEngine loaded;

@@ -1,10 +1,11 @@
 package computer.autonet.port.keys;
 
+import computer.autonet.base.CodedException;
 import java.io.Serial;
 import org.jspecify.annotations.Nullable;
 
 /** A keystore failure, as {@code CODE: cause; remedy}. */
-public final class KeysException extends RuntimeException {
+public final class KeysException extends CodedException {
     @Serial
     private static final long serialVersionUID = 1;
 
@@ -35,7 +36,8 @@ public final class KeysException extends RuntimeException {
     private final Reason reason;
 
     public KeysException(Reason reason, String found, String remedy, @Nullable Throwable cause) {
-        super(reason + ": " + found + "; " + remedy, cause);
+        super(reason.name(), found, remedy);
+        initCause(cause);
         this.reason = reason;
     }
 

@@ -1,7 +1,9 @@
 package computer.autonet.port.llm;
 
+import computer.autonet.base.CodedException;
+
 /** A language-model endpoint gave no usable answer. Carries a stable reason and a remedy. */
-public final class JudgeException extends RuntimeException {
+public final class JudgeException extends CodedException {
     private static final long serialVersionUID = 1L;
 
     /** Why. The names are stable: callers and logs may rely on them. */
@@ -33,7 +35,7 @@ public final class JudgeException extends RuntimeException {
     private final Reason reason;
 
     public JudgeException(Reason reason, String problem, String remedy) {
-        super(reason + ": " + problem + "; " + remedy);
+        super(reason.name(), problem, remedy);
         this.reason = reason;
     }
 

@@ -1,6 +1,7 @@
 package computer.autonet.port.market;
 
 import computer.autonet.base.Bytes;
+import computer.autonet.base.CodedException;
 import computer.autonet.port.training.BlobSource;
 import computer.autonet.port.training.ModelDefinition;
 import computer.autonet.protocol.learning.Parameters;
@@ -19,11 +20,11 @@ public interface MarketModel extends AutoCloseable {
     }
 
     /** The request has no answer on any machine. Failures of this machine are other exceptions. */
-    final class InvalidRequestException extends RuntimeException {
+    final class InvalidRequestException extends CodedException {
         private static final long serialVersionUID = 1;
 
         public InvalidRequestException(String code, String problem, String remedy) {
-            super(code + ": " + problem + "; " + remedy);
+            super(code, problem, remedy);
         }
     }
 

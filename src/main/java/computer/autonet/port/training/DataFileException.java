@@ -1,29 +1,12 @@
 package computer.autonet.port.training;
 
+import computer.autonet.base.CodedException;
+
 /** A problem with a user's data or model files: a stable code, the cause and the remedy. */
-public abstract class DataFileException extends RuntimeException {
+public abstract class DataFileException extends CodedException {
     private static final long serialVersionUID = 1L;
 
-    private final String code;
-    private final String problem;
-    private final String remedy;
-
     protected DataFileException(String code, String problem, String remedy) {
-        super(code + ": " + problem + "; " + remedy);
-        this.code = code;
-        this.problem = problem;
-        this.remedy = remedy;
-    }
-
-    public final String code() {
-        return code;
-    }
-
-    public final String problem() {
-        return problem;
-    }
-
-    public final String remedy() {
-        return remedy;
+        super(code, problem, remedy);
     }
 }

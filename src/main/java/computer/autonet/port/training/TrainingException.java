@@ -1,7 +1,9 @@
 package computer.autonet.port.training;
 
+import computer.autonet.base.CodedException;
+
 /** A training failure with a stable reason, its cause and a remedy. */
-public final class TrainingException extends RuntimeException {
+public final class TrainingException extends CodedException {
     private static final long serialVersionUID = 1L;
 
     /** Why. The names are stable: callers and logs may rely on them. */
@@ -29,14 +31,10 @@ public final class TrainingException extends RuntimeException {
     }
 
     private final Reason reason;
-    private final String problem;
-    private final String remedy;
 
     public TrainingException(Reason reason, String problem, String remedy) {
-        super(reason + ": " + problem + "; " + remedy);
+        super(reason.name(), problem, remedy);
         this.reason = reason;
-        this.problem = problem;
-        this.remedy = remedy;
     }
 
     public TrainingException(Reason reason, String problem, String remedy, Throwable cause) {
@@ -50,13 +48,5 @@ public final class TrainingException extends RuntimeException {
 
     public Reason reason() {
         return reason;
-    }
-
-    public String problem() {
-        return problem;
-    }
-
-    public String remedy() {
-        return remedy;
     }
 }

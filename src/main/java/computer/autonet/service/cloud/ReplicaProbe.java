@@ -6,6 +6,7 @@ import computer.autonet.base.LruMap;
 import computer.autonet.base.ProcessId;
 import computer.autonet.protocol.deployment.ApprovedTerms;
 import computer.autonet.protocol.deployment.ReplicaEndpoint;
+import computer.autonet.support.DaemonThreads;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -54,21 +55,16 @@ public final class ReplicaProbe {
     /** Reads on a thread of its own, so that a slow replica does not make others look down. */
     private static CompletableFuture<Optional<String>> body(HttpResponse<InputStream> response) {
         var body = new CompletableFuture<Optional<String>>();
-        var reader = new Thread(
-                () -> {
-                    try {
-                        body.complete(
-                                response.statusCode() == 200
-                                        ? Optional.of(new String(
-                                                response.body().readNBytes(MAX_BYTES), StandardCharsets.UTF_8))
-                                        : Optional.empty());
-                    } catch (IOException e) {
-                        body.completeExceptionally(e);
-                    }
-                },
-                "autonet-probe");
-        reader.setDaemon(true);
-        reader.start();
+        DaemonThreads.start("autonet-probe", () -> {
+            try {
+                body.complete(
+                        response.statusCode() == 200
+                                ? Optional.of(new String(response.body().readNBytes(MAX_BYTES), StandardCharsets.UTF_8))
+                                : Optional.empty());
+            } catch (IOException e) {
+                body.completeExceptionally(e);
+            }
+        });
         return body.orTimeout(TIMEOUT.toSeconds(), TimeUnit.SECONDS).whenComplete((text, failure) -> {
             try {
                 response.body().close();

@@ -1,7 +1,8 @@
 package computer.autonet.service.kubernetes;
 
+import static computer.autonet.support.JsonMappers.JSON;
+
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import computer.autonet.adapter.kubernetes.KubernetesApi;
@@ -33,7 +34,6 @@ import java.util.stream.StreamSupport;
  * that run at once, or one after the other, do the same.
  */
 public final class ClusterKeeper {
-    private static final ObjectMapper JSON = new ObjectMapper();
     private static final String GROUP = "autonet.computer/v1alpha1";
     private static final int DISRUPTS = 429;
     private static final Pattern PLACE = Pattern.compile("0|[1-9][0-9]{0,8}");

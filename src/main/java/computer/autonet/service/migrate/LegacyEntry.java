@@ -1,6 +1,7 @@
 package computer.autonet.service.migrate;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
+import static computer.autonet.support.JsonMappers.JSON;
+
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import computer.autonet.base.Commitment;
 import computer.autonet.base.Hash;
@@ -52,17 +53,16 @@ public record LegacyEntry(LegacyMessage stored, LegacyMessage input, LegacyMessa
 
     /** One line of JSON. The three parts are in protobuf's JSON form, so their bytes are base64. */
     public String json() throws IOException {
-        var mapper = new ObjectMapper();
-        ObjectNode line = mapper.createObjectNode()
+        ObjectNode line = JSON.createObjectNode()
                 .put("process", process().toString())
                 .put("slot", slot())
                 .put(
                         "time",
                         Instant.ofEpochMilli(stored.number("timestamp_millis")).toString())
                 .put("hash", hash().toHex());
-        line.set("input", mapper.readTree(input.json()));
-        line.setAll((ObjectNode) mapper.readTree(events.json()));
-        line.setAll((ObjectNode) mapper.readTree(outbox.json()));
+        line.set("input", JSON.readTree(input.json()));
+        line.setAll((ObjectNode) JSON.readTree(events.json()));
+        line.setAll((ObjectNode) JSON.readTree(outbox.json()));
         return TerminalText.escape(line.toString());
     }
 }

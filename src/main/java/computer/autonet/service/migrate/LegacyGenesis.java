@@ -1,6 +1,7 @@
 package computer.autonet.service.migrate;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
+import static computer.autonet.support.JsonMappers.JSON;
+
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Asset;
@@ -42,7 +43,7 @@ record LegacyGenesis(String json, Genesis terms, Hash networkId) {
         if (file.number("rules_version") != VERSION || file.number("constitution_version") != VERSION) {
             throw new IllegalArgumentException("the genesis does not name version 1 of the rules and the constitution");
         }
-        ObjectNode common = (ObjectNode) new ObjectMapper().readTree(file.json());
+        ObjectNode common = (ObjectNode) JSON.readTree(file.json());
         common.remove(List.of("rulesVersion", "constitutionVersion"));
         Genesis terms = GenesisCodec.fromJson(common.toString());
         return new LegacyGenesis(json, terms, networkId(terms));
@@ -59,7 +60,7 @@ record LegacyGenesis(String json, Genesis terms, Hash networkId) {
 
     /** The file that the earlier release wrote for these terms. */
     static LegacyGenesis of(Genesis terms) throws IOException {
-        ObjectNode file = (ObjectNode) new ObjectMapper().readTree(GenesisCodec.toJson(terms));
+        ObjectNode file = (ObjectNode) JSON.readTree(GenesisCodec.toJson(terms));
         file.put("rulesVersion", VERSION).put("constitutionVersion", VERSION).remove("law");
         return parse(file.toPrettyString() + "\n");
     }

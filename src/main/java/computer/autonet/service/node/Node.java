@@ -45,6 +45,7 @@ import computer.autonet.service.log.LogFile;
 import computer.autonet.service.log.LogOptions;
 import computer.autonet.service.settings.UserError;
 import computer.autonet.service.work.ParticipantConfig;
+import computer.autonet.support.DaemonThreads;
 import computer.autonet.v1.NodeMember;
 import computer.autonet.wire.NetworkCheck;
 import java.io.IOException;
@@ -226,11 +227,7 @@ public final class Node implements AutoCloseable {
         Pkcs12Keys keys = NodeKeystore.open(files.keystore(), files.password());
         LogFile log = LogFile.open(files.data(), LogOptions.of(config));
         ActorSystem<Void> system = system(config, genesis.networkId(), log);
-        ExecutorService threads = Executors.newFixedThreadPool(2, work -> {
-            var thread = new Thread(work, "autonet-node");
-            thread.setDaemon(true);
-            return thread;
-        });
+        ExecutorService threads = Executors.newFixedThreadPool(2, DaemonThreads.named("autonet-node"));
         try {
             DatabaseMonitor database = DatabaseMonitor.start(config, system);
             claimJournal(config, system, genesis.networkId().toHex());

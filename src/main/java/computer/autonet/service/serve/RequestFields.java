@@ -5,6 +5,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.json.JsonMapper;
 import computer.autonet.gateway.Problem;
 import computer.autonet.gateway.http.JsonBody;
 import java.util.HashSet;
@@ -21,11 +22,12 @@ final class RequestFields {
     /** Bounds the parsed tree, which is many times as large as its text. */
     private static final int MAX_JSON_TOKENS = 1_000_000;
 
-    private static final ObjectMapper JSON = new ObjectMapper(JsonFactory.builder()
-            .streamReadConstraints(StreamReadConstraints.builder()
-                    .maxTokenCount(MAX_JSON_TOKENS)
+    private static final ObjectMapper JSON = JsonMapper.builder(JsonFactory.builder()
+                    .streamReadConstraints(StreamReadConstraints.builder()
+                            .maxTokenCount(MAX_JSON_TOKENS)
+                            .build())
                     .build())
-            .build());
+            .build();
 
     private final JsonNode object;
     private final String prefix;

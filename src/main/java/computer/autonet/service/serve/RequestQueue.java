@@ -1,5 +1,6 @@
 package computer.autonet.service.serve;
 
+import computer.autonet.support.DaemonThreads;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
@@ -17,11 +18,13 @@ public final class RequestQueue {
 
     public RequestQueue(int parallel, int waiting) {
         places = new Semaphore(parallel + waiting);
-        workers = new ThreadPoolExecutor(parallel, parallel, 0, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), work -> {
-            var thread = new Thread(work, "autonet-serve");
-            thread.setDaemon(true);
-            return thread;
-        });
+        workers = new ThreadPoolExecutor(
+                parallel,
+                parallel,
+                0,
+                TimeUnit.SECONDS,
+                new LinkedBlockingQueue<>(),
+                DaemonThreads.named("autonet-serve"));
     }
 
     /** Reads the body and queues {@code handler}, or throws status 429. */

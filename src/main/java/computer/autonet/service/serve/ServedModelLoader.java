@@ -1,6 +1,7 @@
 package computer.autonet.service.serve;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
+import static computer.autonet.support.JsonMappers.JSON;
+
 import computer.autonet.ml.data.folder.ModelFolder;
 import computer.autonet.ml.data.hub.ModelHub;
 import computer.autonet.ml.data.hub.PretrainedModel;
@@ -43,11 +44,7 @@ public record ServedModelLoader(int threads, Consumer<String> progress) {
 
     private static boolean isEncoder(Path config) {
         try {
-            return new ObjectMapper()
-                    .readTree(config.toFile())
-                    .path("model_type")
-                    .asText()
-                    .contains("bert");
+            return JSON.readTree(config.toFile()).path("model_type").asText().contains("bert");
         } catch (IOException e) {
             throw CliException.io("MODEL_MALFORMED", config, e);
         }

@@ -24,6 +24,7 @@ import computer.autonet.protocol.project.MemberKey;
 import computer.autonet.protocol.project.ProjectCommand;
 import computer.autonet.protocol.project.ProjectState;
 import computer.autonet.protocol.project.Stage;
+import computer.autonet.support.DaemonThreads;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -74,11 +75,8 @@ public final class AutoJoiner implements AutoCloseable {
     private final Map<MemberKey, ParticipantConfig> candidates = new LinkedHashMap<>();
     private final Map<ProcessId, Engagement> engagements = new HashMap<>();
     private final Set<ProcessId> ignored = new HashSet<>();
-    private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(scan -> {
-        var thread = new Thread(scan, "autonet-auto");
-        thread.setDaemon(true);
-        return thread;
-    });
+    private final ScheduledExecutorService timer =
+            Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("autonet-auto"));
     private @Nullable StakeBudget budget;
     private long nextScanMillis;
     private long nextWithdrawalMillis;

@@ -1,7 +1,8 @@
 package computer.autonet.ml.data.folder;
 
+import static computer.autonet.support.JsonMappers.JSON;
+
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import computer.autonet.base.BlobId;
 import computer.autonet.ml.data.DataException;
 import computer.autonet.ml.data.dataset.Preprocessing;
@@ -16,7 +17,6 @@ import java.util.Optional;
 /** A model's config.json. Autonet reads back the manifest, the hash and the preprocessing; the rest is for other programs. */
 record ModelConfig(ModelManifest manifest, BlobId model, Preprocessing preprocessing) {
     private static final String FORMAT = "autonet-model-1";
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     static ModelConfig of(SavedModel model) {
         return new ModelConfig(model.manifest(), model.id(), Preprocessing.from(model.preprocessing()));

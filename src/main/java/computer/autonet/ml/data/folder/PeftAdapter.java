@@ -1,6 +1,7 @@
 package computer.autonet.ml.data.folder;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
+import static computer.autonet.support.JsonMappers.JSON;
+
 import computer.autonet.ml.data.dataset.Preprocessing;
 import computer.autonet.ml.data.text.ChatTokenizer;
 import computer.autonet.ml.model.llama.LlamaFamily;
@@ -24,8 +25,7 @@ final class PeftAdapter {
             return Map.of();
         }
         int rank = LlamaFamily.loraRank(model.manifest());
-        String config = new ObjectMapper()
-                .createObjectNode()
+        String config = JSON.createObjectNode()
                 .put("peft_type", "LORA")
                 .put("task_type", "CAUSAL_LM")
                 .put("base_model_name_or_path", input.baseModel().isEmpty() ? null : input.baseModel())

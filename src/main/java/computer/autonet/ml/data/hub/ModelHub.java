@@ -1,8 +1,9 @@
 package computer.autonet.ml.data.hub;
 
+import static computer.autonet.support.JsonMappers.JSON;
+
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import computer.autonet.base.Hash;
 import computer.autonet.ml.data.DataException;
 import computer.autonet.ml.data.DataException.Reason;
@@ -187,17 +188,16 @@ public final class ModelHub {
 
     /** Judged by the file's own structure, because mirrors send no ETag and may send no length. */
     private static boolean isComplete(Path path, String file) throws IOException {
-        var json = new ObjectMapper();
         try (var in = new DataInputStream(Files.newInputStream(path))) {
             if (!file.endsWith(".safetensors")) {
-                return !file.endsWith(".json") || json.readTree(in).isObject();
+                return !file.endsWith(".json") || JSON.readTree(in).isObject();
             }
             long header = Long.reverseBytes(in.readLong());
             if (header < 0 || header > MAX_HEADER_BYTES) {
                 return false;
             }
             long end = 0;
-            for (JsonNode tensor : json.readTree(in.readNBytes((int) header))) {
+            for (JsonNode tensor : JSON.readTree(in.readNBytes((int) header))) {
                 end = Math.max(end, tensor.path("data_offsets").path(1).asLong());
             }
             return Long.BYTES + header + end == Files.size(path);

@@ -1,6 +1,7 @@
 package computer.autonet.ml.data.hub;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
+import static computer.autonet.support.JsonMappers.JSON;
+
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import computer.autonet.ml.data.DataException;
 import computer.autonet.ml.data.text.ChatTokenizer;
@@ -95,6 +96,6 @@ public record PretrainedDecoder(Path folder, String hubName, DecoderShape shape)
         return Files.isRegularFile(folder.resolve(file))
                         && DecoderCheckpoint.json(folder.resolve(file)) instanceof ObjectNode object
                 ? object
-                : new ObjectMapper().createObjectNode();
+                : JSON.createObjectNode();
     }
 }

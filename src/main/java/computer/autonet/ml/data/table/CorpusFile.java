@@ -5,6 +5,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.json.JsonMapper;
 import computer.autonet.ml.data.DataException;
 import computer.autonet.ml.data.DataLimits;
 import computer.autonet.port.language.ChatTurn;
@@ -23,7 +24,9 @@ import java.util.stream.Collectors;
  * @param name what messages call the file
  */
 public record CorpusFile(Path file, String name, Optional<String> column) {
-    private static final ObjectMapper JSON = new ObjectMapper().enable(JsonParser.Feature.STRICT_DUPLICATE_DETECTION);
+    private static final ObjectMapper JSON = JsonMapper.builder()
+            .enable(JsonParser.Feature.STRICT_DUPLICATE_DETECTION)
+            .build();
     private static final Pattern JSON_START = Pattern.compile("\\s*+(\\[\\s*+)?\\{\\s*+[\"'}]");
 
     /** Records below a comment or a code fence must be refused as JSON, not learned as text. */

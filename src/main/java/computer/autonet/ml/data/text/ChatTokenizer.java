@@ -1,8 +1,9 @@
 package computer.autonet.ml.data.text;
 
+import static computer.autonet.support.JsonMappers.JSON;
+
 import ai.djl.huggingface.tokenizers.HuggingFaceTokenizer;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import computer.autonet.ml.data.DataException;
 import computer.autonet.ml.data.template.ChatTemplate;
 import computer.autonet.port.language.ChatTurn;
@@ -55,7 +56,7 @@ public final class ChatTokenizer implements AutoCloseable {
 
     private static JsonNode json(Map<String, byte[]> files, String name) {
         try {
-            return new ObjectMapper().readTree(files.getOrDefault(name, new byte[0]));
+            return JSON.readTree(files.getOrDefault(name, new byte[0]));
         } catch (IOException e) {
             throw new DataException(
                     DataException.Reason.MODEL_MALFORMED,

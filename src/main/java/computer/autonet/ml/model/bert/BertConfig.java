@@ -1,7 +1,8 @@
 package computer.autonet.ml.model.bert;
 
+import static computer.autonet.support.JsonMappers.JSON;
+
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import computer.autonet.ml.weights.Safetensors;
 import computer.autonet.port.training.TrainingException;
 import computer.autonet.port.training.TrainingException.Reason;
@@ -27,7 +28,7 @@ public record BertConfig(String type, EncoderShape shape, int firstPosition, int
     static BertConfig parse(byte[] json) {
         JsonNode config;
         try {
-            config = new ObjectMapper().readTree(json);
+            config = JSON.readTree(json);
         } catch (IOException e) {
             throw new TrainingException(
                     Reason.RECIPE_INVALID, "config.json is not valid JSON", "download the model again", e);

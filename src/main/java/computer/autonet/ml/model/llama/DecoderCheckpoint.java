@@ -1,8 +1,9 @@
 package computer.autonet.ml.model.llama;
 
+import static computer.autonet.support.JsonMappers.JSON;
+
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import computer.autonet.ml.weights.Safetensors;
 import computer.autonet.ml.weights.StoredTensor;
 import computer.autonet.port.file.BoundedInput;
@@ -60,7 +61,7 @@ public final class DecoderCheckpoint {
     /** Reads one of the folder's small JSON files. */
     public static JsonNode json(Path file) {
         try {
-            return new ObjectMapper().readTree(BoundedInput.read(file, MAX_JSON_BYTES, "a model's configuration"));
+            return JSON.readTree(BoundedInput.read(file, MAX_JSON_BYTES, "a model's configuration"));
         } catch (JsonProcessingException e) {
             throw invalid(file, "is not valid JSON");
         } catch (IOException e) {

@@ -1,0 +1,5 @@
+/** Shared factories for threads and JSON. Every layer except the pure {@code base} and {@code protocol} may use them. */
+@NullMarked
+package computer.autonet.support;
+
+import org.jspecify.annotations.NullMarked;
