@@ -69,7 +69,7 @@ public final class Main implements Runnable {
     @Spec
     private CommandSpec spec = CommandSpec.create();
 
-    /** Who names no command wants to know which there are. */
+    /** Without a command, prints the list of commands. */
     @Override
     public void run() {
         spec.commandLine().usage(spec.commandLine().getOut());
@@ -119,7 +119,7 @@ public final class Main implements Runnable {
             listed.usageMessage().description(declared.description());
             line.addSubcommand(name, listed);
         });
-        return ClientCommands.shape(line);
+        return CommandGroups.apply(ClientCommands.shape(line));
     }
 
     /** All commands. */
@@ -127,7 +127,7 @@ public final class Main implements Runnable {
         return line("", "");
     }
 
-    /** What makes the annotated object of each command, by its name, in the order of help. */
+    /** What makes the annotated object of each command, by its name, in the order of docs/cli.md. */
     private static Map<String, Supplier<Object>> commands() {
         Map<String, Supplier<Object>> commands = new LinkedHashMap<>();
         commands.put("train", TrainCommand::new);
@@ -196,7 +196,7 @@ public final class Main implements Runnable {
             commands.keySet().retainAll(Set.of(name));
         }
         commands.forEach((each, command) -> line.addSubcommand(ClientCommands.line(command.get(), next)));
-        return ClientCommands.shape(line);
+        return CommandGroups.apply(ClientCommands.shape(line));
     }
 
     /** The version that the build wrote into the jar. */

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Callable;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -36,8 +37,24 @@ class HelpTest {
     void withoutACommandOrWithHelpAloneAllCommandsAreListed() {
         assertThat(List.of(Printed.by(), Printed.by("--help"), Printed.by("-h")))
                 .containsOnly(LINE.getUsageMessage())
-                .allSatisfy(help -> assertThat(help)
-                        .contains("Commands:", "  demo ", "  node ", "  restore, import ", "  verify-proof "));
+                .allSatisfy(help ->
+                        assertThat(help).contains("  demo ", "  node ", "  restore, import ", "  verify-proof "));
+    }
+
+    @Test
+    void everyCommandStandsInOneGroupWithTrainPredictAndServeFirst() {
+        String help = Printed.by("--help");
+        assertThat(Pattern.compile("(?m)^  ([a-z][a-z-]*)")
+                        .matcher(help)
+                        .results()
+                        .map(found -> found.group(1)))
+                .as("name each top-level command once in CommandGroups")
+                .startsWith("train", "predict", "serve")
+                .containsExactlyInAnyOrderElementsOf(LINE.getSubcommands().values().stream()
+                        .map(CommandLine::getCommandName)
+                        .distinct()
+                        .toList());
+        assertThat(help).containsSubsequence("Earn with your machine:", "  worker ", "Operate a network:", "  node ");
     }
 
     @Test
