@@ -79,43 +79,15 @@ public sealed interface DaoState {
         Founded paid(Asset asset, Amount amount, long nowMillis) {
             Spending before = spending(asset, nowMillis);
             var after = new Spending(before.sinceMillis(), before.amount().plus(amount));
-            return new Founded(
-                    founder,
-                    name,
-                    purpose,
-                    issue,
-                    charter,
-                    members,
-                    weight,
-                    ends,
-                    proposals,
-                    authors,
-                    boundMillis,
-                    Tables.with(spent, asset, after),
-                    adopted,
-                    execution,
-                    standing,
-                    federation);
+            return DaoStateCopy.of(this, copy -> copy.spent = Tables.with(spent, asset, after));
         }
 
         private Founded counting(SortedMap<Identity, Voter> all, Amount sum, SortedMap<PledgeEnd, Long> later) {
-            return new Founded(
-                    founder,
-                    name,
-                    purpose,
-                    issue,
-                    charter,
-                    all,
-                    sum,
-                    later,
-                    proposals,
-                    authors,
-                    boundMillis,
-                    spent,
-                    adopted,
-                    execution,
-                    standing,
-                    federation);
+            return DaoStateCopy.of(this, copy -> {
+                copy.members = all;
+                copy.weight = sum;
+                copy.ends = later;
+            });
         }
 
         Founded with(Identity member, Voter voter) {
@@ -153,23 +125,7 @@ public sealed interface DaoState {
         }
 
         Founded with(Standing next) {
-            return new Founded(
-                    founder,
-                    name,
-                    purpose,
-                    issue,
-                    charter,
-                    members,
-                    weight,
-                    ends,
-                    proposals,
-                    authors,
-                    boundMillis,
-                    spent,
-                    adopted,
-                    execution,
-                    next,
-                    federation);
+            return DaoStateCopy.of(this, copy -> copy.standing = next);
         }
 
         /** When that takes effect which most members approve; never, if it has. */
@@ -188,23 +144,7 @@ public sealed interface DaoState {
 
         /** The same with other members, if those of other organisations are the members here. */
         Founded with(Federation next) {
-            Founded changed = new Founded(
-                    founder,
-                    name,
-                    purpose,
-                    issue,
-                    charter,
-                    members,
-                    weight,
-                    ends,
-                    proposals,
-                    authors,
-                    boundMillis,
-                    spent,
-                    adopted,
-                    execution,
-                    standing,
-                    next);
+            Founded changed = DaoStateCopy.of(this, copy -> copy.federation = next);
             for (Identity member : federation.changed(next)) {
                 Amount share = next.weight(member);
                 Voter before = members.getOrDefault(member, new Voter(Amount.ZERO, Optional.empty(), Tables.empty()));
@@ -220,126 +160,44 @@ public sealed interface DaoState {
         }
 
         private Founded byRules(Charter next) {
-            return new Founded(
-                    founder,
-                    name,
-                    purpose,
-                    issue,
-                    next,
-                    members,
-                    weight,
-                    ends,
-                    proposals,
-                    authors,
-                    boundMillis,
-                    spent,
-                    adopted,
-                    execution,
-                    standing,
-                    federation);
+            return DaoStateCopy.of(this, copy -> copy.charter = next);
         }
 
         Founded proposing(long number, Tabled tabled, long untilMillis) {
-            return new Founded(
-                    founder,
-                    name,
-                    purpose,
-                    issue,
-                    charter,
-                    members,
-                    weight,
-                    ends,
-                    Tables.with(proposals, number, tabled),
-                    Tables.with(authors, tabled.author(), number),
-                    Math.max(boundMillis, untilMillis),
-                    spent,
-                    adopted,
-                    execution,
-                    standing,
-                    federation);
+            return DaoStateCopy.of(this, copy -> {
+                copy.proposals = Tables.with(proposals, number, tabled);
+                copy.authors = Tables.with(authors, tabled.author(), number);
+                copy.boundMillis = Math.max(boundMillis, untilMillis);
+            });
         }
 
         /** @param alternative which one was adopted; 0: none */
         Founded concluded(long number, int alternative, Majority majority) {
             Tabled before = Tables.at(proposals, number);
-            return new Founded(
-                    founder,
-                    name,
-                    purpose,
-                    issue,
-                    charter,
-                    members,
-                    weight,
-                    ends,
-                    Tables.with(proposals, number, alternative == 0 ? before.over() : before.adopted(majority)),
-                    Tables.without(authors, before.author()),
-                    boundMillis,
-                    spent,
-                    alternative == 0 ? adopted : Tables.with(adopted, number, alternative),
-                    execution,
-                    standing,
-                    federation);
+            return DaoStateCopy.of(this, copy -> {
+                copy.proposals =
+                        Tables.with(proposals, number, alternative == 0 ? before.over() : before.adopted(majority));
+                copy.authors = Tables.without(authors, before.author());
+                copy.adopted = alternative == 0 ? adopted : Tables.with(adopted, number, alternative);
+            });
         }
 
         Founded executing(Execution next) {
-            return new Founded(
-                    founder,
-                    name,
-                    purpose,
-                    issue,
-                    charter,
-                    members,
-                    weight,
-                    ends,
-                    proposals,
-                    authors,
-                    boundMillis,
-                    spent,
-                    adopted,
-                    Optional.of(next),
-                    standing,
-                    federation);
+            return DaoStateCopy.of(this, copy -> copy.execution = Optional.of(next));
         }
 
         /** Its measure does not wait any more; it is over when the program has answered. */
         Founded instructed(long number) {
-            return new Founded(
-                    founder,
-                    name,
-                    purpose,
-                    issue,
-                    charter,
-                    members,
-                    weight,
-                    ends,
-                    proposals,
-                    authors,
-                    boundMillis,
-                    spent,
-                    Tables.without(adopted, number),
-                    execution,
-                    standing,
-                    federation);
+            return DaoStateCopy.of(this, copy -> copy.adopted = Tables.without(adopted, number));
         }
 
         Founded executed(long number) {
-            return new Founded(
-                    founder,
-                    name,
-                    purpose,
-                    issue,
-                    charter,
-                    members,
-                    weight,
-                    ends,
-                    Tables.with(proposals, number, Tables.at(proposals, number).over()),
-                    authors,
-                    boundMillis,
-                    spent,
-                    Tables.without(adopted, number),
-                    execution.filter(other -> other.number() != number),
-                    standing,
-                    federation);
+            return DaoStateCopy.of(this, copy -> {
+                copy.proposals = Tables.with(
+                        proposals, number, Tables.at(proposals, number).over());
+                copy.adopted = Tables.without(adopted, number);
+                copy.execution = execution.filter(other -> other.number() != number);
+            });
         }
     }
 }
