@@ -22,7 +22,7 @@ contract MerkleHarness {
 
 /// @notice Proofs of RFC 6962: the vectors that Certificate Transparency publishes, and every tree to 33 leaves.
 contract MerkleSha256Test is T {
-    string private constant VECTORS = "../../shared/vectors/rfc6962.json";
+    string private constant VECTORS = "cache/vectors/rfc6962.json";
 
     MerkleHarness private _merkle;
 
@@ -41,7 +41,7 @@ contract MerkleSha256Test is T {
 
     function test_publishedVectorsHold() public {
         if (!_isThere(VECTORS)) {
-            vm.skip(true, "shared vectors are absent: RFC 6962 vectors not compared");
+            vm.skip(true, "the reference vectors are missing; set AUTONET_TEST_DATA and run contracts/check");
             return;
         }
         string memory json = vm.readFile(VECTORS);

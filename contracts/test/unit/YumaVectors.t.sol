@@ -7,8 +7,8 @@ import {YumaHarness} from "../support/Harness.sol";
 
 /// @notice The epoch against upstream's own results (Yuma 2 cases): consensus, incentives, dividends and bonds exactly.
 contract YumaVectorsTest is T {
-    string private constant EPOCHS = "../../shared/vectors/yuma_epoch.json";
-    string private constant MEDIANS = "../../shared/vectors/yuma_weighted_median.json";
+    string private constant EPOCHS = "cache/vectors/yuma_epoch.json";
+    string private constant MEDIANS = "cache/vectors/yuma_weighted_median.json";
 
     YumaHarness private _yuma;
     string private _json;
@@ -153,7 +153,7 @@ contract YumaVectorsTest is T {
 
     function _load(string memory file) private returns (bool) {
         if (!_isThere(file)) {
-            vm.skip(true, "the shared vectors are not here: ../shared/vectors stands beside the checkout where they are");
+            vm.skip(true, "the reference vectors are missing; set AUTONET_TEST_DATA and run contracts/check");
             return false;
         }
         _json = vm.readFile(file);

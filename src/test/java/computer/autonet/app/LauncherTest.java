@@ -376,9 +376,9 @@ class LauncherTest {
         script("bin/mvn", "for word; do case $word in -Dtests.with=*) echo \"$word\" >>tags; exit 1 ;; esac; done");
         assertThat(shell(
                         "export PATH=\"$PWD/bin:$PATH\"",
-                        "src/test/test --suite compat --suite=models >out || echo $?",
+                        "AUTONET_TEST_DATA=elsewhere src/test/test --suite compat --suite=models >out || echo $?",
                         "cat tags",
-                        "grep -c 'shared/compat is absent' out",
+                        "grep -c 'elsewhere/compat is missing; set AUTONET_TEST_DATA' out",
                         "src/test/test --suite fault 2>out || echo $?"))
                 .containsExactly("1", "-Dtests.with=compat", "-Dtests.with=models", "1", "2");
     }

@@ -5,23 +5,19 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import computer.autonet.testkit.TestData;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
 
 /** Trees of RFC 6962 against the values that Certificate Transparency publishes. */
 class MerkleTreeTest {
-    private static final Path VECTORS = Path.of("../shared/vectors/rfc6962.json");
-
     @Test
     void rootsAndPathsAreThePublishedOnes() throws IOException {
-        Assumptions.assumeTrue(Files.exists(VECTORS), "left out: the shared vectors are absent");
-        JsonNode json = new ObjectMapper().readTree(VECTORS.toFile());
+        JsonNode json = new ObjectMapper()
+                .readTree(TestData.require("vectors/rfc6962.json").toFile());
         var leaves = new ArrayList<Hash>();
         assertThat(MerkleTree.of(leaves).root().toHex())
                 .isEqualTo(json.get("roots").get(0).asText());

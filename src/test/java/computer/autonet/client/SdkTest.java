@@ -24,6 +24,7 @@ import computer.autonet.port.training.SavedModel;
 import computer.autonet.service.node.NodeConfig;
 import computer.autonet.testkit.LocalModels;
 import computer.autonet.testkit.Subprocess;
+import computer.autonet.testkit.TestData;
 import computer.autonet.testkit.TestMarket;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -51,7 +52,6 @@ class SdkTest {
     private static final Path INSTALLED = Path.of(
             System.getenv().getOrDefault("AUTONET_SDKS", System.getProperty("user.home") + "/.cache/autonet/sdks"));
     private static final String PYTHON = INSTALLED.resolve("python/bin/python").toString();
-    private static final Path VECTORS = Path.of("../shared/vectors/ans104.json");
     private static final Map<String, String> ENVIRONMENT = new HashMap<>();
 
     private static SavedModel model;
@@ -78,7 +78,6 @@ class SdkTest {
                 "PROJECT", market.project().toString(),
                 "MARKET", market.market().toString(),
                 "PRICE", TestMarket.PRICE.toString(),
-                "VECTORS", VECTORS.toString(),
                 "SAMPLE",
                         "{\"values\":%s,\"codes\":%s}"
                                 .formatted(
@@ -152,8 +151,9 @@ class SdkTest {
     @Test
     @Tag("integration")
     void bothSignTheBytesOfTheVectors() throws Exception {
-        assumeTrue(Files.exists(VECTORS), "left out: " + VECTORS + " is missing");
-        runGroup("Vectors");
+        var environment = new HashMap<>(ENVIRONMENT);
+        environment.put("VECTORS", TestData.require("vectors/ans104.json").toString());
+        runGroup("Vectors", environment);
     }
 
     @Test

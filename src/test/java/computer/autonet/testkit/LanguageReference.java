@@ -1,7 +1,6 @@
 package computer.autonet.testkit;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import computer.autonet.ml.data.hub.PretrainedDecoder;
 import computer.autonet.ml.language.LanguageModels;
@@ -12,7 +11,6 @@ import computer.autonet.port.language.TextGenerator;
 import computer.autonet.port.training.SavedModel;
 import java.io.IOException;
 import java.nio.FloatBuffer;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
@@ -33,9 +31,7 @@ public final class LanguageReference {
 
     /** Skips the test if the text is absent. */
     public static Path shakespeare() {
-        Path text = Path.of("../shared/data/shakespeare/input.txt");
-        assumeTrue(Files.exists(text), "there is no " + text);
-        return text;
+        return TestData.require("data/shakespeare/input.txt");
     }
 
     /** Checks a chat's token ids and the logits at each of its positions. An adapter's folder must follow that of its base. */

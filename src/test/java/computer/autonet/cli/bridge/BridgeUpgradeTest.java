@@ -3,11 +3,11 @@ package computer.autonet.cli.bridge;
 import static computer.autonet.cli.bridge.BridgeTerminal.address;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.abort;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import computer.autonet.base.ProcessId;
 import computer.autonet.protocol.bridge.AnchorStatus;
 import computer.autonet.protocol.bridge.BridgeState;
+import computer.autonet.testkit.TestData;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -21,14 +21,13 @@ import org.junit.jupiter.api.io.TempDir;
 /** A node whose data was written by the release that had only version 1 of the rules. */
 @Tag("contracts-long")
 class BridgeUpgradeTest {
-    private static final Path RECORDED = Path.of("../shared/compat/a7c07034/node.tar.gz");
     private static final String SIGNER = "signer-1";
 
     @Test
     void bridge01ARecordedNetworkEnactsVersion2AndAnchorsItsOldLogs(@TempDir Path folder) throws Exception {
-        assumeTrue(Files.exists(RECORDED), RECORDED + " is absent");
+        Path recorded = TestData.require("compat/a7c07034/node.tar.gz");
         List<String> later = afterTheEnactmentNotice();
-        output("tar", "xzf", RECORDED.toString(), "-C", folder.toString());
+        output("tar", "xzf", recorded.toString(), "-C", folder.toString());
         Path net = folder.resolve("net");
         String keys = " --keystore " + net.resolve("owner.p12") + " --password-file " + net.resolve("owner.password");
         String keystore = "--keystore-file=" + net.resolve("a.p12");

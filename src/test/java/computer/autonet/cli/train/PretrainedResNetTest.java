@@ -1,9 +1,9 @@
 package computer.autonet.cli.train;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import computer.autonet.testkit.PythonPeer;
+import computer.autonet.testkit.TestData;
 import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
@@ -23,8 +23,7 @@ class PretrainedResNetTest {
 
     @Test
     void aTrainedHeadReaches70PercentOnTheClothesPhotos() throws Exception {
-        Path archive = Path.of("../shared/data/clothes/clothes64.zip");
-        assumeTrue(Files.exists(archive), archive + " is missing");
+        Path archive = TestData.require("data/clothes/clothes64.zip");
         try (FileSystem zip = FileSystems.newFileSystem(archive);
                 Stream<Path> entries = Files.walk(zip.getPath("/"))) {
             for (Path entry : entries.toList()) {

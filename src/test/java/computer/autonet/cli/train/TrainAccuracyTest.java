@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import computer.autonet.ml.data.dataset.DataImporter;
 import computer.autonet.ml.data.dataset.ReadOptions;
 import computer.autonet.ml.data.folder.ModelFolder;
+import computer.autonet.testkit.TestData;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -12,7 +13,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.zip.GZIPInputStream;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -38,13 +38,13 @@ class TrainAccuracyTest {
         requireAccuracy(
                 0.90,
                 List.of(
-                        shared("banking77/train.csv"),
+                        TestData.require("data/banking77/train.csv"),
                         "--text",
                         "text",
                         "--label",
                         "category",
                         "--test",
-                        shared("banking77/test.csv")));
+                        TestData.require("data/banking77/test.csv")));
     }
 
     private void requireAccuracy(double minimum, List<Object> arguments) throws IOException {
@@ -91,17 +91,11 @@ class TrainAccuracyTest {
 
     /** The UCI files have no header, and the test file has a comment and a full stop after each label. */
     private Path adult(String name) throws IOException {
-        try (var in = new GZIPInputStream(Files.newInputStream(shared("adult/" + name + ".gz")))) {
+        try (var in = new GZIPInputStream(Files.newInputStream(TestData.require("data/adult/" + name + ".gz")))) {
             String rows = new String(in.readAllBytes(), StandardCharsets.UTF_8)
                     .replaceFirst("^\\|.*\n", "")
                     .replace("K.", "K");
             return Files.writeString(folder.resolve(name + ".csv"), ADULT_COLUMNS + "\n" + rows);
         }
-    }
-
-    private static Path shared(String name) {
-        Path file = Path.of("..", "shared", "data", name);
-        Assumptions.assumeTrue(Files.exists(file), file + " is missing");
-        return file;
     }
 }

@@ -2,13 +2,13 @@ package computer.autonet.protocol.committee;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import computer.autonet.base.Amount;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
 import computer.autonet.protocol.draw.Roster;
 import computer.autonet.protocol.draw.SeededDraw;
+import computer.autonet.testkit.TestData;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -105,8 +105,7 @@ class BeaconTest {
     /** The chance that a committee of n has a third, or two thirds, of its seats from the bad members of a small pool. */
     @Test
     void draw05SeatsAreCapturedAsOftenAsTheSharedFiguresSay() throws Exception {
-        Path file = Path.of("../shared/vectors/sortition_results.txt");
-        assumeTrue(Files.exists(file), file + " is absent: the capture of seats is not compared");
+        Path file = TestData.require("vectors/sortition_results.txt");
         var draw = new SeededDraw();
         int compared = 0;
         for (String line : Files.readAllLines(file)) {

@@ -1,12 +1,12 @@
 package computer.autonet.protocol.crypto;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import cafe.cryptography.curve25519.CompressedEdwardsY;
 import cafe.cryptography.curve25519.Constants;
 import computer.autonet.base.Bytes;
 import computer.autonet.base.Hash;
+import computer.autonet.testkit.TestData;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -188,8 +188,7 @@ class VrfTest {
     /** Proofs of the draft's version 10 leave the key out of the challenge. */
     @Test
     void vrf03ProofsOfTheDraftAreRefused() throws Exception {
-        Path file = Path.of("../shared/vectors/rfc9381_tai.json");
-        assumeTrue(Files.exists(file), "the draft's proofs, because there is no " + file);
+        Path file = TestData.require("vectors/rfc9381_tai.json");
         List<String> proofs = Pattern.compile("\"draft_negative_pi\": \"([0-9a-f]{160})\"")
                 .matcher(Files.readString(file, StandardCharsets.UTF_8))
                 .results()

@@ -1,7 +1,6 @@
 package computer.autonet.protocol.message;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -9,9 +8,8 @@ import computer.autonet.base.Bytes;
 import computer.autonet.base.Hash;
 import computer.autonet.protocol.crypto.Ed25519Key;
 import computer.autonet.protocol.crypto.SignatureScheme;
+import computer.autonet.testkit.TestData;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.HexFormat;
@@ -21,17 +19,16 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-/** Items of third parties and of another implementation, read from the folder of vectors that stands beside the project. */
+/** Items of third parties and of another implementation. */
 class Ans104VectorsTest {
-    private static final Path FILE = Path.of("../shared/vectors/ans104.json");
     private static final HexFormat HEX = HexFormat.of();
 
     private static JsonNode vectors;
 
     @BeforeAll
     static void load() throws IOException {
-        assumeTrue(Files.exists(FILE), "skipped: there are no vectors at " + FILE);
-        vectors = new ObjectMapper().readTree(FILE.toFile());
+        vectors = new ObjectMapper()
+                .readTree(TestData.require("vectors/ans104.json").toFile());
     }
 
     private static List<Tag> tags(JsonNode pairs) {

@@ -2,10 +2,10 @@ package computer.autonet.protocol.overlay;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import computer.autonet.base.Hash;
 import computer.autonet.base.Tables;
+import computer.autonet.testkit.TestData;
 import java.math.BigInteger;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -191,8 +191,7 @@ class OverlayTest {
 
     @Test
     void over07RoutesAreAsLongAsTheSharedFiguresSay() throws Exception {
-        Path file = Path.of("../shared/vectors/pastry_sim_results.txt");
-        assumeTrue(Files.exists(file), file + " is absent: lengths of routes are not compared");
+        Path file = TestData.require("vectors/pastry_sim_results.txt");
         int compared = 0;
         for (String line : Files.readAllLines(file)) {
             // 1000 mean 2.477 log16N 2.491 ceil 3 {0: 0.0009, 1: 0.0441, 2: 0.4319, 3: 0.523, 4: 0.0} correct 1.0

@@ -2,16 +2,15 @@ package computer.autonet.protocol.yuma;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import computer.autonet.base.Amount;
 import computer.autonet.protocol.yuma.YumaOutcome.Decided;
 import computer.autonet.protocol.yuma.YumaParameters.ZeroRank;
+import computer.autonet.testkit.TestData;
 import java.io.IOException;
 import java.math.BigInteger;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,12 +18,10 @@ import org.junit.jupiter.api.Test;
 
 /** Yuma2 as its authors' own tests have it. The masks of their network stand here, not in the rule. */
 class UpstreamVectorsTest {
-    private static final Path VECTORS = Path.of("../shared/vectors");
     private static final long POOL = 1_000_000_000L;
 
     private static JsonNode read(String name) throws IOException {
-        Path file = VECTORS.resolve(name);
-        assumeTrue(Files.exists(file), file + " is absent: the published Yuma vectors are not checked");
+        Path file = TestData.require("vectors/" + name);
         return new ObjectMapper().readTree(file.toFile());
     }
 

@@ -1,13 +1,13 @@
 package computer.autonet.service.migrate;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import computer.autonet.base.Hash;
 import computer.autonet.testkit.Printed;
 import computer.autonet.testkit.SingleNode;
+import computer.autonet.testkit.TestData;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,8 +21,7 @@ final class RecordedSets {
 
     /** Unpacks {@code node} or {@code demo} into a folder of that name. */
     static Path unpack(String name, Path parent) throws IOException, InterruptedException {
-        Path archive = Path.of("../shared/compat/d170c4c", name + ".tar.gz");
-        assumeTrue(Files.exists(archive), archive + " is absent");
+        Path archive = TestData.require("compat/d170c4c/" + name + ".tar.gz");
         Path folder = Files.createDirectories(parent.resolve(name));
         assertThat(new ProcessBuilder("tar", "xzf", archive.toString(), "-C", folder.toString())
                         .start()
