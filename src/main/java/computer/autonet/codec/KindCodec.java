@@ -17,6 +17,7 @@ import computer.autonet.protocol.process.Existence;
 import computer.autonet.protocol.process.Guard;
 import computer.autonet.protocol.process.Kernel;
 import computer.autonet.protocol.process.Rules;
+import computer.autonet.protocol.process.RulesFeature;
 import computer.autonet.v1.AnyCommand;
 import computer.autonet.v1.AnyEvent;
 import java.util.ArrayList;
@@ -156,9 +157,11 @@ public final class KindCodec<S, C extends Command, E extends Event> {
                 : Optional.ofNullable(All.BY_PROTOCOL.get(protocol));
     }
 
-    /** The last version in which the rules of any kind changed; all before it are here, too. */
+    /** The latest supported rules version. A plugin may declare a later one than the built-in kinds have. */
     static int latestRules() {
-        return All.CODECS.stream().mapToInt(codec -> codec.rules.latest()).max().orElseThrow();
+        return All.CODECS.stream()
+                .mapToInt(codec -> codec.rules.latest())
+                .reduce(RulesFeature.LATEST_VERSION, Math::max);
     }
 
     public Kind kind() {

@@ -2,7 +2,7 @@ package computer.autonet.terminal;
 
 import computer.autonet.audit.LogSource;
 import computer.autonet.audit.bridge.BridgeLog;
-import computer.autonet.protocol.bridge.BridgeRules;
+import computer.autonet.protocol.process.RulesFeature;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -24,7 +24,7 @@ public final class BridgeOption {
 
     /** A bridge cannot exist under rules version 1, so the error then says how to upgrade. */
     public BridgeLog find(Session session) {
-        session.requireRulesVersion2(BridgeRules.FEATURE);
+        session.require(RulesFeature.BRIDGES);
         return find(new GatewayLogSource(session));
     }
 

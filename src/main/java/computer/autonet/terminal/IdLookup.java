@@ -13,6 +13,7 @@ import computer.autonet.protocol.autoid.IdLineage;
 import computer.autonet.protocol.autoid.IdRow;
 import computer.autonet.protocol.autoid.IdStatus;
 import computer.autonet.protocol.process.Code;
+import computer.autonet.protocol.process.RulesFeature;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -86,7 +87,7 @@ public final class IdLookup {
 
     /** Also accepts the label of a root if exactly one of the eligible trees has it. */
     public AutoId resolve(String text, Predicate<ProcessId> eligible) {
-        session.requireRulesVersion2(AutoidRules.FEATURE);
+        session.require(RulesFeature.AUTO_IDS);
         String local = text.replace(
                 "spiffe://" + session.await(session.client().network()).id().toHex() + "/", "");
         if (local.startsWith("spiffe:")) {

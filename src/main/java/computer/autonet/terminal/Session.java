@@ -22,7 +22,7 @@ import computer.autonet.protocol.process.Code;
 import computer.autonet.protocol.process.Command;
 import computer.autonet.protocol.process.Existence;
 import computer.autonet.protocol.process.Receipt;
-import computer.autonet.protocol.process.RulesVersion;
+import computer.autonet.protocol.process.RulesFeature;
 import computer.autonet.protocol.program.ProgramRules;
 import computer.autonet.protocol.program.ProgramState;
 import computer.autonet.protocol.project.ProjectState;
@@ -140,9 +140,9 @@ public final class Session implements AutoCloseable {
         return await(Folded.list(stream));
     }
 
-    /** Fails with instructions for the upgrade if the network's rules are too old for a feature, such as {@code a bridge}. */
-    public void requireRulesVersion2(String feature) {
-        RulesVersion.unlessVersion2(await(client.law()), feature).ifPresent(refusal -> {
+    /** Fails with instructions for the upgrade if the network's rules are too old for a feature. */
+    public void require(RulesFeature feature) {
+        feature.unlessEnacted(await(client.law())).ifPresent(refusal -> {
             throw CliException.users(refusal.code().name(), refusal.detail(), refusal.remedy());
         });
     }

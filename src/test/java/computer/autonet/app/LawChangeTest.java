@@ -122,16 +122,18 @@ class LawChangeTest {
                 var stranger = new Local()) {
             cluster.whole();
             NetworkClient client = stranger.client(stranger.gateway("127.0.0.1", cluster.gateways.get(0)));
-            long from = enact(client, TinyProject.owner(cluster.network("")), Map.of("rules-version", 3L));
+            long from =
+                    enact(client, TinyProject.owner(cluster.network("")), Map.of("rules-version", NextBuild.VERSION));
 
             Forked old = cluster.nodes.get(2);
-            old.awaitWords("this program cannot decide by: it names version 3 of the rules", SECONDS);
+            old.awaitWords(
+                    "this program cannot decide by: it names version " + NextBuild.VERSION + " of the rules", SECONDS);
             assertThat(cluster.metrics(2)).contains("autonet_law_ready 0.0");
             assertThat(cluster.metrics(0)).contains("autonet_law_ready 1.0");
             var told = stranger.gateway("127.0.0.1", cluster.gateways.get(2))
                     .getNetwork(GetNetworkRequest.getDefaultInstance());
             assertThat(Local.await(told, SECONDS).getEnacted(0).getLacking())
-                    .contains("install a release of Autonet that has version 3");
+                    .contains("install a release of Autonet that has version " + NextBuild.VERSION);
 
             assertThat(old.status(SECONDS)).isEqualTo(2);
             long left = from - System.currentTimeMillis();
@@ -179,7 +181,7 @@ class LawChangeTest {
             assertThat(new Verifier(new ExportFolder(Path.of(export))).verify().problem())
                     .get()
                     .asString()
-                    .contains("version 3 of the rules");
+                    .contains("version " + NextBuild.VERSION + " of the rules");
 
             Forked again = cluster.fork(2);
             assertThat(again.status(SECONDS)).isEqualTo(2);

@@ -21,6 +21,7 @@ import computer.autonet.protocol.process.Input;
 import computer.autonet.protocol.process.Parcel;
 import computer.autonet.protocol.process.Payload;
 import computer.autonet.protocol.process.Refusal;
+import computer.autonet.testkit.NextBuild;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.ArrayList;
@@ -291,10 +292,14 @@ class TamperedEntriesTest extends Exported {
         reseal(
                 account(0),
                 0,
-                under(scene.network.log(account(0)).get(0).draft(), Law.FIRST.with(Parameter.RULES_VERSION, 3)));
+                under(
+                        scene.network.log(account(0)).get(0).draft(),
+                        Law.FIRST.with(Parameter.RULES_VERSION, NextBuild.VERSION)));
         assertThat(problem())
                 .isEqualTo(new Finding(account(0).toString(), 0, problem().what()));
-        assertThat(problem().what()).contains("version 3 of the rules").contains("install a release of Autonet");
+        assertThat(problem().what())
+                .contains("version " + NextBuild.VERSION + " of the rules")
+                .contains("install a release of Autonet");
     }
 
     @Test

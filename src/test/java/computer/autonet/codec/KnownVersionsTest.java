@@ -125,7 +125,9 @@ class KnownVersionsTest {
                     .isInstanceOf(UnknownVersionException.class)
                     .hasMessageContaining(named(unknown))
                     .hasMessageContaining("this program has "
-                            + (unknown.rulesVersion() > LATEST.rulesVersion() ? "versions 1 to 2" : "version 1 alone")
+                            + (unknown.rulesVersion() > LATEST.rulesVersion()
+                                    ? "versions 1 to " + LATEST.rulesVersion()
+                                    : "version 1 alone")
                             + "; install a release of Autonet");
             assertThatThrownBy(() -> KindCodec.of(Kind.ACCOUNT).kernel(genesis(unknown), new ConstitutionGuard()))
                     .isInstanceOf(UnknownVersionException.class);

@@ -2,6 +2,7 @@ package computer.autonet.testkit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import computer.autonet.protocol.process.RulesFeature;
 import java.io.File;
 import java.io.IOException;
 import java.net.URL;
@@ -15,10 +16,13 @@ import java.util.concurrent.Callable;
 import javax.tools.ToolProvider;
 
 /**
- * This program as the next release could be: with version 3 of the rules, and a parameter that comes with it, made as
+ * This program as the next release could be: with the next version of the rules, and a parameter that comes with it, made as
  * docs/extending.md says under "How to change a decision" and "How to add a protocol parameter".
  */
 public final class NextBuild {
+    /** The first rules version that this build lacks. */
+    public static final long VERSION = RulesFeature.LATEST_VERSION + 1L;
+
     /** The new parameter; 3 by default, and from 1 to 9. */
     public static final String PARAMETER = "patience";
 
@@ -29,11 +33,11 @@ public final class NextBuild {
             new Change(
                     "codec/kind/SolverKind.java",
                     "ByVersion.of(new SolverRules())",
-                    "ByVersion.of(new SolverRules(), ByVersion.since(3, new SolverRules()))"),
+                    "ByVersion.of(new SolverRules(), ByVersion.since(" + VERSION + ", new SolverRules()))"),
             new Change(
                     "protocol/law/Parameter.java",
                     ");\n\n    private final Unit unit;",
-                    "), PATIENCE(Unit.NUMBER, 3, 1, 9, 3);\n\n    private final Unit unit;"));
+                    "), PATIENCE(Unit.NUMBER, 3, 1, 9, " + VERSION + ");\n\n    private final Unit unit;"));
 
     private NextBuild() {}
 

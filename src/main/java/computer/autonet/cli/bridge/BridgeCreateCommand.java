@@ -8,9 +8,9 @@ import computer.autonet.base.Amount;
 import computer.autonet.base.Asset;
 import computer.autonet.base.Hash;
 import computer.autonet.protocol.bridge.BridgeMembers;
-import computer.autonet.protocol.bridge.BridgeRules;
 import computer.autonet.protocol.bridge.SignerSet;
 import computer.autonet.protocol.crypto.SigningKey;
+import computer.autonet.protocol.process.RulesFeature;
 import computer.autonet.terminal.CliContext;
 import computer.autonet.terminal.CliException;
 import computer.autonet.terminal.GatewayOptions;
@@ -126,7 +126,7 @@ final class BridgeCreateCommand implements Runnable {
         Amount reserve = ChainOptions.positive(outside);
         SigningKey key = owner.key(context.keyFiles());
         try (Session session = gateway.open(context.connector())) {
-            session.requireRulesVersion2(BridgeRules.FEATURE);
+            session.require(RulesFeature.BRIDGES);
             BridgeDeployment deployment = deployment(members);
             Amount quorum = session.await(session.client().genesis())
                     .issued()

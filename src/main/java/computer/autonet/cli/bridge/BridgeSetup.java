@@ -13,13 +13,13 @@ import computer.autonet.base.ProcessId;
 import computer.autonet.protocol.bridge.BridgeCommand;
 import computer.autonet.protocol.bridge.BridgeContracts;
 import computer.autonet.protocol.bridge.BridgeMembers;
-import computer.autonet.protocol.bridge.BridgeRules;
 import computer.autonet.protocol.bridge.BridgeState;
 import computer.autonet.protocol.bridge.BridgeTerms;
 import computer.autonet.protocol.bridge.ChainEvent;
 import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.genesis.Genesis;
 import computer.autonet.protocol.law.Law;
+import computer.autonet.protocol.process.RulesFeature;
 import computer.autonet.protocol.role.Role;
 import computer.autonet.terminal.CliException;
 import computer.autonet.terminal.GatewayLogSource;
@@ -35,7 +35,7 @@ public record BridgeSetup(BridgeDeployment deployment, Amount outside, Duration 
     public static final Amount BOND = Law.FIRST.minimumStake(Role.COORDINATOR);
 
     public BridgeLog run(Session session, SigningKey owner, ChainWallet wallet, Consumer<String> progress) {
-        session.requireRulesVersion2(BridgeRules.FEATURE);
+        session.require(RulesFeature.BRIDGES);
         Genesis genesis = session.await(session.client().genesis());
         Amount supply = genesis.issued().getOrDefault(Asset.ATN, Amount.ZERO);
         var source = new GatewayLogSource(session);

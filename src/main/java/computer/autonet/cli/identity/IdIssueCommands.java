@@ -6,13 +6,13 @@ import computer.autonet.base.ProcessId;
 import computer.autonet.protocol.account.AccountCommand;
 import computer.autonet.protocol.autoid.AutoId;
 import computer.autonet.protocol.autoid.AutoidCommand;
-import computer.autonet.protocol.autoid.AutoidRules;
 import computer.autonet.protocol.autoid.HolderKind;
 import computer.autonet.protocol.autoid.IdLineage;
 import computer.autonet.protocol.autoid.IdStatus;
 import computer.autonet.protocol.autoid.KeyConsent;
 import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.process.Receipt;
+import computer.autonet.protocol.process.RulesFeature;
 import computer.autonet.terminal.CliContext;
 import computer.autonet.terminal.CliException;
 import computer.autonet.terminal.GatewayOptions;
@@ -86,7 +86,7 @@ final class IdIssueCommands {
             Optional<Identity> recoveryKey =
                     Optional.ofNullable(recovery).map(name -> IdKeyArguments.address(context, signer, name));
             try (Session session = gateway.open(context.connector())) {
-                session.requireRulesVersion2(AutoidRules.FEATURE);
+                session.require(RulesFeature.AUTO_IDS);
                 var ids = new IdLookup(session);
                 List<ProcessId> same = ids.labelled(
                         label,

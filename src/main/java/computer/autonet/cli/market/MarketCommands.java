@@ -19,6 +19,7 @@ import computer.autonet.protocol.market.MarketOffer;
 import computer.autonet.protocol.market.MarketRules;
 import computer.autonet.protocol.market.MarketState;
 import computer.autonet.protocol.market.MarketTab;
+import computer.autonet.protocol.process.RulesFeature;
 import computer.autonet.terminal.CliContext;
 import computer.autonet.terminal.CliException;
 import computer.autonet.terminal.GatewayOptions;
@@ -73,7 +74,7 @@ public final class MarketCommands implements Runnable {
 
     /** The market with this id or short id. */
     public static MarketClient find(Session session, String id) {
-        session.requireRulesVersion2(MarketRules.FEATURE);
+        session.require(RulesFeature.MARKETS);
         return new MarketClient(session.client(), session.process(MarketRules.KIND, id));
     }
 

@@ -12,8 +12,8 @@ import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.law.Parameter;
 import computer.autonet.protocol.market.ChainBeneficiary;
-import computer.autonet.protocol.market.MarketRules;
 import computer.autonet.protocol.market.MarketTerms;
+import computer.autonet.protocol.process.RulesFeature;
 import computer.autonet.protocol.project.ProjectState;
 import computer.autonet.protocol.trial.CourtTerms;
 import computer.autonet.terminal.BridgeOption;
@@ -109,7 +109,7 @@ final class MarketCreateCommand implements Callable<Integer> {
         Hash beneficiary =
                 to == null || address.isPresent() ? key.identity().address() : signer.owner(context, gateway, to);
         try (Session session = gateway.open(context.connector())) {
-            session.requireRulesVersion2(MarketRules.FEATURE);
+            session.require(RulesFeature.MARKETS);
             ProcessId projectId = session.process(Kind.PROJECT, project);
             if (session.created(projectId, ProjectState.Founded.class).isEmpty()) {
                 throw CliException.users("NO_SUCH_PROCESS", "there is no " + projectId, "see project list");

@@ -24,7 +24,7 @@ import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.genesis.Genesis;
 import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.law.Parameter;
-import computer.autonet.protocol.project.OwnerData;
+import computer.autonet.protocol.process.RulesFeature;
 import computer.autonet.protocol.project.PhaseTimes;
 import computer.autonet.protocol.role.Role;
 import computer.autonet.service.node.Node;
@@ -58,6 +58,9 @@ final class EmbeddedNetwork implements AutoCloseable {
     private static final long REWARD_ATN = 100;
     private static final SigningKey OWNER = key("owner");
 
+    /** The rules version of a run whose marker names none. */
+    private static final int FIRST_RULES_VERSION = 2;
+
     private record LocalWorker(Role role, SigningKey key) {}
 
     private final List<LocalWorker> workers = new ArrayList<>();
@@ -76,8 +79,8 @@ final class EmbeddedNetwork implements AutoCloseable {
         add(Role.COORDINATOR, job.coordinators());
         add(Role.AGGREGATOR, 1);
         Hash fingerprint = job.fingerprint();
-        claim(folder, fingerprint);
-        node = Node.start(config(folder), genesis(fingerprint), DispatchingTrainer.withThreads(1));
+        int rulesVersion = claim(folder, fingerprint);
+        node = Node.start(config(folder), genesis(fingerprint, rulesVersion), DispatchingTrainer.withThreads(1));
         NativeBulk.useForSealing();
         session = new Session(node.api(), new HostPort("localhost", 0), PATIENCE, () -> {});
         var store = new WorkFolder(folder.resolve("work"));
@@ -104,11 +107,12 @@ final class EmbeddedNetwork implements AutoCloseable {
         return Ed25519Key.ofSeed(Hash.digest("autonet/train/" + name).toArray());
     }
 
-    /** The marker is an empty file, so a kill cannot leave it half written. */
-    private static void claim(Path folder, Hash fingerprint) {
-        Path marker = folder.resolve("job-" + fingerprint.brief());
-        if (Files.exists(marker)) {
-            return;
+    /** Reserves the folder for the job, and returns the run's rules version: a resumed run keeps the one it started with. */
+    private static int claim(Path folder, Hash fingerprint) {
+        for (int version = FIRST_RULES_VERSION; version <= RulesFeature.LATEST_VERSION; version++) {
+            if (Files.exists(marker(folder, fingerprint, version))) {
+                return version;
+            }
         }
         try (Stream<Path> files = Files.list(Files.createDirectories(folder))) {
             if (files.findAny().isPresent()) {
@@ -117,10 +121,17 @@ final class EmbeddedNetwork implements AutoCloseable {
                         folder + " holds another training run or other files",
                         "use the same data and options, or another --data-dir");
             }
-            Files.createFile(marker);
+            Files.createFile(marker(folder, fingerprint, RulesFeature.LATEST_VERSION));
+            return RulesFeature.LATEST_VERSION;
         } catch (IOException e) {
             throw new UserError("DATA_DIR_UNUSABLE", folder + " cannot be written", "name another --data-dir", e);
         }
+    }
+
+    /** The marker is an empty file, so a kill cannot leave it half written. */
+    private static Path marker(Path folder, Hash fingerprint, int rulesVersion) {
+        return folder.resolve(
+                "job-" + fingerprint.brief() + (rulesVersion == FIRST_RULES_VERSION ? "" : "-rules-" + rulesVersion));
     }
 
     /** Ignores the environment, whose settings are meant for a real node. A lone node hands nothing over when it stops. */
@@ -145,14 +156,12 @@ final class EmbeddedNetwork implements AutoCloseable {
                         Map.of()));
     }
 
-    /** Names its rules version, so that a run can be resumed after an upgrade. */
-    private Genesis genesis(Hash fingerprint) {
+    private Genesis genesis(Hash fingerprint, int rulesVersion) {
         SortedMap<Identity, Amount> allocations = new TreeMap<>();
         allocations.put(OWNER.identity(), FUNDS);
         workers.forEach(worker -> allocations.put(worker.key().identity(), FUNDS));
-        Law law = Law.FIRST
-                .with(Parameter.RULES_VERSION, OwnerData.RULES_VERSION)
-                .with(Parameter.BEACON_TIME, PATIENCE.toMillis());
+        Law law =
+                Law.FIRST.with(Parameter.RULES_VERSION, rulesVersion).with(Parameter.BEACON_TIME, PATIENCE.toMillis());
         return new Genesis(
                 "train-" + fingerprint.brief(),
                 law,

@@ -29,9 +29,7 @@ public final class ProjectKind implements KindDefinition<ProjectState, ProjectCo
 
     @Override
     public ByVersion<Rules<ProjectState, ProjectCommand, ProjectEvent>> rules() {
-        // Version 2 differs only in the terms that it accepts (OWNED-01).
-        var rules = new ProjectRules();
-        return ByVersion.of(rules, ByVersion.since(OwnerData.RULES_VERSION, rules));
+        return ByVersion.of(new ProjectRules());
     }
 
     @Override

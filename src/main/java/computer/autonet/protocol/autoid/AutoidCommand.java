@@ -13,7 +13,7 @@ import computer.autonet.protocol.process.Code;
 import computer.autonet.protocol.process.Command;
 import computer.autonet.protocol.process.Context;
 import computer.autonet.protocol.process.Refusal;
-import computer.autonet.protocol.process.RulesVersion;
+import computer.autonet.protocol.process.RulesFeature;
 import java.util.Optional;
 
 /** A request to a tree of Auto IDs. */
@@ -55,7 +55,8 @@ public sealed interface AutoidCommand extends Command {
                     && key.size() == SignatureScheme.ED25519.ownerSize()
                     && AutoId.isLabel(label)
                     && !recovery.equals(Optional.of(owner()));
-            return RulesVersion.unlessVersion2(context.law(), AutoidRules.FEATURE)
+            return RulesFeature.AUTO_IDS
+                    .unlessEnacted(context.law())
                     .or(() -> valid
                             ? Optional.empty()
                             : Optional.of(new Refusal(

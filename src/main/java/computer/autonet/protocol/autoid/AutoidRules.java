@@ -17,9 +17,6 @@ import java.util.List;
 public final class AutoidRules implements Rules<AutoidState, AutoidCommand, AutoidEvent> {
     public static final Kind KIND = Kind.of(40, "autoid");
 
-    /** The feature's name in refusals. */
-    public static final String FEATURE = "an Auto ID";
-
     /** Including the root. */
     public static final int MAX_DEPTH = 4;
 

@@ -21,7 +21,7 @@ import computer.autonet.protocol.process.Code;
 import computer.autonet.protocol.process.Command;
 import computer.autonet.protocol.process.Context;
 import computer.autonet.protocol.process.Refusal;
-import computer.autonet.protocol.process.RulesVersion;
+import computer.autonet.protocol.process.RulesFeature;
 import java.math.BigInteger;
 import java.util.Optional;
 
@@ -48,7 +48,8 @@ public sealed interface BridgeCommand extends Command {
 
         @Override
         public Optional<Refusal> unfit(Backing value, Context context) {
-            return RulesVersion.unlessVersion2(context.law(), BridgeRules.FEATURE)
+            return RulesFeature.BRIDGES
+                    .unlessEnacted(context.law())
                     .or(members::unfit)
                     .or(
                             () -> terms.isWellFormed()
@@ -93,7 +94,8 @@ public sealed interface BridgeCommand extends Command {
                     && EvmWords.isAddress(recipient)
                     && value.asset().isAtn()
                     && value.amount().covers(minimum);
-            return RulesVersion.unlessVersion2(context.law(), BridgeRules.FEATURE)
+            return RulesFeature.BRIDGES
+                    .unlessEnacted(context.law())
                     .or(() -> valid
                             ? Optional.empty()
                             : Optional.of(new Refusal(
@@ -149,8 +151,7 @@ public sealed interface BridgeCommand extends Command {
 
         @Override
         public Optional<Refusal> unfit(Backing value, Context context) {
-            return RulesVersion.unlessVersion2(context.law(), BridgeRules.FEATURE)
-                    .or(members::unfit);
+            return RulesFeature.BRIDGES.unlessEnacted(context.law()).or(members::unfit);
         }
     }
 }

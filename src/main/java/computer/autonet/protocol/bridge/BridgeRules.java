@@ -17,9 +17,6 @@ import java.util.OptionalLong;
 public final class BridgeRules implements Rules<BridgeState, BridgeCommand, BridgeEvent> {
     public static final Kind KIND = Kind.of(30, "bridge");
 
-    /** The feature's name in refusals. */
-    public static final String FEATURE = "a bridge";
-
     @Override
     public Kind kind() {
         return KIND;

@@ -2,8 +2,8 @@ package computer.autonet.protocol.challenge;
 
 import computer.autonet.base.ProcessId;
 import computer.autonet.protocol.law.Law;
-import computer.autonet.protocol.process.Code;
 import computer.autonet.protocol.process.Refusal;
+import computer.autonet.protocol.process.RulesFeature;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -37,13 +37,6 @@ public record ChallengeTerms(ProcessId court, long windowMillis, boolean openDat
 
     /** The refusal of a feature on a network whose rules are too old for it. */
     public static Optional<Refusal> unlessEnacted(String feature, Law law) {
-        return law.rulesVersion() >= RULES_VERSION
-                ? Optional.empty()
-                : Optional.of(new Refusal(
-                        Code.INVALID_ARGUMENT,
-                        feature + " need version " + RULES_VERSION + " of the rules, and this network is at version "
-                                + law.rulesVersion(),
-                        "upgrade every node, then have the guardians adopt: autonet law propose --title Upgrade rules-version="
-                                + RULES_VERSION));
+        return RulesFeature.CHALLENGES.unlessEnacted(law, feature);
     }
 }

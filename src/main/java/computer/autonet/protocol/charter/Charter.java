@@ -10,7 +10,7 @@ import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.law.Unit;
 import computer.autonet.protocol.process.Code;
 import computer.autonet.protocol.process.Refusal;
-import computer.autonet.protocol.process.RulesVersion;
+import computer.autonet.protocol.process.RulesFeature;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -81,7 +81,7 @@ public record Charter(
 
     /** Why the network's rules are too old for this charter. */
     public Optional<Refusal> unsupported(Law law) {
-        return judges.flatMap(court -> RulesVersion.unlessVersion2(law, "a charter with judges"));
+        return judges.flatMap(court -> RulesFeature.CHARTER_JUDGES.unlessEnacted(law));
     }
 
     /** How long a proposal binds members' pledges. With judges, the referral and the trial each get as long as the procedure. */

@@ -11,13 +11,13 @@ import computer.autonet.protocol.account.Backed;
 import computer.autonet.protocol.account.Backing;
 import computer.autonet.protocol.account.Founding;
 import computer.autonet.protocol.challenge.Challenge;
-import computer.autonet.protocol.challenge.ChallengeTerms;
 import computer.autonet.protocol.committee.Beacon;
 import computer.autonet.protocol.constitution.ConstitutionalText;
 import computer.autonet.protocol.process.Act;
 import computer.autonet.protocol.process.Command;
 import computer.autonet.protocol.process.Context;
 import computer.autonet.protocol.process.Refusal;
+import computer.autonet.protocol.process.RulesFeature;
 import computer.autonet.protocol.trial.CourtTerms;
 import computer.autonet.protocol.trial.Panel;
 import computer.autonet.protocol.trial.Ruling;
@@ -251,7 +251,7 @@ public sealed interface CourtCommand extends Command {
         @Override
         public Optional<Refusal> unfit(Backing value, Context context) {
             return challenge instanceof Challenge
-                    ? ChallengeTerms.unlessEnacted("challenges", context.law())
+                    ? RulesFeature.CHALLENGES.unlessEnacted(context.law())
                     : CourtRules.refuse(
                             "the enclosed command is not a challenge", "enclose a challenge of the subject's kind");
         }

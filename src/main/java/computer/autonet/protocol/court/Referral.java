@@ -9,6 +9,7 @@ import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.process.Command;
 import computer.autonet.protocol.process.Context;
 import computer.autonet.protocol.process.Refusal;
+import computer.autonet.protocol.process.RulesFeature;
 import computer.autonet.protocol.proposal.ProposalCommand;
 import computer.autonet.protocol.proposal.ProposalEvent;
 import computer.autonet.protocol.proposal.ProposalReview;
@@ -30,7 +31,7 @@ final class Referral {
         if (proposal.kind() != ProposalRules.KIND) {
             return CourtRules.refuse(proposal + " is no proposal", "name a proposal, or claim something");
         }
-        return state.terms().models() > 0 && law.rulesVersion() < 2
+        return state.terms().models() > 0 && !RulesFeature.PROPOSAL_REVIEWS.isEnacted(law)
                 ? CourtRules.refuse(
                         "language models judge here", "people decide about proposals: take it to another court")
                 : Optional.empty();

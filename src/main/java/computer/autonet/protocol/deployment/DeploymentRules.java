@@ -9,16 +9,13 @@ import computer.autonet.protocol.process.Context;
 import computer.autonet.protocol.process.Decision;
 import computer.autonet.protocol.process.Refusal;
 import computer.autonet.protocol.process.Rules;
-import computer.autonet.protocol.process.RulesVersion;
+import computer.autonet.protocol.process.RulesFeature;
 import java.util.Optional;
 import java.util.OptionalLong;
 
 /** The rules of a deployment. They know a manifest only by its hash. */
 public final class DeploymentRules implements Rules<DeploymentState, DeploymentCommand, DeploymentEvent> {
     public static final Kind KIND = Kind.of(45, "deployment");
-
-    /** The feature's name in refusals. */
-    public static final String FEATURE = "a deployment";
 
     public static final int MAX_REASON = 300;
     public static final long MAX_LIFE_MILLIS = 400 * 86_400_000L;
@@ -36,7 +33,8 @@ public final class DeploymentRules implements Rules<DeploymentState, DeploymentC
     }
 
     static Optional<Refusal> unfit(Backing money, Context context) {
-        return RulesVersion.unlessVersion2(context.law(), FEATURE)
+        return RulesFeature.DEPLOYMENTS
+                .unlessEnacted(context.law())
                 .or(() -> money.asset().isAtn() ? Optional.empty() : invalid("a deployment takes only ATN", "use ATN"));
     }
 

@@ -13,7 +13,7 @@ import computer.autonet.protocol.process.Decision;
 import computer.autonet.protocol.process.Origin;
 import computer.autonet.protocol.process.Refusal;
 import computer.autonet.protocol.process.Rules;
-import computer.autonet.protocol.process.RulesVersion;
+import computer.autonet.protocol.process.RulesFeature;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SortedMap;
@@ -22,9 +22,6 @@ import java.util.stream.LongStream;
 /** The rules of an inference market. They know prices, deadlines and stakes, and never run a model. */
 public final class MarketRules implements Rules<MarketState, MarketCommand, MarketEvent> {
     public static final Kind KIND = Kind.of(35, "market");
-
-    /** The feature's name in refusals. */
-    public static final String FEATURE = "a market";
 
     /** An input or output as it is logged; with its envelope and signature it fits in one message. */
     public static final int MAX_PAYLOAD_BYTES = 240_000;
@@ -44,7 +41,8 @@ public final class MarketRules implements Rules<MarketState, MarketCommand, Mark
     }
 
     static Optional<Refusal> unfit(Backing money, Context context) {
-        return RulesVersion.unlessVersion2(context.law(), FEATURE)
+        return RulesFeature.MARKETS
+                .unlessEnacted(context.law())
                 .or(() -> money.asset().isAtn()
                         ? Optional.empty()
                         : invalid("a market takes no other asset than ATN", "use ATN"));

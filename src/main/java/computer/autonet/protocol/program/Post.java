@@ -10,6 +10,7 @@ import computer.autonet.protocol.market.MarketRules;
 import computer.autonet.protocol.message.Tag;
 import computer.autonet.protocol.process.Command;
 import computer.autonet.protocol.process.Context;
+import computer.autonet.protocol.process.RulesFeature;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -58,7 +59,8 @@ public record Post(
 
     /** MARKET-10: the request to a market that this message stands for, if any. */
     private Optional<Command> purchase(Context context) {
-        if (context.law().rulesVersion() < 2 || !Letter.value(tags, "Action").equals(Optional.of("Buy-Answer"))) {
+        if (!RulesFeature.MARKETS.isEnacted(context.law())
+                || !Letter.value(tags, "Action").equals(Optional.of("Buy-Answer"))) {
             return Optional.empty();
         }
         var reply = new ProgramRequest.Purchased(

@@ -6,6 +6,7 @@ import computer.autonet.base.Hash;
 import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.process.Code;
 import computer.autonet.protocol.process.Refusal;
+import computer.autonet.protocol.process.RulesFeature;
 import computer.autonet.protocol.role.Role;
 import computer.autonet.protocol.task.DataAssignment;
 import java.util.List;
@@ -74,13 +75,10 @@ public record OwnerData(
 
     /** OWNED-01: why these terms cannot use owner-supplied data, if so. */
     Optional<Refusal> unfit(ProjectTerms terms, Law law) {
-        if (law.rulesVersion() < RULES_VERSION) {
-            return ProjectTerms.no(
-                    "owner-supplied data needs version " + RULES_VERSION
-                            + " of the rules, and this network is at version " + law.rulesVersion(),
-                    "upgrade every node, then have the guardians adopt: autonet law propose --title Upgrade rules-version="
-                            + RULES_VERSION);
-        }
+        return RulesFeature.OWNER_DATA.unlessEnacted(law).or(() -> unfit(terms));
+    }
+
+    private Optional<Refusal> unfit(ProjectTerms terms) {
         if (shards.isEmpty() || shards.size() > MAX_SHARDS) {
             return ProjectTerms.no(shards.size() + " shards", "divide the training set into 1 to " + MAX_SHARDS);
         }

@@ -11,6 +11,7 @@ import computer.autonet.protocol.law.Unit;
 import computer.autonet.protocol.learning.AggregationRule;
 import computer.autonet.protocol.process.Code;
 import computer.autonet.protocol.process.Refusal;
+import computer.autonet.protocol.process.RulesFeature;
 import computer.autonet.protocol.rewards.Payout;
 import computer.autonet.protocol.role.Role;
 import computer.autonet.protocol.task.Safeguards;
@@ -416,10 +417,10 @@ public record ProjectTerms(
 
     /** PROJ-27: solvers would be charged for what nobody can do. */
     private Optional<Refusal> impossible(Law law) {
-        if (recipe.manifest().isPresent() && law.rulesVersion() < 2) {
-            return no(
-                    "this model needs rules version 2, and the network has version " + law.rulesVersion(),
-                    "ask its guardians to enact rules-version=2 with law propose");
+        Optional<Refusal> tooEarly =
+                recipe.manifest().flatMap(manifest -> RulesFeature.MODEL_MANIFESTS.unlessEnacted(law));
+        if (tooEarly.isPresent()) {
+            return tooEarly;
         }
         if (!recipe.hasModel()) {
             return no(

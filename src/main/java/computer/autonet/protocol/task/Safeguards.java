@@ -10,6 +10,7 @@ import computer.autonet.protocol.law.Unit;
 import computer.autonet.protocol.learning.Aggregation;
 import computer.autonet.protocol.process.Code;
 import computer.autonet.protocol.process.Refusal;
+import computer.autonet.protocol.process.RulesFeature;
 import computer.autonet.protocol.project.NamedMembers;
 import computer.autonet.protocol.project.ProjectTerms;
 import java.util.List;
@@ -33,7 +34,7 @@ public record Safeguards(
     /** The default of new projects: forced errors wherever there is replay and the rules allow them. */
     public static Safeguards usual(Law law, boolean privateData) {
         return new Safeguards(
-                !privateData && law.rulesVersion() >= ChallengeTerms.RULES_VERSION,
+                !privateData && RulesFeature.SAFEGUARDS.isEnacted(law),
                 Aggregation.FEDAVG,
                 Optional.empty(),
                 List.of());
@@ -50,7 +51,8 @@ public record Safeguards(
 
     /** Why these cannot be part of the project's terms, if so. */
     public Optional<Refusal> unfit(ProjectTerms terms, Law law) {
-        return ChallengeTerms.unlessEnacted("forced errors, challenges, robust aggregation and consortia", law)
+        return RulesFeature.SAFEGUARDS
+                .unlessEnacted(law)
                 .or(() -> unfitForData(terms))
                 .or(() -> unfitReward(terms.reward()))
                 .or(() -> unfitForSolvers(terms.solvers()))

@@ -7,7 +7,7 @@ import computer.autonet.base.ProcessId;
 import computer.autonet.base.Tables;
 import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.learning.AggregationRule;
-import computer.autonet.protocol.project.OwnerData;
+import computer.autonet.protocol.process.RulesFeature;
 import computer.autonet.protocol.project.PhaseTimes;
 import computer.autonet.protocol.project.Recipe;
 import java.util.List;
@@ -166,7 +166,7 @@ public record TaskTerms(
 
     /** OWNED-07: whether votes may report the round's metric. */
     public boolean takesReports() {
-        return law.rulesVersion() >= OwnerData.RULES_VERSION;
+        return RulesFeature.ROUND_REPORTS.isEnacted(law);
     }
 
     public Safeguards safeguardsOrNone() {

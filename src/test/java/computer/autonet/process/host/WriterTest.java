@@ -21,6 +21,7 @@ import computer.autonet.protocol.process.Command;
 import computer.autonet.protocol.process.Draft;
 import computer.autonet.protocol.process.Event;
 import computer.autonet.protocol.process.Input;
+import computer.autonet.testkit.NextBuild;
 import computer.autonet.testkit.Patience;
 import computer.autonet.testkit.People;
 import computer.autonet.wire.ParsedBytes;
@@ -198,10 +199,10 @@ class WriterTest {
     void proc15ALogOfAVersionThatThisProgramDoesNotHaveIsNotRecovered() {
         KindCodec<?, ?, ?> accounts = KindCodec.of(Kind.ACCOUNT);
         recover(accounts, Law.FIRST);
-        assertThatThrownBy(() -> recover(accounts, Law.FIRST.with(Parameter.RULES_VERSION, 3)))
+        assertThatThrownBy(() -> recover(accounts, Law.FIRST.with(Parameter.RULES_VERSION, NextBuild.VERSION)))
                 .isInstanceOf(CorruptEntryException.class)
                 .hasMessageContaining(account(ALICE).toString())
-                .hasMessageContaining("version 3 of the rules");
+                .hasMessageContaining("version " + NextBuild.VERSION + " of the rules");
     }
 
     @Test

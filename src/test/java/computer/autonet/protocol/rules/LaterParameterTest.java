@@ -62,7 +62,7 @@ class LaterParameterTest {
         assertThat(NextBuild.call(next, FirstLaws.class)).hasSizeGreaterThan(40).isEqualTo(new FirstLaws().call());
     }
 
-    /** What becomes of amendments that name it, under version 2, with version 3, and, if the build has it, under version 3. */
+    /** What becomes of amendments that name it, before its version, together with it, and under it. */
     public static final class Amendments implements Callable<List<Boolean>> {
         private static boolean accepted(Law inForce, Map<String, Long> changes) {
             var constitution = new Bench<ConstitutionState, ConstitutionCommand, ConstitutionEvent>(
@@ -85,11 +85,12 @@ class LaterParameterTest {
 
         @Override
         public List<Boolean> call() {
-            Law second = Law.FIRST.with(Parameter.RULES_VERSION, 2);
+            Law current = Law.FIRST.with(Parameter.RULES_VERSION, NextBuild.VERSION - 1);
             return List.of(
-                    accepted(second, Map.of(NextBuild.PARAMETER, 5L)),
-                    accepted(second, Map.of(NextBuild.PARAMETER, 5L, "rules-version", 3L)),
-                    accepted(second.with(Parameter.RULES_VERSION, 3), Map.of(NextBuild.PARAMETER, 5L)));
+                    accepted(current, Map.of(NextBuild.PARAMETER, 5L)),
+                    accepted(current, Map.of(NextBuild.PARAMETER, 5L, "rules-version", NextBuild.VERSION)),
+                    accepted(
+                            current.with(Parameter.RULES_VERSION, NextBuild.VERSION), Map.of(NextBuild.PARAMETER, 5L)));
         }
     }
 
@@ -114,6 +115,7 @@ class LaterParameterTest {
     @Test
     void law08NoLawOfAnEarlierVersionNamesIt() throws Exception {
         assertThat(NextBuild.call(next, Premature.class))
-                .isEqualTo("patience came with version 3 of the rules, and this law names version 1");
+                .isEqualTo("patience came with version " + NextBuild.VERSION
+                        + " of the rules, and this law names version 1");
     }
 }

@@ -1,0 +1,85 @@
+package computer.autonet.protocol.process;
+
+import computer.autonet.protocol.law.Law;
+import java.util.Optional;
+
+/**
+ * The table of what each rules version adds (PROC-15). Other code asks for a feature and never compares version numbers. Refusals
+ * can appear in journals, so a released row never changes.
+ */
+public enum RulesFeature {
+    AUTO_IDS(2, "an Auto ID"),
+    BRIDGES(2, "a bridge"),
+    CHALLENGES(2, "challenges", Wording.PLURAL_TERMS),
+    CHARTER_JUDGES(2, "a charter with judges"),
+    DEPLOYMENTS(2, "a deployment"),
+    MARKETS(2, "a market"),
+    MODEL_MANIFESTS(2, "this model", Wording.MODEL),
+    OWNER_DATA(2, "owner-supplied data", Wording.SINGULAR_TERM),
+    PROPOSAL_REVIEWS(2, "a review by language models"),
+    ROUND_REPORTS(2, "a report of a round's metric"),
+    SAFEGUARDS(2, "forced errors, challenges, robust aggregation and consortia", Wording.PLURAL_TERMS);
+
+    /** The version of new networks. It is unreleased, so new features belong to it. */
+    public static final int LATEST_VERSION = 3;
+
+    private static final String UPGRADE =
+            "upgrade every node, then have the guardians adopt: autonet law propose --title Upgrade rules-version=%s";
+
+    /** New features use {@link #STANDARD}; the others preserve released texts. */
+    private enum Wording {
+        STANDARD(Code.WRONG_PHASE, "%s needs version %s of the rules, and the network has version %s", UPGRADE),
+        SINGULAR_TERM(
+                Code.INVALID_ARGUMENT, "%s needs version %s of the rules, and this network is at version %s", UPGRADE),
+        PLURAL_TERMS(
+                Code.INVALID_ARGUMENT, "%s need version %s of the rules, and this network is at version %s", UPGRADE),
+        MODEL(
+                Code.INVALID_ARGUMENT,
+                "%s needs rules version %s, and the network has version %s",
+                "ask its guardians to enact rules-version=%s with law propose");
+
+        private final Code code;
+        private final String detail;
+        private final String remedy;
+
+        Wording(Code code, String detail, String remedy) {
+            this.code = code;
+            this.detail = detail;
+            this.remedy = remedy;
+        }
+    }
+
+    private final int since;
+    private final String subject;
+    private final Wording wording;
+
+    RulesFeature(int since, String subject) {
+        this(since, subject, Wording.STANDARD);
+    }
+
+    RulesFeature(int since, String subject, Wording wording) {
+        this.since = since;
+        this.subject = subject;
+        this.wording = wording;
+    }
+
+    public boolean isEnacted(Law law) {
+        return law.rulesVersion() >= since;
+    }
+
+    /** Returns a refusal if the network lacks this feature. Its remedy names the next version, as none can be skipped (LAW-03). */
+    public Optional<Refusal> unlessEnacted(Law law) {
+        return unlessEnacted(law, subject);
+    }
+
+    /** The same refusal, with another name for the feature. */
+    public Optional<Refusal> unlessEnacted(Law law, String name) {
+        int current = law.rulesVersion();
+        return isEnacted(law)
+                ? Optional.empty()
+                : Optional.of(new Refusal(
+                        wording.code,
+                        wording.detail.formatted(name, since, current),
+                        wording.remedy.formatted(current + 1)));
+    }
+}
