@@ -11,7 +11,7 @@ import computer.autonet.base.Amount;
 import computer.autonet.base.Hash;
 import computer.autonet.base.ProcessId;
 import computer.autonet.codec.EntryCodec;
-import computer.autonet.ml.training.PyTorchTrainer;
+import computer.autonet.ml.training.cpu1.PyTorchTrainer;
 import computer.autonet.protocol.account.AccountCommand;
 import computer.autonet.protocol.committee.CommitteeCommand;
 import computer.autonet.protocol.crypto.SigningKey;

@@ -2,7 +2,7 @@ package computer.autonet.app;
 
 import computer.autonet.base.Amount;
 import computer.autonet.base.Hash;
-import computer.autonet.ml.training.PyTorchTrainer;
+import computer.autonet.ml.training.cpu1.PyTorchTrainer;
 import computer.autonet.protocol.crypto.Ed25519Key;
 import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.genesis.Genesis;

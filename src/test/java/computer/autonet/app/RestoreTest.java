@@ -18,7 +18,7 @@ import computer.autonet.client.NetworkClient;
 import computer.autonet.client.RemoteOperator;
 import computer.autonet.codec.EntryCodec;
 import computer.autonet.codec.Ids;
-import computer.autonet.ml.training.PyTorchTrainer;
+import computer.autonet.ml.training.cpu1.PyTorchTrainer;
 import computer.autonet.port.Evaluators;
 import computer.autonet.protocol.account.AccountCommand;
 import computer.autonet.protocol.crypto.Ed25519Key;

@@ -3,7 +3,7 @@ package computer.autonet.app;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import computer.autonet.ml.training.PyTorchTrainer;
+import computer.autonet.ml.training.cpu1.PyTorchTrainer;
 import computer.autonet.testkit.Forked;
 import computer.autonet.testkit.Patience;
 import java.io.IOException;

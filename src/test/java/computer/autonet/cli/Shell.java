@@ -14,7 +14,7 @@ import computer.autonet.base.Identity;
 import computer.autonet.cli.train.InitialModel;
 import computer.autonet.client.NodeGateway;
 import computer.autonet.ml.data.NamedImages;
-import computer.autonet.ml.training.PyTorchTrainer;
+import computer.autonet.ml.training.cpu1.PyTorchTrainer;
 import computer.autonet.port.keys.KeyFiles;
 import computer.autonet.protocol.crypto.Ed25519Key;
 import computer.autonet.protocol.genesis.Genesis;

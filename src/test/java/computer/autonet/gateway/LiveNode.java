@@ -9,7 +9,7 @@ import computer.autonet.adapter.lease.Leases;
 import computer.autonet.base.Hash;
 import computer.autonet.entity.Entities;
 import computer.autonet.gateway.grpc.GrpcBinding;
-import computer.autonet.ml.training.PyTorchTrainer;
+import computer.autonet.ml.training.cpu1.PyTorchTrainer;
 import computer.autonet.process.access.Processes;
 import computer.autonet.process.host.ProcessRegions;
 import computer.autonet.protocol.constitution.ConstitutionGuard;

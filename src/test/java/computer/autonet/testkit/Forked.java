@@ -1,7 +1,7 @@
 package computer.autonet.testkit;
 
 import computer.autonet.app.Main;
-import computer.autonet.ml.training.Pins;
+import computer.autonet.ml.training.cpu1.Pins;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;

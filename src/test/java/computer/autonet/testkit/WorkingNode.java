@@ -8,7 +8,7 @@ import computer.autonet.base.Identity;
 import computer.autonet.engine.work.Stake;
 import computer.autonet.engine.work.WorkEngine;
 import computer.autonet.engine.work.training.WorkListener;
-import computer.autonet.ml.training.PyTorchTrainer;
+import computer.autonet.ml.training.cpu1.PyTorchTrainer;
 import computer.autonet.protocol.crypto.Ed25519Key;
 import computer.autonet.service.node.Node;
 import computer.autonet.service.settings.Settings;

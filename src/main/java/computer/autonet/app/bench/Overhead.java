@@ -4,7 +4,7 @@ import computer.autonet.app.bench.TimedTrainer.Work;
 import computer.autonet.app.demo.DemoRun;
 import computer.autonet.app.demo.DemoRun.Part;
 import computer.autonet.base.Tables;
-import computer.autonet.ml.training.PyTorchTrainer;
+import computer.autonet.ml.training.cpu1.PyTorchTrainer;
 import computer.autonet.port.training.ModelSpec;
 import computer.autonet.port.training.TrainingPlan;
 import computer.autonet.service.settings.UserError;

@@ -1,6 +1,6 @@
 package computer.autonet.app.bench;
 
-import computer.autonet.ml.training.Pins;
+import computer.autonet.ml.training.cpu1.Pins;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;

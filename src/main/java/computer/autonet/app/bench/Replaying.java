@@ -13,7 +13,7 @@ import computer.autonet.engine.work.training.TrainingReplay;
 import computer.autonet.ml.data.DataSets;
 import computer.autonet.ml.data.Partition;
 import computer.autonet.ml.data.Split;
-import computer.autonet.ml.training.PyTorchTrainer;
+import computer.autonet.ml.training.cpu1.PyTorchTrainer;
 import computer.autonet.port.training.GreyImages;
 import computer.autonet.port.training.ModelSpec;
 import computer.autonet.port.training.Trainer;

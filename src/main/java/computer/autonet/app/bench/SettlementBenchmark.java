@@ -12,7 +12,7 @@ import computer.autonet.base.Amount;
 import computer.autonet.base.BlobId;
 import computer.autonet.base.Hash;
 import computer.autonet.base.MerkleTree;
-import computer.autonet.ml.training.PyTorchTrainer;
+import computer.autonet.ml.training.cpu1.PyTorchTrainer;
 import computer.autonet.protocol.bridge.AnchorRoots;
 import computer.autonet.protocol.bridge.BridgeContracts;
 import computer.autonet.protocol.bridge.FinalRound;

@@ -9,7 +9,7 @@ import computer.autonet.adapter.sandbox.Bubblewrap;
 import computer.autonet.cli.progress.ProgressTicker;
 import computer.autonet.cli.progress.Screen;
 import computer.autonet.cli.progress.Stopping;
-import computer.autonet.ml.training.PyTorchTrainer;
+import computer.autonet.ml.training.cpu1.PyTorchTrainer;
 import computer.autonet.service.migrate.EarlierRelease;
 import computer.autonet.terminal.OutputOptions;
 import java.io.IOException;

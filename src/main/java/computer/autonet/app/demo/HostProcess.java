@@ -3,7 +3,7 @@ package computer.autonet.app.demo;
 import computer.autonet.base.HostPort;
 import computer.autonet.cli.progress.Screen;
 import computer.autonet.client.RemoteGateway;
-import computer.autonet.ml.training.PyTorchTrainer;
+import computer.autonet.ml.training.cpu1.PyTorchTrainer;
 import computer.autonet.service.node.Node;
 import computer.autonet.service.node.SiblingJvm;
 import java.io.BufferedReader;

@@ -10,7 +10,7 @@ import computer.autonet.codec.EarlierReleaseException;
 import computer.autonet.codec.GenesisCodec;
 import computer.autonet.codec.UnknownVersionException;
 import computer.autonet.ml.training.DispatchingTrainer;
-import computer.autonet.ml.training.PyTorchTrainer;
+import computer.autonet.ml.training.cpu1.PyTorchTrainer;
 import computer.autonet.port.file.IoFailure;
 import computer.autonet.port.file.UnusableFileException;
 import computer.autonet.protocol.genesis.Genesis;

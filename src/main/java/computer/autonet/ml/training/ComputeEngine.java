@@ -1,6 +1,7 @@
 package computer.autonet.ml.training;
 
 import computer.autonet.ml.tensor.BackendSwitchable;
+import computer.autonet.ml.training.djl.DjlBackend;
 import computer.autonet.port.training.TrainableModel;
 import computer.autonet.port.training.TrainingException;
 import java.util.Locale;

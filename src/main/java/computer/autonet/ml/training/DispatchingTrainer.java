@@ -1,5 +1,6 @@
 package computer.autonet.ml.training;
 
+import computer.autonet.ml.training.cpu1.PyTorchTrainer;
 import computer.autonet.port.training.BlobSource;
 import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.Examples;

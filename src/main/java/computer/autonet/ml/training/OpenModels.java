@@ -25,16 +25,14 @@ final class OpenModels {
     /** An opened model holds its frozen weights about three times: as bytes, and packed for both passes. */
     private static final long MAX_FROZEN_BYTES = Runtime.getRuntime().maxMemory() / 6;
 
+    /** Bounds memory: each waiting job holds its parameters. */
+    private static final int QUEUE_SIZE = 256;
+
     private final int threads;
     private final ComputeEngine engine;
     private final Map<ModelManifest, CompletableFuture<TrainableModel>> models = new LinkedHashMap<>(MAX_OPEN, 1, true);
     private final ThreadPoolExecutor executor = new ThreadPoolExecutor(
-            1,
-            1,
-            1,
-            TimeUnit.MINUTES,
-            new ArrayBlockingQueue<>(PyTorchTrainer.QUEUE_SIZE),
-            DaemonThreads.named("autonet-models"));
+            1, 1, 1, TimeUnit.MINUTES, new ArrayBlockingQueue<>(QUEUE_SIZE), DaemonThreads.named("autonet-models"));
 
     OpenModels(int threads, ComputeEngine engine) {
         this.engine = engine;
@@ -93,7 +91,7 @@ final class OpenModels {
         } catch (RejectedExecutionException e) {
             return CompletableFuture.failedFuture(new TrainingException(
                     TrainingException.Reason.TRAINER_BUSY,
-                    PyTorchTrainer.QUEUE_SIZE + " jobs are waiting for the training thread",
+                    QUEUE_SIZE + " jobs are waiting for the training thread",
                     "retry later, or move roles to another node",
                     e));
         }

@@ -1,4 +1,4 @@
-/** Training by DJL and PyTorch on the CPU, offline, in class {@code cpu-1}: the same bits for the same recipe. */
+/** The trainer of nodes and workers, which passes each model to its family or to the built-in networks. */
 @NullMarked
 package computer.autonet.ml.training;
 

@@ -3,7 +3,7 @@ package computer.autonet.app.bench;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import computer.autonet.ml.training.Pins;
+import computer.autonet.ml.training.cpu1.Pins;
 import computer.autonet.testkit.PythonPeer;
 import java.io.IOException;
 import java.nio.file.Files;

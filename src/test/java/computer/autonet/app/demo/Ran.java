@@ -2,7 +2,7 @@ package computer.autonet.app.demo;
 
 import computer.autonet.base.Hash;
 import computer.autonet.cli.progress.Screen;
-import computer.autonet.ml.training.PyTorchTrainer;
+import computer.autonet.ml.training.cpu1.PyTorchTrainer;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;

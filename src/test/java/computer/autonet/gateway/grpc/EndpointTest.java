@@ -27,7 +27,7 @@ import computer.autonet.gateway.Problem;
 import computer.autonet.gateway.Problems;
 import computer.autonet.gateway.ScriptedLog;
 import computer.autonet.gateway.Settlers;
-import computer.autonet.ml.training.PyTorchTrainer;
+import computer.autonet.ml.training.cpu1.PyTorchTrainer;
 import computer.autonet.port.keys.Keys;
 import computer.autonet.process.host.ProcessView;
 import computer.autonet.process.host.Question;

@@ -10,7 +10,7 @@ import computer.autonet.ml.model.cnn.CnnFamily;
 import computer.autonet.ml.model.mlp.MlpFamily;
 import computer.autonet.ml.tensor.CpuOps;
 import computer.autonet.ml.tensor.FloatMatrix;
-import computer.autonet.ml.training.DjlOps;
+import computer.autonet.ml.training.djl.DjlOps;
 import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.ModelFamily;
 import computer.autonet.port.training.ModelManifest;

@@ -3,7 +3,7 @@ package computer.autonet.ml.tensor;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import computer.autonet.ml.training.DjlOps;
+import computer.autonet.ml.training.djl.DjlOps;
 import computer.autonet.testkit.FloatAssertions;
 import java.lang.reflect.Method;
 import java.util.ArrayList;

@@ -9,6 +9,7 @@ import computer.autonet.ml.data.DataSet;
 import computer.autonet.ml.data.DataSets;
 import computer.autonet.ml.data.Partition;
 import computer.autonet.ml.data.Split;
+import computer.autonet.ml.training.cpu1.PyTorchTrainer;
 import computer.autonet.port.training.Examples;
 import computer.autonet.port.training.GreyImages;
 import computer.autonet.port.training.Trainer;

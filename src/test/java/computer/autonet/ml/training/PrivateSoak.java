@@ -6,6 +6,7 @@ import computer.autonet.ml.data.Split;
 import computer.autonet.ml.training.LoopSimulation.Adversary;
 import computer.autonet.ml.training.LoopSimulation.Data;
 import computer.autonet.ml.training.LoopSimulation.Outcome;
+import computer.autonet.ml.training.cpu1.PyTorchTrainer;
 import computer.autonet.port.training.TrainingPlan;
 import computer.autonet.testkit.Campaign;
 import java.util.Collections;

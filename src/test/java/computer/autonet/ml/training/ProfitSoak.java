@@ -9,6 +9,7 @@ import computer.autonet.ml.training.LoopSimulation.Adversary;
 import computer.autonet.ml.training.LoopSimulation.Data;
 import computer.autonet.ml.training.LoopSimulation.Mixture;
 import computer.autonet.ml.training.LoopSimulation.Outcome;
+import computer.autonet.ml.training.cpu1.PyTorchTrainer;
 import computer.autonet.port.training.TrainingPlan;
 import computer.autonet.testkit.Campaign;
 import java.util.ArrayList;

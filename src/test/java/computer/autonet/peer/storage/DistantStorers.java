@@ -13,7 +13,7 @@ import computer.autonet.gateway.ScriptedLog;
 import computer.autonet.gateway.Settlers;
 import computer.autonet.gateway.TransportSettings;
 import computer.autonet.gateway.grpc.GrpcBinding;
-import computer.autonet.ml.training.PyTorchTrainer;
+import computer.autonet.ml.training.cpu1.PyTorchTrainer;
 import computer.autonet.peer.overlay.GrpcWire;
 import computer.autonet.peer.overlay.Overlay;
 import computer.autonet.peer.overlay.PeerAdmission;

@@ -17,7 +17,7 @@ import computer.autonet.base.Identity;
 import computer.autonet.base.Tables;
 import computer.autonet.cli.node.MigrateCommand;
 import computer.autonet.codec.GenesisCodec;
-import computer.autonet.ml.training.PyTorchTrainer;
+import computer.autonet.ml.training.cpu1.PyTorchTrainer;
 import computer.autonet.port.file.Folders;
 import computer.autonet.port.file.OwnedFile;
 import computer.autonet.protocol.genesis.Genesis;

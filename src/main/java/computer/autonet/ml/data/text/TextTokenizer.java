@@ -5,7 +5,7 @@ import ai.djl.huggingface.tokenizers.Encoding;
 import ai.djl.huggingface.tokenizers.HuggingFaceTokenizer;
 import computer.autonet.ml.data.DataException;
 import computer.autonet.ml.data.DataException.Reason;
-import computer.autonet.ml.training.PyTorchTrainer;
+import computer.autonet.ml.training.djl.TorchLibrary;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.util.Arrays;
@@ -25,7 +25,7 @@ public final class TextTokenizer implements AutoCloseable {
         System.setProperty("OPT_OUT_TRACKING", "true");
         System.setProperty("RUST_FLAVOR", "cpu");
         System.getProperties()
-                .putIfAbsent("DJL_CACHE_DIR", PyTorchTrainer.defaultCache().toString());
+                .putIfAbsent("DJL_CACHE_DIR", TorchLibrary.defaultCache().toString());
     }
 
     private final HuggingFaceTokenizer tokenizer;

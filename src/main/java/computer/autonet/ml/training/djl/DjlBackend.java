@@ -1,6 +1,5 @@
-package computer.autonet.ml.training;
+package computer.autonet.ml.training.djl;
 
-import ai.djl.engine.Engine;
 import ai.djl.ndarray.NDArray;
 import ai.djl.ndarray.NDManager;
 import ai.djl.ndarray.types.Shape;
@@ -14,7 +13,7 @@ import java.util.WeakHashMap;
 import java.util.function.Function;
 
 /** Runs passes on PyTorch, on DJL's default device. A constant that is used twice stays there until it is garbage collected. */
-final class DjlBackend implements Backend {
+public final class DjlBackend implements Backend {
     /** DJL allows one gradient collector in a JVM. */
     private static final Object LOCK = new Object();
 
@@ -25,9 +24,8 @@ final class DjlBackend implements Backend {
     /** Empty for a constant that was used once, such as a batch of inputs. */
     private final Map<FloatMatrix, Optional<NDArray>> constants = new WeakHashMap<>();
 
-    DjlBackend(int threads) {
-        TorchEngine.load(PyTorchTrainer.defaultCache(), threads);
-        manager = Engine.getEngine("PyTorch").newBaseManager();
+    public DjlBackend(int threads) {
+        manager = TorchLibrary.load(TorchLibrary.defaultCache(), threads).newBaseManager();
     }
 
     @Override

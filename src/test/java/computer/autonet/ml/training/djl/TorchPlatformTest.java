@@ -1,4 +1,4 @@
-package computer.autonet.ml.training;
+package computer.autonet.ml.training.djl;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 

@@ -1,5 +1,6 @@
-package computer.autonet.ml.training;
+package computer.autonet.ml.training.cpu1;
 
+import computer.autonet.ml.training.djl.TorchLibrary;
 import computer.autonet.port.training.Examples;
 import computer.autonet.port.training.GreyImages;
 import computer.autonet.port.training.ModelDefinition;
@@ -53,12 +54,7 @@ public final class PyTorchTrainer implements Trainer {
 
     /** Where native libraries go unless a setting says otherwise: below the user's cache folder. */
     public static Path defaultCache() {
-        String folder = System.getenv("XDG_CACHE_HOME");
-        String home = System.getProperty("user.home");
-        // Java calls a home that it does not know "?".
-        Path cache = home.equals("?") ? Path.of(System.getProperty("java.io.tmpdir")) : Path.of(home, ".cache");
-        Path base = folder == null || folder.isBlank() ? cache : Path.of(folder);
-        return base.resolve("autonet").resolve("engine");
+        return TorchLibrary.defaultCache();
     }
 
     @Override
@@ -178,7 +174,7 @@ public final class PyTorchTrainer implements Trainer {
     private TorchEngine engine() {
         TorchEngine engine = loaded;
         if (engine == null) {
-            engine = TorchEngine.load(cache);
+            engine = new TorchEngine(cache);
             loaded = engine;
         }
         return engine;

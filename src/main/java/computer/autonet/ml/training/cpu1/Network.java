@@ -1,4 +1,4 @@
-package computer.autonet.ml.training;
+package computer.autonet.ml.training.cpu1;
 
 import ai.djl.ndarray.NDArray;
 import ai.djl.ndarray.NDList;

@@ -1,9 +1,10 @@
-package computer.autonet.ml.training;
+package computer.autonet.ml.training.cpu1;
 
 import ai.djl.engine.Engine;
 import ai.djl.ndarray.NDArray;
 import ai.djl.ndarray.NDManager;
 import computer.autonet.base.Hash;
+import computer.autonet.ml.training.djl.TorchLibrary;
 import computer.autonet.port.training.GreyImages;
 import computer.autonet.port.training.ModelSpec;
 import computer.autonet.port.training.Trace;
@@ -15,19 +16,14 @@ import computer.autonet.port.training.Trainer.Watcher;
 import computer.autonet.port.training.TrainingException;
 import computer.autonet.port.training.TrainingPlan;
 import computer.autonet.port.training.TrainingPoint;
-import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
-import java.nio.channels.FileChannel;
-import java.nio.channels.FileLock;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.concurrent.TimeUnit;
 
-/** The loaded PyTorch engine. It runs only on the training thread. */
+/** Runs the built-in networks on a single-threaded PyTorch. Used only on the training thread. */
 final class TorchEngine {
     /** Images per forward pass: bounds the memory of one measurement. */
     private static final int FORWARD_BATCH = 256;
@@ -37,43 +33,8 @@ final class TorchEngine {
 
     private final Engine engine;
 
-    private TorchEngine(Engine engine) {
-        this.engine = engine;
-    }
-
-    /**
-     * Loads the native libraries, unpacking them below {@code cache} the first time. The lock keeps two processes that
-     * start at once from both unpacking half a gigabyte.
-     */
-    static TorchEngine load(Path cache) {
-        return load(cache, 1);
-    }
-
-    /** The first call in a process fixes the number of threads. Class cpu-1 needs one. */
-    static TorchEngine load(Path cache, int threads) {
-
-        try {
-            Files.createDirectories(cache);
-            System.setProperty("ai.djl.offline", "true");
-            System.setProperty("DJL_CACHE_DIR", cache.toString());
-            System.setProperty("ENGINE_CACHE_DIR", cache.toString());
-            System.setProperty("ai.djl.pytorch.num_threads", Integer.toString(threads));
-            System.setProperty("ai.djl.pytorch.num_interop_threads", "1");
-            try (FileChannel channel = FileChannel.open(
-                            cache.resolve("load.lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
-                    FileLock lock = channel.lock()) {
-                assert lock.isValid();
-                return new TorchEngine(Engine.getEngine("PyTorch"));
-            }
-        } catch (IOException | RuntimeException | LinkageError e) {
-            TorchPlatform.requireSupported(System.getProperty("os.name"), System.getProperty("os.arch"));
-            throw new TrainingException(
-                    TrainingException.Reason.ENGINE_UNAVAILABLE,
-                    "PyTorch did not load: " + e.getMessage(),
-                    "check that " + cache + " is writable, has 500 MB free and is not mounted noexec (another folder:"
-                            + " XDG_CACHE_HOME=DIR)",
-                    e);
-        }
+    TorchEngine(Path cache) {
+        this.engine = TorchLibrary.load(cache, 1);
     }
 
     Trained train(Network network, TrainingPlan recipe, float[] base, GreyImages examples, Watcher watcher) {

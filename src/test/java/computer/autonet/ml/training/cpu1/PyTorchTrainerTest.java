@@ -1,4 +1,4 @@
-package computer.autonet.ml.training;
+package computer.autonet.ml.training.cpu1;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -301,7 +301,7 @@ class PyTorchTrainerTest {
     void aCacheThatCannotBeWrittenIsRefusedWithTheRemedy(@TempDir Path folder) throws Exception {
         Path file = Files.writeString(folder.resolve("taken"), "a file, not a folder");
 
-        TrainingException refusal = catchThrowableOfType(TrainingException.class, () -> TorchEngine.load(file));
+        TrainingException refusal = catchThrowableOfType(TrainingException.class, () -> new TorchEngine(file));
         assertThat(refusal.reason()).isEqualTo(Reason.ENGINE_UNAVAILABLE);
         assertThat(refusal.remedy()).contains(file.toString());
     }

@@ -1,4 +1,4 @@
-package computer.autonet.ml.training;
+package computer.autonet.ml.training.cpu1;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

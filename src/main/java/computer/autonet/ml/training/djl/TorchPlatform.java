@@ -1,4 +1,4 @@
-package computer.autonet.ml.training;
+package computer.autonet.ml.training.djl;
 
 import computer.autonet.port.training.TrainingException;
 import java.util.Set;

@@ -1,4 +1,4 @@
-package computer.autonet.ml.training;
+package computer.autonet.ml.training.djl;
 
 import ai.djl.engine.Engine;
 import ai.djl.ndarray.NDArray;
@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class DjlOps implements Ops<NDArray>, AutoCloseable {
     static {
-        TorchEngine.load(PyTorchTrainer.defaultCache());
+        TorchLibrary.load(TorchLibrary.defaultCache(), 1);
     }
 
     private final NDManager manager = Engine.getEngine("PyTorch").newBaseManager();

@@ -1,4 +1,4 @@
-package computer.autonet.ml.training;
+package computer.autonet.ml.training.cpu1;
 
 /**
  * Probabilities and losses from logits, in double precision and StrictMath, so that they have the same bits on every

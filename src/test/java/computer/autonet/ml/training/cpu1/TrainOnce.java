@@ -1,4 +1,4 @@
-package computer.autonet.ml.training;
+package computer.autonet.ml.training.cpu1;
 
 import computer.autonet.base.Hash;
 import computer.autonet.ml.data.DataSets;

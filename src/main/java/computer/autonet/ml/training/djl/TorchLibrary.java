@@ -1,0 +1,57 @@
+package computer.autonet.ml.training.djl;
+
+import ai.djl.engine.Engine;
+import computer.autonet.port.training.TrainingException;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.channels.FileLock;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+
+/** Unpacks and loads PyTorch's bundled native libraries. */
+public final class TorchLibrary {
+    private TorchLibrary() {}
+
+    /** The default folder for native libraries, below the user's cache folder. */
+    public static Path defaultCache() {
+        String folder = System.getenv("XDG_CACHE_HOME");
+        String home = System.getProperty("user.home");
+        // Java calls a home that it does not know "?".
+        Path cache = home.equals("?") ? Path.of(System.getProperty("java.io.tmpdir")) : Path.of(home, ".cache");
+        Path base = folder == null || folder.isBlank() ? cache : Path.of(folder);
+        return base.resolve("autonet").resolve("engine");
+    }
+
+    /**
+     * Loads the libraries, unpacking them below {@code cache} the first time. A file lock keeps two processes from both
+     * unpacking half a gigabyte.
+     *
+     * @param threads fixed by the first call in a process; class cpu-1 needs 1
+     */
+    public static Engine load(Path cache, int threads) {
+
+        try {
+            Files.createDirectories(cache);
+            System.setProperty("ai.djl.offline", "true");
+            System.setProperty("DJL_CACHE_DIR", cache.toString());
+            System.setProperty("ENGINE_CACHE_DIR", cache.toString());
+            System.setProperty("ai.djl.pytorch.num_threads", Integer.toString(threads));
+            System.setProperty("ai.djl.pytorch.num_interop_threads", "1");
+            try (FileChannel channel = FileChannel.open(
+                            cache.resolve("load.lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+                    FileLock lock = channel.lock()) {
+                assert lock.isValid();
+                return Engine.getEngine("PyTorch");
+            }
+        } catch (IOException | RuntimeException | LinkageError e) {
+            TorchPlatform.requireSupported(System.getProperty("os.name"), System.getProperty("os.arch"));
+            throw new TrainingException(
+                    TrainingException.Reason.ENGINE_UNAVAILABLE,
+                    "PyTorch did not load: " + e.getMessage(),
+                    "check that " + cache + " is writable, has 500 MB free and is not mounted noexec (another folder:"
+                            + " XDG_CACHE_HOME=DIR)",
+                    e);
+        }
+    }
+}
