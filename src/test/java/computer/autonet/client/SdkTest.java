@@ -14,6 +14,7 @@ import computer.autonet.base.Hash;
 import computer.autonet.base.Tables;
 import computer.autonet.client.market.LoggedRequest;
 import computer.autonet.client.market.MarketClient;
+import computer.autonet.compat.Released;
 import computer.autonet.engine.market.InferenceProvider;
 import computer.autonet.engine.market.PublishedModels;
 import computer.autonet.ml.data.dataset.ReadOptions;
@@ -45,7 +46,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Runs the examples and tests of the installed SDK packages against a real node with a market. */
 class SdkTest {
@@ -122,16 +123,22 @@ class SdkTest {
                 .containsPattern("# pass [1-9]");
     }
 
+    static List<Path> quickstarts() {
+        return List.of(
+                Path.of("sdk/python/examples/quickstart.py"),
+                Released.AEA9C0EA.file("python/quickstart.py"),
+                INSTALLED.resolve("typescript/quickstart.js"),
+                INSTALLED.resolve("typescript/quickstart-aea9c0ea.js"));
+    }
+
     @ParameterizedTest
     @Tag("integration")
-    @ValueSource(booleans = {true, false})
-    void theExampleBuysAnAnswerThatTheCommandLineCanChallenge(boolean python) throws Exception {
+    @MethodSource("quickstarts")
+    void theExampleBuysAnAnswerThatTheCommandLineCanChallenge(Path quickstart) throws Exception {
         String output = run(
                 ENVIRONMENT,
-                python ? PYTHON : "node",
-                python
-                        ? "sdk/python/examples/quickstart.py"
-                        : INSTALLED.resolve("typescript/quickstart.js").toString(),
+                quickstart.toString().endsWith(".py") ? PYTHON : "node",
+                quickstart.toString(),
                 Objects.requireNonNull(ENVIRONMENT.get("GATEWAY")),
                 Objects.requireNonNull(ENVIRONMENT.get("KEY_FILE")),
                 market.project().toString(),

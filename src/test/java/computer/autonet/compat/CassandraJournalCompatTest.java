@@ -48,7 +48,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("compat")
 @Timeout(900)
 class CassandraJournalCompatTest {
-    private static final Path RECORDED = Released.FOLDER.resolve("cassandra");
+    private static final Path RECORDED = Released.A7C07034.file("cassandra");
     private static final SigningKey ALICE =
             Ed25519Key.ofSeed(Hash.digest("alice").toArray());
     private static final SigningKey CAROL =

@@ -13,13 +13,15 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Callers of the released contracts can still encode their calls and decode results, events and errors. */
 @Tag("compat")
 class ContractAbiCompatTest {
-    @Test
-    void everyReleasedAbiEntryIsStillThere() throws IOException {
+    @ParameterizedTest
+    @EnumSource
+    void everyReleasedAbiEntryIsStillThere(Released release) throws IOException {
         Set<String> current = new HashSet<>();
         try (Stream<Path> artifacts = Files.list(Path.of("contracts/artifacts"))) {
             for (Path file : artifacts.toList()) {
@@ -29,7 +31,7 @@ class ContractAbiCompatTest {
                                 current.add(artifact.path("contractName").asText() + " " + signature(entry)));
             }
         }
-        List<String> released = Files.readAllLines(Released.FOLDER.resolve("contract-abis.txt"));
+        List<String> released = Files.readAllLines(release.file("contract-abis.txt"));
 
         assertThat(released).isNotEmpty();
         assertThat(released.stream().filter(entry -> !current.contains(entry)))

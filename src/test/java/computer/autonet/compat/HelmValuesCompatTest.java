@@ -12,21 +12,23 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** A values file for the released chart is still accepted, and values that it leaves out keep their defaults. */
 @Tag("compat")
 class HelmValuesCompatTest {
     private static final Path CHART = Path.of("k8s/chart");
-    private static final Path RELEASED = Released.FOLDER.resolve("helm");
     private static final YAMLMapper YAML = new YAMLMapper();
 
     private static JsonNode read(Path file) throws IOException {
         return YAML.readTree(file.toFile());
     }
 
-    @Test
-    void everyReleasedValueKeepsItsDefault() throws IOException {
-        assertSameDefaults("", read(RELEASED.resolve("values.yaml")), read(CHART.resolve("values.yaml")));
+    @ParameterizedTest
+    @EnumSource
+    void everyReleasedValueKeepsItsDefault(Released release) throws IOException {
+        assertSameDefaults("", read(release.file("helm/values.yaml")), read(CHART.resolve("values.yaml")));
     }
 
     private static void assertSameDefaults(String path, JsonNode released, JsonNode current) {
@@ -40,10 +42,11 @@ class HelmValuesCompatTest {
     }
 
     /** The listed constraints repeat Kubernetes' own validation: a value that breaks one never gave a working installation. */
-    @Test
-    void theSchemaAddsOnlyConstraintsThatKubernetesEnforcesToo() throws IOException {
+    @ParameterizedTest
+    @EnumSource
+    void theSchemaAddsOnlyConstraintsThatKubernetesEnforcesToo(Released release) throws IOException {
         assertThat(restrictions(
-                        "", read(RELEASED.resolve("values.schema.json")), read(CHART.resolve("values.schema.json"))))
+                        "", read(release.file("helm/values.schema.json")), read(CHART.resolve("values.schema.json"))))
                 .isSubsetOf(Files.readAllLines(Path.of("src/test/resources/kubernetes-constraints.txt")));
     }
 

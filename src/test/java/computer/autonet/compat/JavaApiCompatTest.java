@@ -12,14 +12,16 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** The Java API of docs/java-api.md only grows. */
 @Tag("compat")
 class JavaApiCompatTest {
-    @Test
-    void everyReleasedSignatureIsStillThere() throws IOException {
-        String[] types =
-                Files.readString(Released.FOLDER.resolve("java-api.txt")).split("\n(?=\\S)", -1);
+    @ParameterizedTest
+    @EnumSource
+    void everyReleasedSignatureIsStillThere(Released release) throws IOException {
+        String[] types = Files.readString(release.file("java-api.txt")).split("\n(?=\\S)", -1);
         List<String> breaks = new ArrayList<>();
         for (String type : types) {
             List<String> lines = type.lines().map(String::strip).toList();

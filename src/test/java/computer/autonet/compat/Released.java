@@ -11,14 +11,18 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.stream.Stream;
 import javax.tools.ToolProvider;
 
-/** The files recorded from the released commit. They never change: if a test of them fails, change the program. */
-final class Released {
-    static final Path FOLDER = Path.of("src/test/resources/compat/a7c07034");
+/** The files recorded from each released commit. They never change: if a test of them fails, change the program. */
+public enum Released {
+    A7C07034,
+    AEA9C0EA;
 
-    private Released() {}
+    public Path file(String name) {
+        return Path.of("src/test/resources/compat", name().toLowerCase(Locale.ROOT), name);
+    }
 
     /** Compiles a frozen source file, or a folder of them, against the current classes. */
     static void compile(String source, Path classes) throws IOException {
@@ -30,7 +34,7 @@ final class Released {
                 System.getProperty("java.class.path"),
                 "-d",
                 classes.toString()));
-        try (Stream<Path> files = Files.walk(FOLDER.resolve("java").resolve(source))) {
+        try (Stream<Path> files = Files.walk(A7C07034.file("java").resolve(source))) {
             files.filter(Files::isRegularFile).forEach(file -> arguments.add(file.toString()));
         }
         var errors = new ByteArrayOutputStream();

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.within;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import computer.autonet.compat.Released;
 import computer.autonet.ml.data.dataset.ReadOptions;
 import computer.autonet.ml.data.folder.ModelFolder;
 import computer.autonet.ml.data.hub.PretrainedModel;
@@ -31,23 +32,29 @@ class PythonExportTest {
         Path model = temp.resolve("model");
         ModelFolder.write(model, LocalModels.train(data, options, pretrained), LocalModels.CARD);
         JsonNode ours = LocalModels.predict(model, data).get("predictions");
-        JsonNode python = new ObjectMapper()
-                .readTree(PythonPeer.run(
-                        Path.of("src/test/python/model_folder.py"),
-                        Stream.concat(Stream.of(model, data), pretrained.stream())
-                                .map(Path::toString)
-                                .toArray(String[]::new)));
-        for (String loader : loaders) {
-            assertThat(python.path(loader)).hasSameSizeAs(ours);
-            for (int i = 0; i < ours.size(); i++) {
-                JsonNode row = ours.get(i);
-                double[] expected = row.has("value")
-                        ? new double[] {row.get("value").asDouble()}
-                        : numbers(row.get("probabilities"));
-                assertThat(numbers(python.get(loader).get(i)))
-                        .as("%s, input %d", loader, i)
-                        .containsExactly(expected, within(row.has("value") ? 0.01 : 1e-4));
+        for (Path script :
+                List.of(Path.of("src/test/python/model_folder.py"), Released.AEA9C0EA.file("python/model_folder.py"))) {
+            JsonNode python = new ObjectMapper()
+                    .readTree(PythonPeer.run(
+                            script,
+                            Stream.concat(Stream.of(model, data), pretrained.stream())
+                                    .map(Path::toString)
+                                    .toArray(String[]::new)));
+            for (String loader : loaders) {
+                assertAgree(script + " with " + loader, ours, python.path(loader));
             }
+        }
+    }
+
+    private static void assertAgree(String source, JsonNode ours, JsonNode python) {
+        assertThat(python).as(source).hasSameSizeAs(ours);
+        for (int i = 0; i < ours.size(); i++) {
+            JsonNode row = ours.get(i);
+            double[] expected =
+                    row.has("value") ? new double[] {row.get("value").asDouble()} : numbers(row.get("probabilities"));
+            assertThat(numbers(python.get(i)))
+                    .as("%s, input %d", source, i)
+                    .containsExactly(expected, within(row.has("value") ? 0.01 : 1e-4));
         }
     }
 

@@ -65,7 +65,7 @@ class PekkoInternalsTest {
         }
     }
 
-    /** These actors live only for moments, so their compiled handlers are searched for the message. */
+    /** A text search, because these actors live only for moments. It detects a renamed or removed message, not a changed reaction. */
     @ParameterizedTest
     @CsvSource({
         "cluster/ddata/Replicator, WriteAggregator",
@@ -75,7 +75,7 @@ class PekkoInternalsTest {
         "cluster/sharding/ShardCoordinator$RebalanceWorker$$anonfun$stoppingShard$, RebalanceWorker$ShardRegionTerminated",
         "remote/RemoteActorRefProvider$RemotingTerminator$$anonfun$, pekko/Done$"
     })
-    void everyMessageHasAHandler(String handler, String message) throws IOException {
+    void theClassFileOfEachHandlerStillNamesItsMessage(String handler, String message) throws IOException {
         assertThat(mentions(handler, message)).isTrue();
     }
 
