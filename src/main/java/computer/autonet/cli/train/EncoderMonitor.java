@@ -26,6 +26,7 @@ final class EncoderMonitor {
     private final EncodedExamples images;
     private final Optional<LinearProbe> probe;
     private final Quality untrained;
+    private final Optional<Double> pixelAccuracy;
     private final Map<BlobId, Quality> measured = new HashMap<>();
 
     /** Spread and rank are measured on {@code images}. The baseline is a new encoder of that seed, also if training continues another. */
@@ -34,6 +35,7 @@ final class EncoderMonitor {
         this.images = images;
         this.probe = probe;
         this.untrained = measure(model.initial(seed));
+        this.pixelAccuracy = probe.map(labelled -> labelled.tunedAccuracy(PixelFeatures::of));
     }
 
     private Quality measure(float[] parameters) {
@@ -81,6 +83,10 @@ final class EncoderMonitor {
 
     void printResult(Parameters parameters, Screen screen) {
         screen.line("encoder    %s", describe(parameters));
+        pixelAccuracy.ifPresent(pixels -> screen.line(
+                "baseline   probe %s on raw pixels%s",
+                Metric.ACCURACY.format(pixels),
+                quality(parameters).accuracy().orElseThrow() > pixels ? "" : "; the encoder does not beat it"));
         if (isCollapsed(quality(parameters))) {
             screen.line(
                     "warning    the encoder has collapsed: its embeddings hardly differ between images; use a smaller --learning-rate");
@@ -95,10 +101,11 @@ final class EncoderMonitor {
                 .orElse(report);
     }
 
-    /** Adds the figures of the final model and of the untrained encoder. */
+    /** Adds the figures of the final model and of the baselines. */
     Report addResult(Report report, Parameters parameters) {
         return add(report, quality(parameters))
                 .with("baseline accuracy", untrained.accuracy())
+                .with("pixel accuracy", pixelAccuracy)
                 .with("baseline spread", untrained.statistics().spread())
                 .with("baseline effective rank", untrained.statistics().effectiveRank());
     }

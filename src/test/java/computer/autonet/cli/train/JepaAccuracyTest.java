@@ -40,8 +40,7 @@ class JepaAccuracyTest {
                 .get("metrics");
 
         System.out.println(metrics);
-        // The floor keeps a weak untrained encoder from passing for a gain: one with larger random weights scores
-        // 72.1%.
+        // A regression floor for this seed. JepaSoak compares several seeds with stronger baselines.
         assertThat(metrics.get("accuracy").asDouble())
                 .isGreaterThanOrEqualTo(metrics.get("baselineAccuracy").asDouble() + 0.03)
                 .isGreaterThanOrEqualTo(0.751);

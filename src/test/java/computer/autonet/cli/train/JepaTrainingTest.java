@@ -50,6 +50,7 @@ class JepaTrainingTest {
 
         assertThat(result.get("task").asText()).isEqualTo("embedding");
         assertThat(result.at("/metrics/baselineAccuracy").asDouble()).isGreaterThan(0.9);
+        assertThat(result.at("/metrics/pixelAccuracy").asDouble()).isGreaterThan(0.9);
         for (String figure : List.of("prediction", "loss", "spread", "effectiveRank", "accuracy")) {
             assertThat(result.at("/rounds/0/" + figure).asDouble()).as(figure).isPositive();
         }
