@@ -23,6 +23,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.SortedMap;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.function.IntFunction;
@@ -30,7 +31,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The figures of docs/challenges.md for private data: the real trainer, scoring and aggregation, without a network. */
+/** The figures of docs/measurements.md for private data: the real trainer, scoring and aggregation, without a network. */
 @Tag("models")
 class PrivateDataTest {
     private static final int ROUNDS = 10;
@@ -40,15 +41,34 @@ class PrivateDataTest {
     /** The final accuracy, and the mean score of the solvers in each round, from 0 to 1. */
     private record Run(double accuracy, double[] scores) {}
 
-    /** A project in which the first {@code extreme} solvers send their step times −100. */
+    /** The undefended control: FedAvg without clipping, with the same step size as the other rules. */
+    private static final class PlainMean implements AggregationRule {
+        @Override
+        public String name() {
+            return "plain mean";
+        }
+
+        @Override
+        public Parameters aggregate(Parameters base, SortedMap<Identity, Parameters> updates) {
+            float weight = (float) ProjectTerms.USUAL_SHARE / Law.WHOLE / updates.size();
+            float[] mean = base.toArray();
+            for (Parameters update : updates.values()) {
+                for (int i = 0; i < mean.length; i++) {
+                    mean[i] += weight * (update.at(i) - base.at(i));
+                }
+            }
+            return Parameters.of(mean);
+        }
+    }
+
+    /** A project in which the first {@code extreme} solvers send their step times −100. Without held-out sets, no update is screened. */
     private Run run(
             DataSet set,
             List<GreyImages> shares,
             IntFunction<List<Examples>> heldOut,
-            Aggregation aggregation,
+            AggregationRule rule,
             int extreme) {
         TrainingPlan plan = TrainingPlan.standard(LoopSimulation.model("mlp", set), 1);
-        AggregationRule rule = aggregation.rule(ProjectTerms.USUAL_SHARE);
         Parameters base = Parameters.of(trainer.initial(plan.model(), 1));
         List<Parameters> known = new ArrayList<>();
         double[] scores = new double[ROUNDS];
@@ -67,8 +87,13 @@ class PrivateDataTest {
                 }
                 updates.put(new Identity(Hash.digest("solver " + solver)), Parameters.of(trained));
             }
+            List<Examples> sets = heldOut.apply(round);
+            if (sets.isEmpty()) {
+                base = rule.aggregate(base, updates);
+                continue;
+            }
             UpdateEvaluator.Result found = new UpdateEvaluator(
-                            Law.FIRST, rule, trainer, plan.model(), heldOut.apply(round), Runnable::run)
+                            Law.FIRST, rule, trainer, plan.model(), sets, Runnable::run)
                     .of(base, updates, known, (model, models) -> {})
                     .toCompletableFuture()
                     .join();
@@ -98,20 +123,37 @@ class PrivateDataTest {
     }
 
     @Test
-    void learn08MedianAndMultiKrumStayWithinAPointWhenTwoOfTenSolversSendExtremeUpdates() {
+    void learn08EveryRuleSurvivesExtremeUpdatesThatDestroyAPlainMean() {
         DataSet set = DataSets.named("fashion");
         Partition data = Partition.of(set, 1);
         List<GreyImages> shares = data.shares(10, Split.parse("iid"));
+        IntFunction<List<Examples>> screening = round -> List.of(data.truth(round));
+        IntFunction<List<Examples>> noScreening = round -> List.of();
+        double controlClean = run(set, shares, noScreening, new PlainMean(), 0).accuracy();
+        double controlAttacked =
+                run(set, shares, noScreening, new PlainMean(), 2).accuracy();
+        System.out.printf(Locale.ROOT, "| plain mean | %.1f | %.1f | |%n", 100 * controlClean, 100 * controlAttacked);
         var lost = new TreeMap<Aggregation, Double>();
-        for (Aggregation rule : Aggregation.values()) {
-            double clean = run(set, shares, round -> List.of(data.truth(round)), rule, 0)
-                    .accuracy();
-            double attacked = run(set, shares, round -> List.of(data.truth(round)), rule, 2)
-                    .accuracy();
-            System.out.printf(Locale.ROOT, "| %s | %.1f | %.1f |%n", rule.label(), 100 * clean, 100 * attacked);
-            lost.put(rule, clean - attacked);
+        List<Double> unscreened = new ArrayList<>();
+        for (Aggregation aggregation : Aggregation.values()) {
+            AggregationRule rule = aggregation.rule(ProjectTerms.USUAL_SHARE);
+            double clean = run(set, shares, screening, rule, 0).accuracy();
+            double alone = run(set, shares, noScreening, rule, 2).accuracy();
+            double screened = run(set, shares, screening, rule, 2).accuracy();
+            System.out.printf(
+                    Locale.ROOT,
+                    "| %s | %.1f | %.1f | %.1f |%n",
+                    aggregation.label(),
+                    100 * clean,
+                    100 * alone,
+                    100 * screened);
+            lost.put(aggregation, clean - screened);
+            unscreened.add(alone);
         }
-        // The trimmed mean and FedAvg lose more than a point, as the guide says.
+        assertThat(controlClean).isGreaterThan(0.8);
+        assertThat(controlAttacked).isLessThan(0.2);
+        assertThat(unscreened).allMatch(accuracy -> accuracy > 0.75);
+        // The trimmed mean and FedAvg lose more than a point.
         assertThat(List.of(Aggregation.MEDIAN, Aggregation.MULTI_KRUM))
                 .map(lost::get)
                 .allMatch(points -> points < 0.01);
@@ -134,7 +176,7 @@ class PrivateDataTest {
                                     .distinct()
                                     .limit(size)
                                     .toArray())),
-                            Aggregation.FEDAVG,
+                            Aggregation.FEDAVG.rule(ProjectTerms.USUAL_SHARE),
                             0)
                     .scores();
             // At the demo's reward of 1,000 ATN, a full score earns 100.
