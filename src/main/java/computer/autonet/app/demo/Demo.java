@@ -21,7 +21,6 @@ import computer.autonet.codec.KnownVersions;
 import computer.autonet.engine.governance.Certifier;
 import computer.autonet.engine.work.WorkEngine;
 import computer.autonet.port.training.Trainer;
-import computer.autonet.port.training.TrainingPlan;
 import computer.autonet.protocol.committee.CommitteeState;
 import computer.autonet.protocol.crypto.NativeBulk;
 import computer.autonet.protocol.genesis.Genesis;
@@ -327,7 +326,7 @@ final class Demo {
             List<DemoResult.Round> rounds)
             throws IOException {
         begin(DemoRun.Part.CENTRAL);
-        screen.status("training centrally with the same number of steps, for comparison");
+        screen.status("training centrally on equally many examples, for comparison");
         double central = central(node.trainer(), lesson);
         begin(DemoRun.Part.CHECK);
         screen.status("exporting the log and checking it");
@@ -395,9 +394,8 @@ final class Demo {
     }
 
     private double central(Trainer trainer, TrainingScenario lesson) {
-        TrainingPlan recipe = lesson.recipe().withSteps(lesson.recipe().steps() * options.rounds);
         return trainer.train(
-                        recipe,
+                        lesson.centralPlan(),
                         trainer.initial(lesson.model(), options.seed),
                         lesson.partition().central())
                 .thenCompose(trained -> trainer.measure(

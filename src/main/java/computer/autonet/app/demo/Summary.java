@@ -60,7 +60,7 @@ final class Summary {
         line("%s", row);
         line("final     %.2f%%", 100 * result.finalAccuracy());
         line(
-                "central   %.2f%%  (trained in one place, on all solvers' data, with the same number of steps)",
+                "central   %.2f%%  (trained in one place, on as many examples as all honest solvers together)",
                 100 * result.centralAccuracy());
     }
 

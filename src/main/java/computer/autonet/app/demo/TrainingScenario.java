@@ -90,6 +90,14 @@ record TrainingScenario(
                 data, partition, shares, model, recipe.withSteps(recipe.steps() * times), rounds, seed);
     }
 
+    /** The centralised baseline processes as many examples as all honest solvers together, in larger batches only if it runs out of steps. */
+    TrainingPlan centralPlan() {
+        long examples = (long) shares.size() * rounds * recipe.steps() * recipe.batch();
+        int batch = (int) Math.max(recipe.batch(), (examples + TrainingPlan.MAX_STEPS - 1) / TrainingPlan.MAX_STEPS);
+        return new TrainingPlan(
+                model, seed, (int) ((examples + batch - 1) / batch), batch, recipe.learningRateMicros());
+    }
+
     /** The project of the cast's owner, with what its rounds cost. */
     ProcessId found(Node node, DemoParticipants cast, PhaseTimes phases, boolean privateData) {
         var client = node.client();

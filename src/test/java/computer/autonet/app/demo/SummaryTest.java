@@ -65,7 +65,7 @@ class SummaryTest {
                         "accuracy    1:  91.00%   2:  92.00%   3:  93.00%   4:  94.00%   5:  95.00%",
                         "            6:  96.00%",
                         "final     96.00%",
-                        "central   96.50%  (trained in one place, on all solvers' data, with the same number of steps)",
+                        "central   96.50%  (trained in one place, on as many examples as all honest solvers together)",
                         "",
                         "participant      behaviour    earned ATN  slashed ATN      net ATN",
                         "proposer-1       honest         600.0000       0.0000     600.0000",

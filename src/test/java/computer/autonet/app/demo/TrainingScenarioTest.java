@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import computer.autonet.base.Hash;
 import computer.autonet.codec.KnownVersions;
+import computer.autonet.port.training.TrainingPlan;
 import computer.autonet.testkit.IdxFiles;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -11,6 +12,8 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The id of a demo's project follows from that of its network, which follows from the images. */
 class TrainingScenarioTest {
@@ -22,6 +25,17 @@ class TrainingScenarioTest {
         return new DemoParticipants(1, 3, 3, List.of())
                 .genesis(TrainingScenario.of(dataset, "mlp", "iid", 3, 1, 1), rulesVersion)
                 .networkId();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"3, 1, 3000, 64", "5, 1, 5000, 64", "3, 100, 200000, 96"})
+    void theCentralBaselineProcessesAsManyExamplesAsAllSolvers(int solvers, int stretch, int steps, int batch) {
+        TrainingPlan central = TrainingScenario.of("digits", "mlp", "iid", solvers, 10, 1)
+                .stretched(stretch)
+                .centralPlan();
+
+        assertThat(central.steps()).isEqualTo(steps);
+        assertThat(central.batch()).isEqualTo(batch);
     }
 
     @Test

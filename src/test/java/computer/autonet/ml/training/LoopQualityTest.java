@@ -24,7 +24,7 @@ class LoopQualityTest {
     private static final int SEEDS = 3;
     private static final int ROUNDS = 10;
 
-    /** With an adversary: those in which a model learns most. The figures of whole runs are in docs/spec/scoring.md. */
+    /** With an adversary: those in which a model learns most. The figures of whole runs are in docs/measurements.md. */
     private static final int FIRST_ROUNDS = 5;
 
     private static final Split IID = new Split.Iid();

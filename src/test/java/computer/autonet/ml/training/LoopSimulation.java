@@ -31,7 +31,7 @@ import java.util.stream.LongStream;
 /**
  * The learning part of the loop without the network: three honest solvers, at most one kind of adversary, and each round
  * judged, averaged and paid by the rules for public or for private data. It repeats no training, so with public data it is right
- * only for solvers that train as they should. Run as a program it prints figures of docs/spec/scoring.md.
+ * only for solvers that train as they should. Run as a program it prints figures of docs/measurements.md.
  */
 final class LoopSimulation {
     /** What the terms of a project say about its solvers' data (PROJ-24). */
@@ -337,8 +337,10 @@ final class LoopSimulation {
         }
         double central = Double.NaN;
         if (withCentral) {
-            Parameters trained =
-                    train(recipe.withSteps(recipe.steps() * rounds).withSeed(seed * 1000), start, partition.central());
+            Parameters trained = train(
+                    recipe.withSteps(recipe.steps() * rounds * SOLVERS).withSeed(seed * 1000),
+                    start,
+                    partition.central());
             central = accuracy(recipe.model(), trained, partition.test());
         }
         double lowest = Double.MAX_VALUE;
