@@ -1,14 +1,14 @@
 package computer.autonet.cli.train;
 
-import computer.autonet.cli.progress.Screen;
-import computer.autonet.protocol.learning.Parameters;
-import computer.autonet.port.training.TrainableModel;
-import computer.autonet.ml.model.jepa.JepaFamily;
-import computer.autonet.ml.model.RandomExamples;
-import computer.autonet.port.training.EncodedExamples;
-import computer.autonet.port.training.ExampleSchema;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import computer.autonet.cli.progress.Screen;
+import computer.autonet.ml.model.RandomExamples;
+import computer.autonet.ml.model.jepa.JepaFamily;
+import computer.autonet.port.training.EncodedExamples;
+import computer.autonet.port.training.ExampleSchema;
+import computer.autonet.port.training.TrainableModel;
+import computer.autonet.protocol.learning.Parameters;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -38,7 +38,9 @@ class PixelBaselineTest {
     void tuningKeepsTheBaselineStrongWithAsFewLabelsAsPixels() {
         var probe = new LinearProbe(images(65, 20, 1), images(200, 20, 2));
 
-        assertThat(probe.tunedAccuracy(PixelFeatures::of)).isGreaterThan(0.95).isGreaterThan(probe.accuracy(PixelFeatures::of) + 0.05);
+        assertThat(probe.tunedAccuracy(PixelFeatures::of))
+                .isGreaterThan(0.95)
+                .isGreaterThan(probe.accuracy(PixelFeatures::of) + 0.05);
     }
 
     @Test
@@ -46,22 +48,31 @@ class PixelBaselineTest {
         var image = new ExampleSchema.Pixels(3, 31, 29);
         byte[] pixels = new byte[image.maxBytes()];
         pixels[0] = pixels[image.width() + 1] = pixels[pixels.length - 1] = (byte) 255;
-        EncodedExamples one = EncodedExamples.builder(new ExampleSchema(image, new ExampleSchema.Classes(2))).addImage(pixels, 0).build();
+        EncodedExamples one = EncodedExamples.builder(new ExampleSchema(image, new ExampleSchema.Classes(2)))
+                .addImage(pixels, 0)
+                .build();
 
-        assertThat(PixelFeatures.of(one)[0]).hasSize(3 * 16 * 15).startsWith(2, 0).endsWith(0, 1);
+        assertThat(PixelFeatures.of(one)[0])
+                .hasSize(3 * 16 * 15)
+                .startsWith(2, 0)
+                .endsWith(0, 1);
     }
 
     @Test
     void theReportSaysWhenTheEncoderDoesNotBeatRawPixels() {
         EncodedExamples unlabelled = RandomExamples.of(new ExampleSchema(IMAGE, new ExampleSchema.Unlabelled()), 4, 1);
         var family = new JepaFamily();
-        TrainableModel model = family.open(family.design(RandomExamples.request(unlabelled, 0), 8, true).manifest(), Map.of(), 1);
+        TrainableModel model = family.open(
+                family.design(RandomExamples.request(unlabelled, 0), 8, true).manifest(), Map.of(), 1);
         var probe = new LinearProbe(images(4, 150, 1), images(4, 150, 2));
         var printed = new ByteArrayOutputStream();
 
         new EncoderMonitor(model, 1, unlabelled, Optional.of(probe))
-                .printResult(Parameters.of(model.initial(1)), new Screen(new PrintStream(printed, true, StandardCharsets.UTF_8), false, () -> {}));
+                .printResult(
+                        Parameters.of(model.initial(1)),
+                        new Screen(new PrintStream(printed, true, StandardCharsets.UTF_8), false, () -> {}));
 
-        assertThat(printed.toString(StandardCharsets.UTF_8)).contains("probe 100.0% on raw pixels; the encoder does not beat it");
+        assertThat(printed.toString(StandardCharsets.UTF_8))
+                .contains("probe 100.0% on raw pixels; the encoder does not beat it");
     }
 }
