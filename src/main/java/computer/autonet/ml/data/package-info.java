@@ -1,4 +1,4 @@
-/** Data sets on disk and in the program, and how one is divided among those who take part. */
+/** Named grey-image data sets and their partition among participants. Subpackages read users' data and model files. */
 @NullMarked
 package computer.autonet.ml.data;
 

@@ -8,6 +8,7 @@ public final class BatchSampler {
     private final int[] order;
     private long epoch = -1;
 
+    /** A sampler of indices from 0 to {@code exampleCount - 1}. */
     public BatchSampler(long seed, int exampleCount) {
         this.seed = new SplittableRandom(seed).nextLong();
         this.order = new int[exampleCount];

@@ -4,7 +4,7 @@ import computer.autonet.port.training.TrainingPlan;
 import computer.autonet.port.training.TrainingPoint;
 
 /** Adam (Kingma and Ba, 2015) with gradient clipping and warm-up (KERNEL-05). */
-public final class ClippedAdam {
+final class ClippedAdam implements Optimizer {
     private static final float BETA_1 = 0.9f;
     private static final float BETA_2 = 0.99f;
     private static final float EPSILON = 1e-8f;
@@ -18,10 +18,14 @@ public final class ClippedAdam {
     /** Adding and subtracting this rounds far smaller values to zero; subnormal ones are slow on some processors. */
     private static final float FLUSH = 0x1p-30f;
 
-    private ClippedAdam() {}
+    private final TrainingPlan plan;
 
-    /** Takes the step after {@code point}, whose arrays it updates and reuses. Overwrites {@code gradient}. */
-    public static TrainingPoint step(TrainingPlan plan, TrainingPoint point, float[] gradient) {
+    ClippedAdam(TrainingPlan plan) {
+        this.plan = plan;
+    }
+
+    @Override
+    public TrainingPoint step(TrainingPoint point, float[] gradient) {
         int step = point.step() + 1;
         int warmUpSteps = Math.min(MAX_WARM_UP_STEPS, plan.steps() / 10 + 1);
         double rate = plan.learningRateMicros() / 1e6 * Math.min(step, warmUpSteps) / warmUpSteps;

@@ -9,7 +9,7 @@ import computer.autonet.port.training.TrainingException.Reason;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** What the supervised families share: manifests and their validation. */
+/** Base class of supervised families: it writes and validates manifests, and trains the subclass's {@link NeuralNetwork}. */
 public abstract class CpuFamily extends ReproducibleFamily {
     private static final String PENALTY = "l2";
     private static final int SEGMENTS = 24;
@@ -34,6 +34,7 @@ public abstract class CpuFamily extends ReproducibleFamily {
         return new CpuModel(network, Objective.of(manifest.schema()), penalty, Backend.cpu(threads));
     }
 
+    /** Throws RECIPE_INVALID unless the schema is labelled and this family supports it. */
     protected final void requireSupported(ExampleSchema schema) {
         if (!supports(schema) || schema.learnsEmbeddings()) {
             throw new TrainingException(
@@ -60,7 +61,13 @@ public abstract class CpuFamily extends ReproducibleFamily {
         return Math.min(max, priorPrecision / request.exampleCount());
     }
 
-    /** Completes a design. */
+    /**
+     * Builds the manifest of a new model.
+     *
+     * @param architecture the settings that {@link #network} reads
+     * @param penalty the L2 coefficient, from 0 to 1
+     * @param frozen the contents of frozen blobs by name
+     */
     protected final Design assemble(
             Request request, Map<String, ?> architecture, double penalty, Map<String, byte[]> frozen) {
         Map<String, String> settings = new TreeMap<>();

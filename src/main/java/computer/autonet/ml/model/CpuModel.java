@@ -46,22 +46,20 @@ public record CpuModel(NeuralNetwork network, Objective objective, float penalty
 
     @Override
     public TrainedSegment advance(TrainingPlan plan, TrainingPoint from, EncodedExamples examples) {
-        var sampler = new BatchSampler(plan.seed(), examples.count());
-        float[] losses = new float[plan.nextPoint(from.step()) - from.step()];
-        TrainingPoint point = from.copy();
-        for (int i = 0; i < losses.length; i++) {
-            float[] parameters = point.parameters();
-            float[] gradient = new float[parameters.length];
-            double loss = 0;
-            for (int[] part : network.microBatches(examples, sampler.batch(point.step(), plan.batch()))) {
-                loss += backend.run(ops -> addGradient(ops, parameters, examples, part, 1f / plan.batch(), gradient));
-            }
-            // Processors differ in the bits of a NaN that they compute.
-            losses[i] = Double.isNaN(loss) ? Float.NaN : (float) (loss / plan.batch());
-            addPenalty(point.parameters(), penalty * objective.penaltyFactor(losses[i]), gradient);
-            point = ClippedAdam.step(plan, point, gradient);
+        var loop = new TrainingLoop(
+                (point, batch, gradient) -> addBatchGradient(point.parameters(), examples, batch, gradient));
+        return loop.advance(plan, from, examples.count());
+    }
+
+    /** Adds the gradient of the batch's mean loss and of the penalty to {@code sum}, and returns that loss. */
+    private float addBatchGradient(float[] parameters, EncodedExamples examples, int[] batch, float[] sum) {
+        double total = 0;
+        for (int[] part : network.microBatches(examples, batch)) {
+            total += backend.run(ops -> addGradient(ops, parameters, examples, part, 1f / batch.length, sum));
         }
-        return new TrainedSegment(point, losses);
+        float loss = TrainingLoop.canonical(total / batch.length);
+        addPenalty(parameters, penalty * objective.penaltyFactor(loss), sum);
+        return loss;
     }
 
     private void addPenalty(float[] parameters, float coefficient, float[] gradient) {

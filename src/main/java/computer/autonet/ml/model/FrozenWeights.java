@@ -23,6 +23,7 @@ public final class FrozenWeights {
     private final Map<String, FloatMatrix> loaded = new HashMap<>();
     private final Map<String, byte[]> unread;
 
+    /** Takes the contents of a manifest's frozen blobs by name, without decoding them yet. */
     public FrozenWeights(Map<String, byte[]> blobs) {
         this.unread = new TreeMap<>(blobs);
     }
@@ -39,6 +40,7 @@ public final class FrozenWeights {
         shapes.putAll(tensors);
     }
 
+    /** Decodes the blobs, which must hold exactly the declared tensors. */
     public void load() {
         for (byte[] blob : takeBlobs()) {
             Safetensors file = Safetensors.read(ByteBuffer.wrap(blob));
@@ -59,6 +61,7 @@ public final class FrozenWeights {
         }
     }
 
+    /** A declared tensor, with its last dimension as columns. Available after {@link #load}. */
     public FloatMatrix get(String name) {
         return Objects.requireNonNull(loaded.get(name), name);
     }

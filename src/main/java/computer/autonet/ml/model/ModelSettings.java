@@ -9,10 +9,12 @@ import java.util.TreeMap;
 public final class ModelSettings {
     private final Map<String, String> unread;
 
+    /** Each setting can be read once. A missing or invalid one throws RECIPE_INVALID. */
     public ModelSettings(Map<String, String> settings) {
         this.unread = new TreeMap<>(settings);
     }
 
+    /** A non-negative integer from {@code min} to {@code max}, inclusive. */
     public int integer(String name, int min, int max) {
         String text = unread.remove(name);
         if (text == null
@@ -24,6 +26,7 @@ public final class ModelSettings {
         return Integer.parseInt(text);
     }
 
+    /** A string, which the caller must validate. */
     public String text(String name) {
         String text = unread.remove(name);
         if (text == null) {
@@ -41,12 +44,14 @@ public final class ModelSettings {
         return Float.parseFloat(text);
     }
 
+    /** Throws RECIPE_INVALID if a setting was not read. */
     public void requireAllRead() {
         if (!unread.isEmpty()) {
             throw invalid("settings " + unread.keySet() + " are unknown");
         }
     }
 
+    /** A RECIPE_INVALID error; {@code problem} continues the words "the model's". */
     public static TrainingException invalid(String problem) {
         return new TrainingException(
                 Reason.RECIPE_INVALID,

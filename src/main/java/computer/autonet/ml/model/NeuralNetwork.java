@@ -12,6 +12,7 @@ import java.util.function.IntUnaryOperator;
 
 /** An architecture, written once for every back end. It holds frozen weights, but no trainable ones. */
 public interface NeuralNetwork {
+    /** The trainable tensors. */
     ParameterLayout layout();
 
     /** The parameters before training. */
@@ -33,6 +34,7 @@ public interface NeuralNetwork {
         return forward(ops, parameters, examples, indices);
     }
 
+    /** The network with these parameters as an ONNX file; empty if it has no export. */
     Optional<byte[]> toOnnx(Function<String, NamedTensor> parameters);
 
     /** Applies the layer that {@link ParameterLayout#addLayer} declared under this name. */

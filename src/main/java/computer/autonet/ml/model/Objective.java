@@ -9,6 +9,7 @@ import java.util.stream.IntStream;
 
 /** What a network's outputs mean: their loss, metric and predictions (KERNEL-06). */
 public sealed interface Objective {
+    /** The objective for a schema whose target is a class or a number. */
     static Objective of(ExampleSchema schema) {
         return schema.target() instanceof ExampleSchema.Classes classes
                 ? new Classification(classes.count())
@@ -30,6 +31,7 @@ public sealed interface Objective {
     /** An example's result as an integer: the predicted class, or the bits of the predicted value. */
     int outcome(float[] output);
 
+    /** Computes the metric and the evidence from each example's loss and {@link #outcome}. */
     Trainer.Measured summarize(double[] losses, int[] outcomes, EncodedExamples examples);
 
     /** Class probabilities, or the value in its original unit. */

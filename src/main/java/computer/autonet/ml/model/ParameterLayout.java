@@ -30,6 +30,7 @@ public final class ParameterLayout {
             return shape.length <= 1 ? 1 : shape[0];
         }
 
+        /** Copies this tensor out of the vector, with its first dimension as rows; a one-dimensional tensor is one row. */
         public FloatMatrix read(float[] parameters) {
             return new FloatMatrix(rows(), size / rows(), Arrays.copyOfRange(parameters, offset, offset + size));
         }
@@ -44,6 +45,7 @@ public final class ParameterLayout {
         addUnpenalized(name + ".bias", 0, shape[0]);
     }
 
+    /** Appends a tensor without L2 penalty. With a gain of 0 it starts at zero. */
     public void addUnpenalized(String name, double gain, int... shape) {
         add(name, gain, false, shape);
     }
@@ -60,14 +62,17 @@ public final class ParameterLayout {
         size += (int) count;
     }
 
+    /** The tensors, in the order of the vector. */
     public List<Slot> slots() {
         return Collections.unmodifiableList(slots);
     }
 
+    /** The length of the vector. */
     public int size() {
         return size;
     }
 
+    /** The names and shapes under which the tensors are saved. */
     public List<TensorShape> shapes() {
         return slots.stream()
                 .map(slot -> new TensorShape(
@@ -75,6 +80,7 @@ public final class ParameterLayout {
                 .toList();
     }
 
+    /** A seeded initial vector, scaled by each tensor's gain. */
     public float[] initial(long seed) {
         var random = new SplittableRandom(seed);
         float[] parameters = new float[size];

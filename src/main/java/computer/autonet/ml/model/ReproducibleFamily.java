@@ -7,6 +7,7 @@ import java.util.Map;
 
 /** A family of class {@code cpu-2}, which opens models only on a machine that passes its known-answer test (KERNEL-04). */
 public abstract class ReproducibleFamily implements ModelFamily {
+    /** A small model that uses all of the family's operators, and the hash that training it must give. */
     protected abstract KnownAnswer knownAnswer();
 
     /** Like {@link #open}, without the test. */

@@ -1,4 +1,4 @@
-/** What the model families of determinism class {@code cpu-2} share (docs/spec/kernels.md). Each family has a subpackage. */
+/** The toolkit for model families of determinism class {@code cpu-2} (docs/spec/kernels.md). Each family has a subpackage. */
 @NullMarked
 package computer.autonet.ml.model;
 

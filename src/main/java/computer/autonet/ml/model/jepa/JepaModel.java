@@ -1,9 +1,9 @@
 package computer.autonet.ml.model.jepa;
 
 import computer.autonet.ml.model.BatchSampler;
-import computer.autonet.ml.model.ClippedAdam;
 import computer.autonet.ml.model.NeuralNetwork;
 import computer.autonet.ml.model.ParameterLayout.Slot;
+import computer.autonet.ml.model.TrainingLoop;
 import computer.autonet.ml.tensor.Backend;
 import computer.autonet.ml.tensor.BackendSwitchable;
 import computer.autonet.ml.tensor.FloatMatrix;
@@ -55,27 +55,24 @@ record JepaModel(JepaNetwork network, float momentum, boolean stopGradient, Back
 
     @Override
     public TrainedSegment advance(TrainingPlan plan, TrainingPoint from, EncodedExamples examples) {
-        var sampler = new BatchSampler(plan.seed(), examples.count());
         long maskSeed = new SplittableRandom(~plan.seed()).nextLong();
-        float[] losses = new float[plan.nextPoint(from.step()) - from.step()];
-        TrainingPoint point = from.copy();
-        for (int i = 0; i < losses.length; i++) {
-            var random = new SplittableRandom(maskSeed + point.step());
-            float[] parameters = point.parameters();
-            float[] gradient = new float[parameters.length];
-            double loss = 0;
-            for (int[] group : groups(sampler.batch(point.step(), plan.batch()))) {
-                FloatMatrix patches = network.grid().cut(examples, group);
-                List<PatchMask> masks =
-                        Arrays.stream(group).mapToObj(image -> mask(random)).toList();
-                float share = (float) group.length / plan.batch();
-                loss += share * backend.run(ops -> addGradient(ops, parameters, patches, masks, share, gradient));
-            }
-            losses[i] = Double.isNaN(loss) ? Float.NaN : (float) loss;
-            point = ClippedAdam.step(plan, point, gradient);
-            updateTarget(point.parameters());
+        TrainingLoop.BatchLoss loss = (point, batch, gradient) -> addBatchGradient(
+                point.parameters(), examples, batch, new SplittableRandom(maskSeed + point.step()), gradient);
+        return new TrainingLoop(loss, this::updateTarget).advance(plan, from, examples.count());
+    }
+
+    /** Adds the gradient of the batch's mean loss under random masks to {@code sum}, and returns that loss. */
+    private double addBatchGradient(
+            float[] parameters, EncodedExamples examples, int[] batch, SplittableRandom random, float[] sum) {
+        double loss = 0;
+        for (int[] group : groups(batch)) {
+            FloatMatrix patches = network.grid().cut(examples, group);
+            List<PatchMask> masks =
+                    Arrays.stream(group).mapToObj(image -> mask(random)).toList();
+            float share = (float) group.length / batch.length;
+            loss += share * backend.run(ops -> addGradient(ops, parameters, patches, masks, share, sum));
         }
-        return new TrainedSegment(point, losses);
+        return loss;
     }
 
     /** Adds {@code share} times the gradient of the prediction loss to {@code sum}, and returns that loss. */

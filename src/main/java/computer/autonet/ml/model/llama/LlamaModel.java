@@ -1,9 +1,8 @@
 package computer.autonet.ml.model.llama;
 
-import computer.autonet.ml.model.BatchSampler;
-import computer.autonet.ml.model.ClippedAdam;
 import computer.autonet.ml.model.NeuralNetwork;
 import computer.autonet.ml.model.ParameterLayout;
+import computer.autonet.ml.model.TrainingLoop;
 import computer.autonet.ml.tensor.Backend;
 import computer.autonet.ml.tensor.BackendSwitchable;
 import computer.autonet.ml.tensor.FloatMatrix;
@@ -45,17 +44,9 @@ record LlamaModel(DecoderShape shape, DecoderWeights frozen, ParameterLayout lay
 
     @Override
     public TrainedSegment advance(TrainingPlan plan, TrainingPoint from, EncodedExamples examples) {
-        var sampler = new BatchSampler(plan.seed(), examples.count());
-        float[] losses = new float[plan.nextPoint(from.step()) - from.step()];
-        TrainingPoint point = from.copy();
-        for (int i = 0; i < losses.length; i++) {
-            float[] gradient = new float[layout.size()];
-            double loss =
-                    addGradient(point.parameters(), examples, sampler.batch(point.step(), plan.batch()), gradient);
-            losses[i] = Double.isNaN(loss) ? Float.NaN : (float) loss;
-            point = ClippedAdam.step(plan, point, gradient);
-        }
-        return new TrainedSegment(point, losses);
+        var loop = new TrainingLoop(
+                (point, batch, gradient) -> addGradient(point.parameters(), examples, batch, gradient));
+        return loop.advance(plan, from, examples.count());
     }
 
     /** Adds the gradient of these examples' mean loss to {@code sum}, and returns that loss. */

@@ -1,4 +1,4 @@
-/** Compiles ONNX graphs into steps on the operators of {@code adapter.tensor}. */
+/** Compiles ONNX graphs into steps on the operators of {@code ml.tensor}. */
 @NullMarked
 package computer.autonet.ml.model.onnx;
 

@@ -6,8 +6,7 @@ import computer.autonet.ml.data.dataset.DataImporter;
 import computer.autonet.ml.data.dataset.ImportedData;
 import computer.autonet.ml.data.dataset.ReadOptions;
 import computer.autonet.ml.data.hub.PretrainedDecoder;
-import computer.autonet.ml.model.BatchSampler;
-import computer.autonet.ml.model.ClippedAdam;
+import computer.autonet.ml.model.TrainingLoop;
 import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.ModelFamily;
 import computer.autonet.port.training.TrainingPlan;
@@ -70,15 +69,16 @@ class LoraAveragingTest {
     }
 
     private static float[] train(LlamaModel model, TrainingPlan plan, EncodedExamples shard, boolean freezeFirst) {
-        TrainingPoint point = TrainingPoint.start(model.initial(1));
-        var sampler = new BatchSampler(plan.seed(), shard.count());
-        while (point.step() < plan.steps()) {
-            float[] gradient = new float[model.layout().size()];
-            model.addGradient(point.parameters(), shard, sampler.batch(point.step(), plan.batch()), gradient);
+        var loop = new TrainingLoop((from, batch, gradient) -> {
+            double loss = model.addGradient(from.parameters(), shard, batch, gradient);
             model.layout().slots().stream()
                     .filter(slot -> freezeFirst && slot.name().contains("lora_A"))
                     .forEach(slot -> Arrays.fill(gradient, slot.offset(), slot.offset() + slot.size(), 0));
-            point = ClippedAdam.step(plan, point, gradient);
+            return loss;
+        });
+        TrainingPoint point = TrainingPoint.start(model.initial(1));
+        while (point.step() < plan.steps()) {
+            point = loop.advance(plan, point, shard.count()).end();
         }
         return point.parameters();
     }

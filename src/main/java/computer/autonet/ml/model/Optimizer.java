@@ -1,0 +1,15 @@
+package computer.autonet.ml.model;
+
+import computer.autonet.port.training.TrainingPlan;
+import computer.autonet.port.training.TrainingPoint;
+
+/** An update rule for parameters. All of its state is in the {@link TrainingPoint}, so that replay can start at any point. */
+interface Optimizer {
+    /** Selects the optimiser of a plan. The choice for an existing plan must never change, because its steps are replayed. */
+    static Optimizer of(TrainingPlan plan) {
+        return new ClippedAdam(plan);
+    }
+
+    /** Takes the step after {@code point}, whose arrays it updates and reuses. May overwrite {@code gradient}. */
+    TrainingPoint step(TrainingPoint point, float[] gradient);
+}
