@@ -1,4 +1,4 @@
-/** Shared factories for threads and JSON. Every layer except the pure {@code base} and {@code protocol} may use them. */
+/** Shared helpers for threads, JSON and safetensors headers. Every layer except the pure {@code base} and {@code protocol} may use them. */
 @NullMarked
 package computer.autonet.support;
 

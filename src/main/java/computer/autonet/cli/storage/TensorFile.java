@@ -7,34 +7,24 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import computer.autonet.port.file.FileFormat;
 import computer.autonet.port.training.TrainableModel;
 import computer.autonet.protocol.learning.Parameters;
+import computer.autonet.support.SafetensorsHeader;
 import computer.autonet.terminal.CliException;
-import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 
-/**
- * Parses a safetensors header: an 8-byte little-endian length, then JSON with each tensor's type, shape and offsets.
- */
+/** Locates a layer's tensors in a stored model, so that {@code --layer} downloads only their bytes. */
 final class TensorFile {
-    static final int LENGTH_BYTES = 8;
+    static final int LENGTH_BYTES = SafetensorsHeader.LENGTH_BYTES;
 
-    /** What the format allows. */
-    private static final long MOST_HEADER = 100_000_000;
+    /** The limit of the safetensors format. */
+    private static final int MAX_VALID_HEADER = 100_000_000;
 
     /** Room for about 70,000 tensors; its JSON tree fits a heap of 256 MiB. */
     private static final long MAX_PARSED_HEADER = 8 << 20;
 
-    /** Of a model's tensors as many names are shown to whoever asks for one that it does not have. */
+    /** The number of tensor names that LAYER_UNKNOWN suggests. */
     private static final int SHOWN = 12;
-
-    private static final String OFFSETS = "data_offsets";
-
-    private static final String METADATA = "__metadata__";
 
     private final List<Tensor> tensors;
     private final JsonNode metadata;
@@ -56,14 +46,10 @@ final class TensorFile {
 
     /** How long the JSON is. */
     static long headerSize(byte[] first) {
-        long size = first.length < LENGTH_BYTES
-                ? -1
-                : ByteBuffer.wrap(first).order(ByteOrder.LITTLE_ENDIAN).getLong();
-        if (size < 2 || size > MOST_HEADER) {
-            throw notOne(FileFormat.of(first)
-                    .map(format -> "it is " + format.description())
-                    .orElse("its header length is invalid"));
-        }
+        int size = SafetensorsHeader.jsonLength(ByteBuffer.wrap(first), MAX_VALID_HEADER)
+                .orElseThrow(() -> notOne(FileFormat.of(first)
+                        .map(format -> "it is " + format.description())
+                        .orElse("its header length is invalid")));
         if (size > MAX_PARSED_HEADER) {
             throw CliException.users(
                     "TOO_LARGE",
@@ -74,31 +60,17 @@ final class TensorFile {
         return size;
     }
 
-    static TensorFile read(byte[] header) {
-        JsonNode all;
-        try {
-            all = JSON.readTree(header);
-        } catch (IOException e) {
-            throw notOne("its header is not JSON");
-        }
-        List<Tensor> tensors = new ArrayList<>();
-        for (Map.Entry<String, JsonNode> entry : all.properties()) {
-            if (entry.getKey().equals(METADATA)) {
-                continue;
-            }
-            JsonNode offsets = entry.getValue().path(OFFSETS);
-            long from = offsets.path(0).asLong(-1);
-            long to = offsets.path(1).asLong(-1);
-            if (from < 0
-                    || to < from
-                    || to > Long.MAX_VALUE - LENGTH_BYTES - header.length
-                    || !(entry.getValue() instanceof ObjectNode facts)) {
-                throw notOne("its header does not say where " + entry.getKey() + " is");
-            }
-            tensors.add(new Tensor(entry.getKey(), facts, LENGTH_BYTES + header.length + from, to - from));
-        }
-        tensors.sort(Comparator.comparing(Tensor::from));
-        return new TensorFile(tensors, all.path(METADATA));
+    static TensorFile read(byte[] json) {
+        SafetensorsHeader header = SafetensorsHeader.parse(
+                json,
+                () -> notOne("its header is not JSON with unique tensor names"),
+                name -> notOne("its header does not say where " + name + " is"));
+        int dataStart = LENGTH_BYTES + json.length;
+        List<Tensor> tensors = header.entries().stream()
+                .map(entry -> new Tensor(
+                        entry.name(), entry.fields(), dataStart + entry.begin(), entry.end() - entry.begin()))
+                .toList();
+        return new TensorFile(tensors, header.metadata());
     }
 
     /** Where the tensors lie in a published parameter vector. */
@@ -132,27 +104,14 @@ final class TensorFile {
                         + (there.size() > SHOWN ? ", ..." : ""));
     }
 
-    /** What a file with only these tensors, one after the other, begins with. */
-    byte[] head(List<Tensor> tensors) throws IOException {
-        ObjectNode all = JSON.createObjectNode();
-        if (metadata.isObject()) {
-            all.set(METADATA, metadata);
-        }
+    /** The header of a safetensors file that has only these tensors, in this order. */
+    byte[] head(List<Tensor> tensors) {
+        List<SafetensorsHeader.Entry> entries = new ArrayList<>();
         long at = 0;
         for (Tensor tensor : tensors) {
-            ObjectNode facts = tensor.facts().deepCopy();
-            facts.putArray(OFFSETS).add(at).add(at + tensor.size());
-            all.set(tensor.name(), facts);
+            entries.add(new SafetensorsHeader.Entry(tensor.name(), tensor.facts(), at, at + tensor.size()));
             at += tensor.size();
         }
-        String json = JSON.writeValueAsString(all);
-        // The tensors begin at a multiple of 8 bytes, as the format's own writer has it.
-        byte[] text = (json + " ".repeat(Math.floorMod(-json.getBytes(StandardCharsets.UTF_8).length, LENGTH_BYTES)))
-                .getBytes(StandardCharsets.UTF_8);
-        return ByteBuffer.allocate(LENGTH_BYTES + text.length)
-                .order(ByteOrder.LITTLE_ENDIAN)
-                .putLong(text.length)
-                .put(text)
-                .array();
+        return new SafetensorsHeader(entries, metadata).toBytes();
     }
 }

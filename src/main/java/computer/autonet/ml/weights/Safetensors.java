@@ -1,24 +1,20 @@
 package computer.autonet.ml.weights;
 
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.json.JsonMapper;
+import static computer.autonet.support.JsonMappers.JSON;
+
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import computer.autonet.port.training.TrainingException;
 import computer.autonet.port.training.TrainingException.Reason;
+import computer.autonet.support.SafetensorsHeader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
 import java.nio.channels.FileChannel;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -32,12 +28,6 @@ import java.util.TreeMap;
 public final class Safetensors {
     /** Room for about 30,000 tensors. */
     private static final int MAX_HEADER_BYTES = 4 << 20;
-
-    private static final String METADATA = "__metadata__";
-    private static final ObjectMapper JSON = JsonMapper.builder()
-            .enable(JsonParser.Feature.STRICT_DUPLICATE_DETECTION)
-            .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
-            .build();
 
     private record Entry(String name, String type, int[] shape, long begin, long end) {}
 
@@ -53,16 +43,13 @@ public final class Safetensors {
     private final Map<String, Entry> entries = new LinkedHashMap<>();
     private final Map<String, String> metadata = new TreeMap<>();
 
-    private Safetensors(JsonNode header, long size, Ranges data) {
+    private Safetensors(SafetensorsHeader header, long size, Ranges data) {
         this.data = data;
-        header.path(METADATA)
+        header.metadata()
                 .properties()
                 .forEach(field -> metadata.put(field.getKey(), field.getValue().asText()));
-        List<Entry> inFileOrder = header.properties().stream()
-                .filter(field -> !field.getKey().equals(METADATA))
-                .map(field -> entry(field.getKey(), field.getValue()))
-                .sorted(Comparator.comparingLong(Entry::begin).thenComparingLong(Entry::end))
-                .toList();
+        List<Entry> inFileOrder =
+                header.entries().stream().map(Safetensors::entry).toList();
         long position = 0;
         for (Entry entry : inFileOrder) {
             if (entry.end > size) {
@@ -101,51 +88,32 @@ public final class Safetensors {
     }
 
     private static Safetensors parse(long size, Ranges file) {
-        ByteBuffer bytes =
-                file.get(0, (int) Math.min(size, Long.BYTES + MAX_HEADER_BYTES)).order(ByteOrder.LITTLE_ENDIAN);
-        long length = bytes.remaining() < Long.BYTES ? -1 : bytes.getLong();
-        if (length < 2 || length > MAX_HEADER_BYTES) {
-            throw malformed("does not start with a safetensors header of at most 4 MiB (is it a Git LFS pointer,"
-                    + " an archive or a pickle?)");
-        }
+        ByteBuffer bytes = file.get(0, (int) Math.min(size, SafetensorsHeader.LENGTH_BYTES + MAX_HEADER_BYTES));
+        int length = SafetensorsHeader.jsonLength(bytes, MAX_HEADER_BYTES)
+                .orElseThrow(() ->
+                        malformed("does not start with a safetensors header of at most 4 MiB (is it a Git LFS pointer,"
+                                + " an archive or a pickle?)"));
+        bytes.position(SafetensorsHeader.LENGTH_BYTES);
         if (length > bytes.remaining()) {
             throw malformed("is truncated in its header");
         }
-        byte[] text = new byte[(int) length];
-        bytes.get(text);
-        JsonNode header;
-        try {
-            header = JSON.readTree(text);
-        } catch (IOException e) {
-            header = JSON.missingNode();
-        }
-        if (!header.isObject()) {
-            throw malformed("has a header that is not a JSON object with unique names");
-        }
+        byte[] json = new byte[length];
+        bytes.get(json);
+        SafetensorsHeader header = SafetensorsHeader.parse(
+                json,
+                () -> malformed("has a header that is not a JSON object with unique names"),
+                Safetensors::invalidEntry);
         long start = bytes.position();
         return new Safetensors(header, size - start, (offset, count) -> file.get(start + offset, count));
     }
 
-    private static Entry entry(String name, JsonNode node) {
-        JsonNode offsets = node.path("data_offsets");
-        JsonNode shape = node.path("shape");
-        if (!isSizeArray(shape, Integer.MAX_VALUE)
-                || !isSizeArray(offsets, Long.MAX_VALUE)
-                || offsets.size() != 2
-                || offsets.get(0).asLong() > offsets.get(1).asLong()) {
-            throw malformed("has no valid shape and offsets for tensor " + quote(name));
-        }
-        return new Entry(
-                name,
-                node.path("dtype").asText(),
-                shape.valueStream().mapToInt(JsonNode::asInt).toArray(),
-                offsets.get(0).asLong(),
-                offsets.get(1).asLong());
+    private static Entry entry(SafetensorsHeader.Entry parsed) {
+        int[] shape = parsed.shape().orElseThrow(() -> invalidEntry(parsed.name()));
+        return new Entry(parsed.name(), parsed.fields().path("dtype").asText(), shape, parsed.begin(), parsed.end());
     }
 
-    private static boolean isSizeArray(JsonNode array, long max) {
-        return array.isArray()
-                && array.valueStream().allMatch(n -> (n.isInt() || n.isLong()) && n.asLong() >= 0 && n.asLong() <= max);
+    private static TrainingException invalidEntry(String name) {
+        return malformed("has no valid shape and offsets for tensor " + quote(name));
     }
 
     /** The tensors' names, in the order of their data. */
@@ -229,27 +197,22 @@ public final class Safetensors {
 
     /** Like {@link #write}, for tensors of any encoding. */
     public static byte[] writeStored(List<Item> tensors, Map<String, String> metadata) {
-        ObjectNode header = JSON.createObjectNode();
-        if (!metadata.isEmpty()) {
-            new TreeMap<>(metadata).forEach(header.putObject(METADATA)::put);
-        }
+        ObjectNode sortedMetadata = JSON.createObjectNode();
+        new TreeMap<>(metadata).forEach(sortedMetadata::put);
+        List<SafetensorsHeader.Entry> entries = new ArrayList<>();
         long size = 0;
         for (Item tensor : tensors) {
-            if (header.has(tensor.name())) {
-                throw new IllegalArgumentException("two tensors are named " + tensor.name());
-            }
-            ObjectNode entry = header.putObject(tensor.name())
+            ObjectNode fields = JSON.createObjectNode()
                     .put("dtype", tensor.values().encoding().name());
-            Arrays.stream(tensor.shape()).forEach(entry.putArray("shape")::add);
+            Arrays.stream(tensor.shape()).forEach(fields.putArray("shape")::add);
             long end = size + tensor.values().bytes().limit();
-            entry.putArray("data_offsets").add(size).add(end);
+            entries.add(new SafetensorsHeader.Entry(tensor.name(), fields, size, end));
             size = end;
         }
-        byte[] text = header.toString().getBytes(StandardCharsets.UTF_8);
-        byte[] alignment = " ".repeat(Math.floorMod(-text.length, Long.BYTES)).getBytes(StandardCharsets.UTF_8);
-        int headerLength = text.length + alignment.length;
-        ByteBuffer file = ByteBuffer.allocate(Math.toIntExact(size + Long.BYTES + headerLength));
-        file.order(ByteOrder.LITTLE_ENDIAN).putLong(headerLength).put(text).put(alignment);
+        byte[] header =
+                new SafetensorsHeader(entries, metadata.isEmpty() ? JSON.missingNode() : sortedMetadata).toBytes();
+        ByteBuffer file =
+                ByteBuffer.allocate(Math.toIntExact(header.length + size)).put(header);
         tensors.forEach(tensor -> file.put(tensor.values().bytes().duplicate()));
         return file.array();
     }
