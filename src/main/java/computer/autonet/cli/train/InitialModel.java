@@ -21,9 +21,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** Chooses the model that a project starts from: a new one that suits the data, a pretrained one, or an earlier result. */
 public final class InitialModel {
+    /** The candidates when {@code --model} names no family. Any other family is used only by name. */
+    private static final List<String> DEFAULT_FAMILIES = List.of("mlp", "cnn", "bert", "llama");
+
     private final ModelDesigner.Choice choice;
     private final Consumer<String> progress;
     private final Optional<SavedModel> earlier;
@@ -111,12 +115,11 @@ public final class InitialModel {
     }
 
     private ModelFamily family(ExampleSchema schema) {
-        List<ModelFamily> suitable = ModelFamily.installed().stream()
+        boolean dataDecides = namedFamily.isEmpty() && (choice.model().isEmpty() || pretrained.isPresent());
+        Stream<ModelFamily> candidates =
+                dataDecides ? DEFAULT_FAMILIES.stream().map(ModelFamily::named) : namedFamily.stream();
+        return candidates
                 .filter(family -> family.supports(schema))
-                .toList();
-        boolean any = namedFamily.isEmpty() && (choice.model().isEmpty() || pretrained.isPresent());
-        return suitable.stream()
-                .filter(family -> any || choice.model().equals(Optional.of(family.name())))
                 .findFirst()
                 .orElseThrow(() -> new UserError(
                         "MODEL_UNSUPPORTED",

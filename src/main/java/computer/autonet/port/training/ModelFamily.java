@@ -1,6 +1,7 @@
 package computer.autonet.port.training;
 
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -62,9 +63,11 @@ public interface ModelFamily {
         return tokens -> manifest.costPerExample();
     }
 
-    /** All families on the class path. */
+    /** All families on the class path. Autonet's own come first, so that no other can take over their names. */
     static List<ModelFamily> installed() {
         return ServiceLoader.load(ModelFamily.class, ModelFamily.class.getClassLoader()).stream()
+                .sorted(Comparator.comparing(
+                        provider -> !provider.type().getName().startsWith("computer.autonet.ml.")))
                 .map(ServiceLoader.Provider::get)
                 .toList();
     }
