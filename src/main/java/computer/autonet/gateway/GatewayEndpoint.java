@@ -16,7 +16,7 @@ import computer.autonet.codec.KnownVersions;
 import computer.autonet.codec.LawCodec;
 import computer.autonet.port.Evaluators;
 import computer.autonet.port.storage.BlobAccess;
-import computer.autonet.port.training.Trainer;
+import computer.autonet.port.training.ModelPredictor;
 import computer.autonet.protocol.genesis.Genesis;
 import computer.autonet.protocol.law.LawSchedule;
 import computer.autonet.protocol.process.Code;
@@ -154,7 +154,7 @@ public final class GatewayEndpoint implements GatewayService {
             InstantSource clock,
             ProcessAccess log,
             BlobAccess blobs,
-            Trainer trainer,
+            ModelPredictor predictor,
             Function<Hash, CompletionStage<Optional<String>>> nodes,
             Supplier<CompletionStage<ListMembersResponse>> members) {
         Materializer materializer = Materializer.createMaterializer(system);
@@ -171,7 +171,7 @@ public final class GatewayEndpoint implements GatewayService {
         this.models = new Models(queries);
         this.programs = new ProgramAnswers(log, sent, materializer);
         this.heights = new Heights(log, materializer, genesis.networkId());
-        this.inference = new Inference(models, blobs.blobs(), trainer);
+        this.inference = new Inference(models, blobs.blobs(), predictor);
         this.spread = new SpreadBlobs(blobs.storage(), blobs.nodes(), genesis.networkId(), clock);
         this.outlines = new Outlines(blobs.blobs(), blobs.storage(), materializer);
         this.intake = new BlobIntake(blobs, spread, materializer);

@@ -8,8 +8,8 @@ import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.InputBatch;
 import computer.autonet.port.training.ModelDefinition;
 import computer.autonet.port.training.ModelManifest;
+import computer.autonet.port.training.ModelPredictor;
 import computer.autonet.port.training.ModelSpec;
-import computer.autonet.port.training.Trainer;
 import computer.autonet.protocol.learning.MalformedParameters;
 import computer.autonet.protocol.learning.Parameters;
 import computer.autonet.protocol.process.Code;
@@ -35,7 +35,7 @@ public final class Inference {
 
     /**
      * GATE-11: values under way on a node, since batches wait for the one training thread: 64 MiB as they came and as many as
-     * the trainer takes them. Eight of the largest batches, or a thousand of small images.
+     * the predictor takes them. Eight of the largest batches, or a thousand of small images.
      */
     public static final int MAX_VALUES = 16 << 20;
 
@@ -47,14 +47,14 @@ public final class Inference {
 
     private final Models models;
     private final Blobs blobs;
-    private final Trainer trainer;
+    private final ModelPredictor predictor;
     private final Semaphore values = new Semaphore(MAX_VALUES);
     private final Map<BlobId, float[]> decoded = new LruMap<>(MAX_MODELS);
 
-    Inference(Models models, Blobs blobs, Trainer trainer) {
+    Inference(Models models, Blobs blobs, ModelPredictor predictor) {
         this.models = models;
         this.blobs = blobs;
-        this.trainer = trainer;
+        this.predictor = predictor;
     }
 
     CompletionStage<InferResponse> infer(InferRequest request) {
@@ -103,7 +103,7 @@ public final class Inference {
         ModelSpec spec = spec(model.getRecipe());
         float[][] inputs = InferenceMessages.pixels(spec, samples);
         return parameters(id, spec)
-                .thenCompose(parameters -> trainer.predict(spec, parameters, inputs))
+                .thenCompose(parameters -> predictor.predict(spec, parameters, inputs))
                 .thenApply(predicted -> IntStream.range(0, inputs.length)
                         .mapToObj(i -> InferenceMessages.prediction(
                                 predicted.classes()[i], predicted.probabilities()[i]))
@@ -119,7 +119,7 @@ public final class Inference {
                     "run this one on your machine with predict");
         }
         EncodedExamples inputs = InferenceMessages.examples(manifest, samples);
-        Trainer fetching = trainer.withBlobs(blob -> blobs.bytes(blob.id(), blob.size()));
+        ModelPredictor fetching = predictor.withBlobs(blob -> blobs.bytes(blob.id(), blob.size()));
         return parameters(id, manifest)
                 .thenCompose(parameters -> fetching.predict(manifest, parameters, inputs))
                 .thenApply(outputs -> Arrays.stream(outputs)
@@ -136,7 +136,7 @@ public final class Inference {
     }
 
     private CompletionStage<float[]> parameters(BlobId id, ModelDefinition spec) {
-        int count = trainer.parameterCount(spec);
+        int count = predictor.parameterCount(spec);
         synchronized (decoded) {
             float[] known = decoded.get(id);
             if (known != null && known.length == count) {

@@ -9,9 +9,9 @@ import computer.autonet.port.file.Folders;
 import computer.autonet.port.training.BlobSource;
 import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.ModelDefinition;
+import computer.autonet.port.training.ModelEvaluator;
 import computer.autonet.port.training.ModelManifest;
 import computer.autonet.port.training.SavedModel;
-import computer.autonet.port.training.Trainer;
 import computer.autonet.protocol.learning.Parameters;
 import computer.autonet.protocol.project.ProjectTerms;
 import computer.autonet.protocol.project.RoundSummary;
@@ -26,7 +26,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Turns a finished project into local files: the model folder, and an export of the logs that {@code verify} checks. */
-record ModelDelivery(Session session, Trainer trainer, Screen screen, Path out, Path runFolder) {
+record ModelDelivery(Session session, ModelEvaluator evaluator, Screen screen, Path out, Path runFolder) {
     /**
      * What the owner's machine knows of a project.
      *
@@ -113,7 +113,7 @@ record ModelDelivery(Session session, Trainer trainer, Screen screen, Path out, 
 
     private double measure(String what, SavedModel model, List<EncodedExamples> test) {
         screen.status("measuring %s", what);
-        Trainer local = trainer.withBlobs(BlobSource.of(model.frozen().values()));
+        ModelEvaluator local = evaluator.withBlobs(BlobSource.of(model.frozen().values()));
         return model.manifest()
                 .schema()
                 .metric()

@@ -6,14 +6,14 @@ import computer.autonet.port.market.MarketModel;
 import computer.autonet.port.training.BlobSource;
 import computer.autonet.port.training.ModelDefinition;
 import computer.autonet.port.training.ModelManifest;
+import computer.autonet.port.training.ModelPredictor;
 import computer.autonet.port.training.ModelSpec;
 import computer.autonet.port.training.SavedModel;
-import computer.autonet.port.training.Trainer;
 import computer.autonet.protocol.learning.Parameters;
 import java.util.List;
 
 /** Opens any published model for a market. Built-in networks run on {@code builtIn}. */
-public record MarketModelLoader(Trainer builtIn, int threads) implements MarketModel.Loader {
+public record MarketModelLoader(ModelPredictor builtIn, int threads) implements MarketModel.Loader {
     @Override
     public MarketModel load(ModelDefinition definition, Parameters parameters, BlobSource blobs) {
         if (definition instanceof ModelSpec spec) {

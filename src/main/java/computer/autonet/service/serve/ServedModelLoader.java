@@ -10,10 +10,10 @@ import computer.autonet.ml.model.bert.SentenceEncoder;
 import computer.autonet.ml.training.DispatchingTrainer;
 import computer.autonet.port.training.ModelDefinition;
 import computer.autonet.port.training.ModelManifest;
+import computer.autonet.port.training.ModelPredictor;
 import computer.autonet.port.training.ModelSpec;
 import computer.autonet.port.training.SavedModel;
 import computer.autonet.port.training.TrainableModel;
-import computer.autonet.port.training.Trainer;
 import computer.autonet.terminal.CliException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -58,13 +58,14 @@ public record ServedModelLoader(int threads, Consumer<String> progress) {
             return open(name, remote.download(manifest, remote.parameters(manifest.parameterCount())));
         }
         var spec = (ModelSpec) definition;
-        Trainer trainer = DispatchingTrainer.withThreads(1);
-        float[] parameters = remote.parameters(trainer.parameterCount(spec)).toArray();
+        ModelPredictor predictor = DispatchingTrainer.withThreads(1);
+        float[] parameters = remote.parameters(predictor.parameterCount(spec)).toArray();
         return ServedModel.of(
                 name,
                 PredictionModel.of(
                         spec,
-                        inputs -> trainer.predict(spec, parameters, inputs)
+                        inputs -> predictor
+                                .predict(spec, parameters, inputs)
                                 .toCompletableFuture()
                                 .join()
                                 .probabilities()));
