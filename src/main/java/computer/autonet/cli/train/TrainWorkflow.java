@@ -40,10 +40,10 @@ record TrainWorkflow(Screen screen, DataImporter importer, Trainer trainer, Loca
 
     Prepared prepare(Path path, RecipeFlags flags) {
         screen.status("reading the data");
-        var chooser = new InitialModel(flags.choice(), screen::note);
+        var chooser = new InitialModel(flags.training.choice(), screen::note);
         DataAnalysis analysis = chooser.analyze(importer, path);
         analysis.description().forEach(screen::note);
-        ImportedData data = importer.split(analysis, locations.test(), flags.seed, flags.solvers);
+        ImportedData data = importer.split(analysis, locations.test(), flags.training.seed, flags.training.solvers);
         String split = String.format(
                 Locale.ROOT,
                 "split      %,d examples for training in %s, %,d for validation%s",
@@ -82,7 +82,7 @@ record TrainWorkflow(Screen screen, DataImporter importer, Trainer trainer, Loca
                                 .toList(),
                         data.test(),
                         List.of(data.validation()),
-                        monitor(initial, flags.seed, Optional.of(data.validation()))));
+                        monitor(initial, flags.training.seed, Optional.of(data.validation()))));
     }
 
     /** Empty unless the model is a self-supervised encoder and this machine has images to measure it on. */

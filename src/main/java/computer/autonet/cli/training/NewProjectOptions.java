@@ -35,6 +35,7 @@ import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Flags that set the terms of a new project. */
@@ -51,19 +52,11 @@ final class NewProjectOptions {
     String name = "";
 
     @Option(
-            names = "--model",
-            paramLabel = "NAME",
-            description =
-                    "mlp, cnn, jepa, an .onnx file, or a BERT-family encoder or Llama-family language model by name or folder. Default: cnn for a folder of images, all-MiniLM-L6-v2 for text, else mlp.")
-    @Nullable
-    String model;
-
-    @Option(
             names = "--dataset",
             paramLabel = "SET",
             defaultValue = "digits",
             description =
-                    "digits, fashion, ROWSxCOLSxCLASSES of grey images, or a sample of the solvers' data as train reads it. The sample is not uploaded, but its column names, statistics, categories and labels become public; default: ${DEFAULT-VALUE}.")
+                    "digits, fashion, ROWSxCOLSxCLASSES of grey images (for these three the default model is mlp), or a sample of the solvers' data as train reads it. The sample is not uploaded, but its column names, statistics, categories and labels become public; default: ${DEFAULT-VALUE}.")
     String dataset = "digits";
 
     @Option(names = "--label", paramLabel = "COLUMN", description = "The column of the sample to predict.")
@@ -75,13 +68,6 @@ final class NewProjectOptions {
     String text;
 
     @Option(
-            names = "--lora",
-            paramLabel = "RANK",
-            description =
-                    "The rank of a text model's LoRA adapters. Default: 8 for a language model, none for an encoder.")
-    int loraRank;
-
-    @Option(
             names = "--image-size",
             paramLabel = "PIXELS",
             description = "The side to which images are scaled, as in train.")
@@ -91,20 +77,6 @@ final class NewProjectOptions {
     @Option(names = "--max-tokens", paramLabel = "N", description = "The tokens of one example, as in train.")
     @Nullable
     Integer maxTokens;
-
-    @Option(
-            names = "--from",
-            paramLabel = "MODEL_DIR",
-            description = "Start from a model that train wrote, with its preprocessing and labels.")
-    @Nullable
-    Path from;
-
-    @Option(
-            names = "--train",
-            paramLabel = "PATTERN",
-            split = ",",
-            description = "With --model FILE.onnx: the tensors to train; * stands for any text. Default: all weights.")
-    List<String> trainable = new ArrayList<>();
 
     @Option(
             names = "--rounds",
@@ -119,20 +91,6 @@ final class NewProjectOptions {
             defaultValue = "100",
             description = "Reward per round; default: ${DEFAULT-VALUE}.")
     String reward = "100";
-
-    @Option(
-            names = "--solvers",
-            paramLabel = "N",
-            defaultValue = "3",
-            description = "Drawn per round; default: ${DEFAULT-VALUE}.")
-    int solvers;
-
-    @Option(
-            names = "--coordinators",
-            paramLabel = "N",
-            defaultValue = "3",
-            description = "Drawn per committee; default: ${DEFAULT-VALUE}.")
-    int coordinators;
 
     @Option(
             names = "--truths",
@@ -211,24 +169,6 @@ final class NewProjectOptions {
     int samples;
 
     @Option(
-            names = "--seed",
-            paramLabel = "N",
-            defaultValue = "1",
-            description = "Seed of the initial model; default: ${DEFAULT-VALUE}.")
-    long seed;
-
-    @Option(
-            names = "--steps",
-            paramLabel = "N",
-            description = "Optimiser steps per round; default: the model's standard.")
-    @Nullable
-    Integer steps;
-
-    @Option(names = "--batch", paramLabel = "N", description = "Examples per step; default: the model's standard.")
-    @Nullable
-    Integer batch;
-
-    @Option(
             names = "--learning-rate-micros",
             paramLabel = "N",
             description = "In millionths; default: the model's standard.")
@@ -238,6 +178,9 @@ final class NewProjectOptions {
     @Option(names = "--fund", paramLabel = "ATN", description = "Amount to send to the project's escrow.")
     @Nullable
     String fund;
+
+    @Mixin
+    TrainingOptions training = new TrainingOptions();
 
     Amount reward() {
         return Parse.amount(reward);
@@ -254,22 +197,26 @@ final class NewProjectOptions {
     StartingPoint startingPoint(CliContext context, Consumer<String> progress) {
         boolean builtIn = label == null
                 && text == null
-                && from == null
+                && training.from == null
                 && imageSize == null
                 && maxTokens == null
-                && trainable.isEmpty()
-                && (model == null || !model.toLowerCase(Locale.ROOT).endsWith(".onnx"))
-                && loraRank == 0
-                && !"jepa".equals(model)
+                && training.trainable.isEmpty()
+                && (training.model == null
+                        || !training.model.toLowerCase(Locale.ROOT).endsWith(".onnx"))
+                && training.loraRank == 0
+                && !"jepa".equals(training.model)
                 && (SHAPE.matcher(dataset).matches()
                         || !Files.exists(Path.of(dataset))
                         || context.images().test(dataset).isPresent());
         if (builtIn) {
             ModelSpec spec = spec(context.images());
             progress.accept("computing initial parameters of " + spec);
-            Parameters initial = Parameters.of(context.trainer().get().initial(spec, seed));
+            Parameters initial = Parameters.of(context.trainer().get().initial(spec, training.seed));
             return new StartingPoint(
-                    TrainingPlan.standard(spec, seed), initial.id(), List.of(initial.encode()), blob -> List.of());
+                    TrainingPlan.standard(spec, training.seed),
+                    initial.id(),
+                    List.of(initial.encode()),
+                    blob -> List.of());
         }
         ModelDesigner.Designed designed = context.designer()
                 .design(
@@ -279,12 +226,15 @@ final class NewProjectOptions {
                                 Optional.ofNullable(text),
                                 Optional.ofNullable(imageSize),
                                 Optional.ofNullable(maxTokens)),
-                        new ModelDesigner.Choice(
-                                Optional.ofNullable(model), loraRank, Optional.ofNullable(from), seed, trainable),
+                        training.choice(),
                         progress);
         ModelFamily.Hyperparameters defaults = designed.defaults();
         var plan = new TrainingPlan(
-                designed.model().manifest(), seed, defaults.steps(), defaults.batch(), defaults.learningRateMicros());
+                designed.model().manifest(),
+                training.seed,
+                defaults.steps(),
+                defaults.batch(),
+                defaults.learningRateMicros());
         return new StartingPoint(plan, designed.model().id(), designed.model().blobs(), designed.model()::tensorSizes);
     }
 
@@ -309,7 +259,7 @@ final class NewProjectOptions {
     }
 
     private ModelSpec.Architecture architecture() {
-        return ModelSpec.Architecture.ofLabel(Objects.requireNonNullElse(model, "mlp"));
+        return ModelSpec.Architecture.ofLabel(Objects.requireNonNullElse(training.model, "mlp"));
     }
 
     /** DATA-02: participants that divide the named set could not do more rounds, and the project would wait for ever. */
@@ -329,7 +279,7 @@ final class NewProjectOptions {
         if (!terms.privateData() || terms.isConsortium()) {
             return Optional.empty();
         }
-        int limit = terms.phases().examples(law, terms.recipe(), solvers, truths);
+        int limit = terms.phases().examples(law, terms.recipe(), training.solvers, truths);
         OptionalInt perRound =
                 terms.recipe().manifest().isEmpty() ? images.heldOutPerRound(dataset) : OptionalInt.empty();
         int size = perRound.isPresent() ? Math.min(limit, perRound.getAsInt() / truths) : limit;
@@ -349,7 +299,7 @@ final class NewProjectOptions {
         long millis = DEFAULT_PHASE_MILLIS;
         while (recipe.manifest().isPresent()
                 && 2 * millis <= law.get(Parameter.LONGEST_PHASE)
-                && PhaseTimes.each(millis).examples(law, recipe, Math.max(1, solvers), Math.max(1, truths))
+                && PhaseTimes.each(millis).examples(law, recipe, Math.max(1, training.solvers), Math.max(1, truths))
                         < Parameter.TRUTH_EXAMPLES.least()) {
             millis *= 2;
         }
@@ -367,9 +317,9 @@ final class NewProjectOptions {
                 standard.rows(),
                 standard.cols(),
                 standard.classes(),
-                seed,
-                steps == null ? standard.steps() : steps,
-                batch == null ? standard.batch() : batch,
+                training.seed,
+                training.steps == null ? standard.steps() : training.steps,
+                training.batch == null ? standard.batch() : training.batch,
                 learningRateMicros == null ? standard.learningRateMicros() : learningRateMicros,
                 standard.segmentSteps(),
                 standard.manifest());
@@ -379,8 +329,8 @@ final class NewProjectOptions {
                 start.parameters(),
                 rounds,
                 perRound,
-                solvers,
-                coordinators,
+                training.solvers,
+                training.coordinators,
                 truths,
                 named,
                 attempts,
