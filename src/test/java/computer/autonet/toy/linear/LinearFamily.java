@@ -46,6 +46,9 @@ public final class LinearFamily extends CpuFamily {
     protected KnownAnswer knownAnswer() {
         var schema = new ExampleSchema(new ExampleSchema.Features(3, List.of(2)), new ExampleSchema.Classes(3));
         EncodedExamples examples = RandomExamples.of(schema, 7, 1);
-        return new KnownAnswer(design(RandomExamples.request(examples, 0)), examples, "b0cddd305842ae1a3933b58158bebf87147fac44a242bc4b927d1d19aec541a5");
+        return new KnownAnswer(
+                design(RandomExamples.request(examples, 0)),
+                examples,
+                "b0cddd305842ae1a3933b58158bebf87147fac44a242bc4b927d1d19aec541a5");
     }
 }
