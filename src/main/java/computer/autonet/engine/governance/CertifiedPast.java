@@ -65,7 +65,7 @@ public final class CertifiedPast implements AutoCloseable {
     }
 
     private final LongSupplier clock;
-    private final ShownLogs logs;
+    private final LogConsistencyMonitor logs;
     private final LightClient continuity;
     private final Findings findings;
     private final boolean firstContact;
@@ -78,7 +78,7 @@ public final class CertifiedPast implements AutoCloseable {
      */
     public CertifiedPast(Optional<Hash> known, LongSupplier clock, Findings findings) {
         this.clock = clock;
-        this.logs = new ShownLogs(clock);
+        this.logs = new LogConsistencyMonitor(clock);
         this.continuity = new LightClient(known);
         this.findings = findings;
         this.firstContact = known.isEmpty();

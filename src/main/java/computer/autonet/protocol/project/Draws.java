@@ -38,12 +38,12 @@ final class Draws {
 
     private final ProjectTransition progress;
     private final Context context;
-    private final Ending ending;
+    private final AttemptFinisher finisher;
 
     Draws(ProjectTransition progress) {
         this.progress = progress;
         this.context = progress.context();
-        this.ending = new Ending(progress);
+        this.finisher = new AttemptFinisher(progress);
     }
 
     /**
@@ -137,7 +137,7 @@ final class Draws {
             solvers.forEach(solver -> progress.send(
                     context.owned(Kind.SOLVER, solver.address()),
                     new SolverCommand.Release(proposal.reference(), Service.UNUSED)));
-            ending.endVoid(proposal, Optional.empty(), VoidReason.NO_SOLUTION, List.of(), List.of());
+            finisher.endVoid(proposal, Optional.empty(), VoidReason.NO_SOLUTION, List.of(), List.of());
             progress.retry(solvers.isEmpty() ? "no solver had free capacity" : "too few solvers had free capacity");
             return;
         }
@@ -193,7 +193,7 @@ final class Draws {
     void wantCommittee(Stage.Running running, List<Identity> excluded, List<Identity> silent) {
         running.seats()
                 .ifPresent(seats -> seats.accepted()
-                        .forEach(seat -> ending.unseat(
+                        .forEach(seat -> finisher.unseat(
                                 seats.reference(),
                                 seat.coordinator(),
                                 silent.contains(seat.coordinator()) ? Service.SILENT : Service.UNUSED,

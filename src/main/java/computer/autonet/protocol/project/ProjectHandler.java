@@ -452,7 +452,7 @@ record ProjectHandler(ProjectState.Founded state, Context context)
             return wrongPhase();
         }
         var progress = progress();
-        new Ending(progress)
+        new AttemptFinisher(progress)
                 .fail(
                         running.get(),
                         command.reason(),
@@ -480,7 +480,7 @@ record ProjectHandler(ProjectState.Founded state, Context context)
             return wrongPhase();
         }
         var progress = progress();
-        new Ending(progress).publish(averaging.get(), command);
+        new AttemptFinisher(progress).publish(averaging.get(), command);
         return progress.accepted();
     }
 

@@ -97,7 +97,7 @@ public final class ProjectRules implements Rules<ProjectState, ProjectCommand, P
 
     private static void onAttemptDeadline(ProjectTransition progress, Context context) {
         if (progress.state().lapsed(context.timestampMillis())) {
-            new Ending(progress).lapse();
+            new AttemptFinisher(progress).lapse();
         } else if (progress.state().stage() instanceof Stage.Funding) {
             progress.record(new ProjectEvent.FundsAwaited(0));
             progress.askReward();
@@ -212,7 +212,7 @@ public final class ProjectRules implements Rules<ProjectState, ProjectCommand, P
         } else if (ours instanceof TaskCommand.Open
                 && stage instanceof Stage.Running running
                 && context.sentBy(running.task())) {
-            new Ending(progress).fail(running, VoidReason.NO_SOLUTION, List.of(), List.of(), List.of());
+            new AttemptFinisher(progress).fail(running, VoidReason.NO_SOLUTION, List.of(), List.of(), List.of());
         }
         return progress.accepted();
     }
@@ -220,7 +220,7 @@ public final class ProjectRules implements Rules<ProjectState, ProjectCommand, P
     /** AGG-04: no model was certified. */
     static void unpublished(ProjectTransition progress, Stage.Averaging averaging, List<MemberKey> silent) {
         var result = averaging.result();
-        new Ending(progress)
+        new AttemptFinisher(progress)
                 .fail(
                         averaging.task(),
                         VoidReason.NOT_CERTIFIED,

@@ -194,7 +194,7 @@ public final class RoundChallenges {
     private void restart() {
         Stage stage = progress.state().stage();
         if (stage.lapses()) {
-            new Ending(progress).abandon(VoidReason.CHALLENGE_UPHELD);
+            new AttemptFinisher(progress).abandon(VoidReason.CHALLENGE_UPHELD);
         }
         if (stage instanceof Stage.Paused) {
             progress.record(new ProjectEvent.Gathering());
@@ -213,7 +213,7 @@ public final class RoundChallenges {
             PendingRound round = progress.state().nonFinal().pending().get(0);
             new StakePenalties(progress).slash(context.law(), round.liability().dissenters(), Optional.empty());
             if (!round.earnings().isEmpty()) {
-                new Ending(progress).pay(round.lock(), round.earnings());
+                new AttemptFinisher(progress).pay(round.lock(), round.earnings());
             }
             progress.send(progress.escrow(), new AccountCommand.Release(round.lock(), 0));
             progress.record(new ProjectEvent.RoundSettled(round.round(), round.earnings()));

@@ -42,46 +42,46 @@ public final class TaskRules implements Rules<TaskState, TaskCommand, TaskEvent>
 
     @Override
     public Decision.Accepted<TaskEvent> onDeadline(TaskState state, Context context) {
-        var closing = new Closing(context);
+        var transition = new TaskTransition(context);
         if (state instanceof TaskState.Committing s) {
-            closing.commits(s);
+            transition.commits(s);
         } else if (state instanceof TaskState.AwaitingTruth s) {
-            closing.truths(s);
+            transition.truths(s);
         } else if (state instanceof TaskState.AwaitingSolutions s) {
-            closing.solutions(s.evidence());
+            transition.solutions(s.evidence());
         } else if (state instanceof TaskState.Sharing s) {
-            closing.shares(s);
+            transition.shares(s);
         } else if (state instanceof TaskState.Sealing s) {
-            closing.seals(s);
+            transition.seals(s);
         } else if (state instanceof TaskState.Opening s) {
-            closing.votes(s);
+            transition.votes(s);
         } else if (state instanceof TaskState.Witnessing s) {
-            closing.witnesses(s);
+            transition.witnesses(s);
         } else if (state instanceof TaskState.Pleading s) {
-            closing.stands(
+            transition.stands(
                     s.seating().evidence().terms(), s.conviction().silencing(MemberKey.all(Role.SOLVER, s.awaited())));
         } else {
             throw new IllegalStateException("no deadline stands in " + state);
         }
-        return closing.accepted();
+        return transition.accepted();
     }
 
     /** TASK-14: a truth that was public before is no truth; without a committee nothing can be decided. */
     @Override
     public Decision.Accepted<TaskEvent> onBounce(TaskState state, Command ours, Refusal refusal, Context context) {
-        var closing = new Closing(context);
+        var transition = new TaskTransition(context);
         if (ours instanceof ProjectCommand.TruthRevealed revealed) {
             if (state instanceof TaskState.AwaitingTruth s) {
-                closing.spent(s, revealed.proposer());
+                transition.spent(s, revealed.proposer());
             } else if (state instanceof TaskState.AwaitingSolutions s) {
-                closing.spent(s.evidence(), revealed.proposer());
+                transition.spent(s.evidence(), revealed.proposer());
             } else if (state instanceof TaskState.Seating s) {
-                closing.spent(s.evidence(), revealed.proposer());
+                transition.spent(s.evidence(), revealed.proposer());
             }
         } else if (ours instanceof ProjectCommand.DrawCommittee && state instanceof TaskState.Seating s) {
-            closing.noCommittee(s);
+            transition.noCommittee(s);
         }
-        return closing.accepted();
+        return transition.accepted();
     }
 
     @Override
@@ -151,13 +151,13 @@ public final class TaskRules implements Rules<TaskState, TaskCommand, TaskEvent>
             if (s.commitments().containsKey(solver)) {
                 return done(solver.brief() + " has committed");
             }
-            var closing = new Closing(context);
-            closing.event(new TaskEvent.Committed(solver, command.commitment()));
+            var transition = new TaskTransition(context);
+            transition.event(new TaskEvent.Committed(solver, command.commitment()));
             TaskState.Committing next = s.with(solver, command.commitment());
             if (next.complete()) {
-                closing.commits(next);
+                transition.commits(next);
             }
-            return closing.accepted();
+            return transition.accepted();
         }
 
         /** TASK-04: the truth first, and never before commits close. */
@@ -181,16 +181,16 @@ public final class TaskRules implements Rules<TaskState, TaskCommand, TaskEvent>
                 return mismatch("truth commitment");
             }
             var truth = new Truth(seal.ciphertext(), command.plaintext(), command.salt());
-            var closing = new Closing(context);
-            closing.event(new TaskEvent.TruthRevealed(proposer, truth));
-            closing.tell(
+            var transition = new TaskTransition(context);
+            transition.event(new TaskEvent.TruthRevealed(proposer, truth));
+            transition.tell(
                     terms.project(),
                     new ProjectCommand.TruthRevealed(terms.reference(), proposer, command.plaintext()));
             TaskState.AwaitingTruth next = s.with(proposer, truth);
             if (next.complete()) {
-                closing.truths(next);
+                transition.truths(next);
             }
-            return closing.accepted();
+            return transition.accepted();
         }
 
         /** TASK-05. */
@@ -213,13 +213,13 @@ public final class TaskRules implements Rules<TaskState, TaskCommand, TaskEvent>
                 return mismatch("update commitment");
             }
             var update = new Update(solver, command.ciphertext(), command.plaintext(), command.salt());
-            var closing = new Closing(context);
-            closing.event(new TaskEvent.SolutionRevealed(update, command.trace()));
+            var transition = new TaskTransition(context);
+            transition.event(new TaskEvent.SolutionRevealed(update, command.trace()));
             TaskState.Evidence next = s.evidence().with(update);
             if (next.complete()) {
-                closing.solutions(next);
+                transition.solutions(next);
             }
-            return closing.accepted();
+            return transition.accepted();
         }
 
         /** TASK-08: fewer seats than a committee needs void the task. */
@@ -232,18 +232,18 @@ public final class TaskRules implements Rules<TaskState, TaskCommand, TaskEvent>
             if (!context.sentBy(terms.project())) {
                 return notAuthorised(context.origin() + " is not the task's project");
             }
-            var closing = new Closing(context);
+            var transition = new TaskTransition(context);
             if (command.seats().size() < leastSeats(terms.coordinators())) {
-                closing.noCommittee(s);
+                transition.noCommittee(s);
             } else {
                 long deadline = context.timestampMillis()
                         + (terms.hasSharingPhase()
                                 ? terms.phases().revealMillis()
                                 : terms.phases().sealMillis());
-                closing.event(
+                transition.event(
                         new TaskEvent.CommitteeSeated(command.seats(), command.keys(), command.beacon(), deadline));
             }
-            return closing.accepted();
+            return transition.accepted();
         }
 
         /** TASK-15. */
@@ -274,13 +274,13 @@ public final class TaskRules implements Rules<TaskState, TaskCommand, TaskEvent>
                         "the share's checks or data key do not fit the project's terms",
                         "send one check per seat only with forced errors, and the key only with open data");
             }
-            var closing = new Closing(context);
-            closing.event(new TaskEvent.DataShared(solver, command.share()));
+            var transition = new TaskTransition(context);
+            transition.event(new TaskEvent.DataShared(solver, command.share()));
             TaskState.Sharing next = s.with(solver, command.share());
             if (next.complete()) {
-                closing.shares(next);
+                transition.shares(next);
             }
-            return closing.accepted();
+            return transition.accepted();
         }
 
         /** TASK-09. */
@@ -296,13 +296,13 @@ public final class TaskRules implements Rules<TaskState, TaskCommand, TaskEvent>
             if (s.seals().containsKey(coordinator)) {
                 return done(coordinator.brief() + " has sealed its vote");
             }
-            var closing = new Closing(context);
-            closing.event(new TaskEvent.VoteSealed(coordinator, command.seal()));
+            var transition = new TaskTransition(context);
+            transition.event(new TaskEvent.VoteSealed(coordinator, command.seal()));
             TaskState.Sealing next = s.with(coordinator, command.seal());
             if (next.complete()) {
-                closing.seals(next);
+                transition.seals(next);
             }
-            return closing.accepted();
+            return transition.accepted();
         }
 
         /** TASK-10. */
@@ -336,13 +336,13 @@ public final class TaskRules implements Rules<TaskState, TaskCommand, TaskEvent>
                         "the vote's witnesses do not fit the solvers' checks",
                         "with forced errors, give the witness of each accepted or rejected update");
             }
-            var closing = new Closing(context);
-            closing.event(new TaskEvent.VoteOpened(coordinator, command.vote()));
+            var transition = new TaskTransition(context);
+            transition.event(new TaskEvent.VoteOpened(coordinator, command.vote()));
             TaskState.Opening next = s.with(coordinator, command.vote());
             if (next.complete()) {
-                closing.votes(next);
+                transition.votes(next);
             }
-            return closing.accepted();
+            return transition.accepted();
         }
 
         @Override
@@ -365,16 +365,16 @@ public final class TaskRules implements Rules<TaskState, TaskCommand, TaskEvent>
             if (!s.awaits(solver)) {
                 return done(solver.brief() + " does not appeal");
             }
-            var closing = new Closing(context);
+            var transition = new TaskTransition(context);
             if (command.appeals()) {
-                closing.appeal(s, solver);
+                transition.appeal(s, solver);
             } else {
-                closing.event(new TaskEvent.Conceded(solver));
+                transition.event(new TaskEvent.Conceded(solver));
                 if (s.with(solver).awaited().isEmpty()) {
-                    closing.stands(s.seating().evidence().terms(), s.conviction());
+                    transition.stands(s.seating().evidence().terms(), s.conviction());
                 }
             }
-            return closing.accepted();
+            return transition.accepted();
         }
     }
 

@@ -69,12 +69,12 @@ final class WitnessRules {
                         vote.getValue().witnesses().get(solver)))
                 .map(Map.Entry::getKey)
                 .toList();
-        var closing = new Closing(context);
-        closing.event(new TaskEvent.WitnessesOpened(solver, caught));
+        var transition = new TaskTransition(context);
+        transition.event(new TaskEvent.WitnessesOpened(solver, caught));
         TaskState.Witnessing next = state.with(solver, caught);
         if (next.awaited().isEmpty()) {
-            closing.witnesses(next);
+            transition.witnesses(next);
         }
-        return closing.accepted();
+        return transition.accepted();
     }
 }

@@ -20,14 +20,14 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 /** CERT-12: a log as a node shows it, beside what is certified of it. */
-class ShownLogsTest {
+class LogConsistencyMonitorTest {
     private static final Hash NETWORK = Hash.digest("shown");
     private static final ProcessId LOG = ProcessId.owned(Kind.ACCOUNT, NETWORK, Hash.digest("ada"));
 
     private long certificates;
     private long nowMillis = 1_000_000;
     private long apartMillis = 10_000;
-    private final ShownLogs logs = new ShownLogs(() -> nowMillis);
+    private final LogConsistencyMonitor logs = new LogConsistencyMonitor(() -> nowMillis);
 
     /** A chain of entries; another time makes another log. */
     private static List<SealedEntry> log(int length, long millis) {
@@ -87,7 +87,7 @@ class ShownLogsTest {
         certify(log, 20);
         log.subList(10, 25).forEach(logs::shown);
         certify(log, 22);
-        for (int i = 0; i < ShownLogs.PATIENCE * 2; i++) {
+        for (int i = 0; i < LogConsistencyMonitor.PATIENCE * 2; i++) {
             certify(log, 0);
         }
         assertThat(logs.problem()).isEmpty();
@@ -102,7 +102,7 @@ class ShownLogsTest {
         certify(log, 7);
         assertThat(logs.problem()).hasValueSatisfying(why -> assertThat(why).contains("differs from the checkpoint"));
 
-        var later = new ShownLogs(() -> nowMillis);
+        var later = new LogConsistencyMonitor(() -> nowMillis);
         later.opened(LOG, 0);
         var heads = new TreeMap<ProcessId, LogHead>();
         heads.put(LOG, new LogHead(7, log.get(6).hash(), Hash.digest("state")));
@@ -117,7 +117,7 @@ class ShownLogsTest {
         logs.opened(LOG, 0);
         apartMillis = 10;
         certify(log, 8);
-        for (int i = 0; i < 2 * ShownLogs.PATIENCE; i++) {
+        for (int i = 0; i < 2 * LogConsistencyMonitor.PATIENCE; i++) {
             certify(log, 0);
         }
         log.forEach(logs::shown);
@@ -130,20 +130,20 @@ class ShownLogsTest {
         logs.opened(LOG, 0);
         log.subList(0, 5).forEach(logs::shown);
         certify(log, 8);
-        for (int i = 1; i < ShownLogs.PATIENCE; i++) {
+        for (int i = 1; i < LogConsistencyMonitor.PATIENCE; i++) {
             certify(log, 0);
             assertThat(logs.problem()).isEmpty();
         }
         certify(log, 0);
         assertThat(logs.problem()).hasValueSatisfying(why -> assertThat(why).contains("keeps it back"));
 
-        var idle = new ShownLogs(() -> nowMillis);
+        var idle = new LogConsistencyMonitor(() -> nowMillis);
         idle.opened(LOG, 0);
         idle.closed(LOG, 0);
         idle.opened(LOG, 9);
         var heads = new TreeMap<ProcessId, LogHead>();
         heads.put(LOG, new LogHead(8, log.get(7).hash(), Hash.digest("state")));
-        for (int i = 1; i <= ShownLogs.PATIENCE * 2; i++) {
+        for (int i = 1; i <= LogConsistencyMonitor.PATIENCE * 2; i++) {
             idle.certified(new Batch(NETWORK, i, 1, new Beacon(0, NETWORK), Law.FIRST, heads));
             nowMillis += apartMillis;
         }
@@ -201,7 +201,7 @@ class ShownLogsTest {
         logs.began(5_000);
         logs.opened(LOG, 0);
         log.subList(0, 9).forEach(logs::shown);
-        nowMillis += ShownLogs.CATCH_UP_MILLIS;
+        nowMillis += LogConsistencyMonitor.CATCH_UP_MILLIS;
         log.subList(0, 9).forEach(logs::shown);
         assertThat(logs.waitingSinceMillis()).isEmpty();
 

@@ -28,12 +28,12 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** The end of an attempt: frees, charges and pays its members. */
-final class Ending {
+final class AttemptFinisher {
     private final ProjectTransition progress;
     private final Context context;
     private final StakePenalties penalties;
 
-    Ending(ProjectTransition progress) {
+    AttemptFinisher(ProjectTransition progress) {
         this.progress = progress;
         this.context = progress.context();
         this.penalties = new StakePenalties(progress);

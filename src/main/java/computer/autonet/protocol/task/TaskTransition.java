@@ -19,11 +19,11 @@ import java.util.SortedMap;
 import java.util.stream.Stream;
 
 /** The end of a phase (TASK-06): each method records what follows when its phase is over. */
-final class Closing {
+final class TaskTransition {
     private final Context context;
     private final Acts<TaskEvent> acts;
 
-    Closing(Context context) {
+    TaskTransition(Context context) {
         this.context = context;
         this.acts = Acts.in(context);
     }

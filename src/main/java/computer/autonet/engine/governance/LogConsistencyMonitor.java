@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * (CERT-12). An entry's hash covers all before it, so that the last certified one is enough. It also knows how long
  * entries have waited for that (CERT-16).
  */
-final class ShownLogs implements Witness {
+final class LogConsistencyMonitor implements Witness {
     /** Of each log. An entry that was shown longer ago is covered by the next certificate that names the log. */
     private static final int REMEMBERED = 10_000;
 
@@ -79,7 +79,7 @@ final class ShownLogs implements Witness {
     private long pastMillis;
 
     /** @param clock this machine's, in milliseconds */
-    ShownLogs(LongSupplier clock) {
+    LogConsistencyMonitor(LongSupplier clock) {
         this.clock = clock;
     }
 
