@@ -897,6 +897,15 @@ class ArchitectureTest {
     static final ArchRule noCycles =
             slices().matching(ROOT + "(*)..").should().beFreeOfCycles().allowEmptyShould(true);
 
+    @ArchTest
+    static final ArchRule onlyPoliciesReadARoundsMode = ModeRules.MODE_READS;
+
+    @ArchTest
+    static final ArchRule onlyTheFactoryNamesAPolicyVariant = ModeRules.POLICY_VARIANTS;
+
+    @ArchTest
+    static final ArchRule onlyTheFeatureTableComparesRulesVersions = ModeRules.VERSION_READS;
+
     /** By the process that reports, and the one that it reports to. */
     private static final Map<String, String> REPORTS = Map.of(
             "task", "project", // a project creates a task and cannot await its end, which the clock or a signer brings

@@ -8,11 +8,11 @@ import computer.autonet.codec.Vocabulary;
 import computer.autonet.protocol.process.ByVersion;
 import computer.autonet.protocol.process.Existence;
 import computer.autonet.protocol.process.Rules;
-import computer.autonet.protocol.project.OwnerData;
 import computer.autonet.protocol.project.ProjectCommand;
 import computer.autonet.protocol.project.ProjectEvent;
 import computer.autonet.protocol.project.ProjectRules;
 import computer.autonet.protocol.project.ProjectState;
+import computer.autonet.protocol.project.RoundPolicies;
 import java.util.List;
 
 /** Projects: an AI model with its roster, rounds and budget, founded by an account. */
@@ -50,7 +50,7 @@ public final class ProjectKind implements KindDefinition<ProjectState, ProjectCo
     @Override
     public List<BlobId> blobs(ProjectEvent event) {
         if (event instanceof ProjectEvent.Founded founded) {
-            return founded.terms().ownerData().map(OwnerData::blobs).orElse(List.of());
+            return RoundPolicies.data(founded.terms()).blobs();
         }
         return event instanceof ProjectEvent.Proposed proposed
                 ? List.of(proposed.bid().truth().ciphertext())

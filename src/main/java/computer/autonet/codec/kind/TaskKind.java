@@ -8,6 +8,7 @@ import computer.autonet.codec.Vocabulary;
 import computer.autonet.protocol.process.ByVersion;
 import computer.autonet.protocol.process.Existence;
 import computer.autonet.protocol.process.Rules;
+import computer.autonet.protocol.project.RoundPolicies;
 import computer.autonet.protocol.task.TaskCommand;
 import computer.autonet.protocol.task.TaskEvent;
 import computer.autonet.protocol.task.TaskRules;
@@ -57,7 +58,7 @@ public final class TaskKind implements KindDefinition<TaskState, TaskCommand, Ta
     public List<BlobId> blobsInUse(TaskState state) {
         return TaskState.evidenceOf(state)
                 .filter(evidence -> !(state instanceof TaskState.Decided)
-                        || evidence.terms().safeguardsOrNone().challenges().isPresent())
+                        || RoundPolicies.settlement(evidence.terms()).keepsEvidence())
                 .stream()
                 .flatMap(evidence -> evidence.data().values().stream())
                 .flatMap(share -> share.blobs().stream())

@@ -15,12 +15,12 @@ import computer.autonet.engine.stake.StakeRenewal;
 import computer.autonet.engine.work.training.DatasetSize;
 import computer.autonet.engine.work.training.Duty;
 import computer.autonet.engine.work.training.OpenedTrace;
-import computer.autonet.engine.work.training.OwnerDataset;
 import computer.autonet.engine.work.training.ParticipantContext;
 import computer.autonet.engine.work.training.ProjectView;
 import computer.autonet.engine.work.training.Recipes;
 import computer.autonet.engine.work.training.SharedData;
 import computer.autonet.engine.work.training.TraceStore;
+import computer.autonet.engine.work.training.TrainingSource;
 import computer.autonet.engine.work.training.WorkEvent;
 import computer.autonet.port.training.BlobRef;
 import computer.autonet.port.training.MemoryAllowance;
@@ -42,6 +42,7 @@ import computer.autonet.protocol.project.ProjectCommand;
 import computer.autonet.protocol.project.ProjectState;
 import computer.autonet.protocol.project.ProjectTerms;
 import computer.autonet.protocol.project.Recipe;
+import computer.autonet.protocol.project.RoundPolicies;
 import computer.autonet.protocol.project.Stage;
 import computer.autonet.protocol.role.Role;
 import computer.autonet.protocol.solver.SolverCommand;
@@ -137,7 +138,7 @@ final class Enrolment {
         if (toldOtherData.get()) {
             return Duty.NOTHING;
         }
-        Optional<Hash> pledge = project.terms().privateData() ? Optional.empty() : data;
+        Optional<Hash> pledge = TrainingSource.of(project.terms()).pledge(data);
         return renewal.step(
                 new ProjectPosition(context.project(), project, new MemberKey(context.role(), context.me()), pledge));
     }
@@ -310,14 +311,7 @@ final class Enrolment {
                     RefusalWording.plain(refusal.detail()),
                     RefusalWording.plain(refusal.remedy()));
         }
-        if (terms.ownerData().isEmpty()) {
-            refuseUnless(
-                    context.role() != Role.SOLVER || data.isPresent(),
-                    "this project's solvers bring their own data, and this one has none");
-            return able(project, DatasetSize.NONE);
-        }
-
-        return new OwnerDataset(context).prefetch(project).thenCompose(size -> able(project, size));
+        return TrainingSource.of(terms).prefetch(context, project, data).thenCompose(size -> able(project, size));
     }
 
     private CompletionStage<Void> able(ProjectState.Founded project, DatasetSize size) {
@@ -361,12 +355,13 @@ final class Enrolment {
 
     /** OWNED-20: a late run is unpaid and charged, so there must be time to upload it, and to compute it again after a restart. */
     private CompletionStage<Void> canShowRun(ProjectTerms terms, DatasetSize size) {
-        if (terms.ownerData().isEmpty() || terms.escapeProbability() == 0) {
+        int samples = RoundPolicies.verification(terms).bondedSamples();
+        if (samples == 0) {
             return Duty.NOTHING;
         }
         Recipe recipe = terms.recipe();
-        long bytes = OpenedTrace.size(
-                recipe.segments(), terms.samples(), context.trainer().parameterCount(Recipes.model(recipe)));
+        long bytes =
+                OpenedTrace.size(recipe.segments(), samples, context.trainer().parameterCount(Recipes.model(recipe)));
         long needed = MIN_SHARE_MILLIS + bytes / UPLOAD_BYTES_PER_MILLI;
         long given = terms.phases().revealMillis();
         refuseUnless(
@@ -395,13 +390,14 @@ final class Enrolment {
     /** TRAIN-12. */
     private void refuseUnlessShowable(ProjectTerms terms, int parameters) {
         int segments = terms.recipe().segments();
-        if (terms.samples() == 0 || terms.samples() >= segments) {
+        int samples = RoundPolicies.verification(terms).scope().shownSegments();
+        if (samples == 0) {
             return;
         }
-        long shown = OpenedTrace.size(segments, terms.samples(), parameters) + Sealing.OVERHEAD;
+        long shown = OpenedTrace.size(segments, samples, parameters) + Sealing.OVERHEAD;
         refuseUnless(
-                OpenedTrace.fitsBlob(segments, terms.samples(), parameters),
-                "the " + terms.samples() + " samples of a training have " + shown + " bytes, and a blob at most "
+                OpenedTrace.fitsBlob(segments, samples, parameters),
+                "the " + samples + " samples of a training have " + shown + " bytes, and a blob at most "
                         + OpenedTrace.LARGEST_BLOB);
         refuseUnless(
                 TraceStore.fits(context.store(), segments, parameters)
@@ -417,37 +413,17 @@ final class Enrolment {
     }
 
     private CompletionStage<Void> prepared(NetworkInfo info, AccountState account, ProjectView situation) {
-        if (situation.project().terms().privateData()) {
-            // A coordinator replays nothing here, but it measures, so the model must fit its memory (SEAM-05).
-            ModelDefinition model = Recipes.model(situation.project().terms().recipe());
-            CompletionStage<Void> opened = context.role() == Role.COORDINATOR && model instanceof ModelManifest
-                    ? context.trainer().warmUp(model)
-                    : Duty.NOTHING;
-            return opened.thenCompose(done -> context.network().law())
-                    .thenCompose(law -> stake(info, law, situation, Optional.empty()));
-        }
-        // What does not give the same bits as elsewhere must not train or judge here (TRAIN-08).
-        return ready(info, account, Recipes.model(situation.project().terms().recipe()))
+        ProjectTerms terms = situation.project().terms();
+        TrainingSource source = TrainingSource.of(terms);
+        return source.prepare(context, Recipes.model(terms.recipe()), () -> register(info, account))
                 .thenCompose(ready -> context.network().law())
-                .thenCompose(law -> stake(info, law, situation, data));
-    }
-
-    /** PROJ-24: what others need to check a solver's work, or to let a coordinator check theirs. */
-    private CompletionStage<Void> ready(NetworkInfo info, AccountState account, ModelDefinition model) {
-        return switch (context.role()) {
-            case SOLVER -> context.trainer().warmUp(model);
-            case COORDINATOR ->
-                context.trainer()
-                        .warmUp(model)
-                        .thenCompose(
-                                able -> account.keys(KeyUse.ENCRYPTION).now().isPresent()
-                                        ? Duty.NOTHING
-                                        : register(info, account));
-            case PROPOSER, AGGREGATOR -> Duty.NOTHING;
-        };
+                .thenCompose(law -> stake(info, law, situation, source.pledge(data)));
     }
 
     private CompletionStage<Void> register(NetworkInfo info, AccountState account) {
+        if (account.keys(KeyUse.ENCRYPTION).now().isPresent()) {
+            return Duty.NOTHING;
+        }
         ProcessId own = info.owned(Kind.ACCOUNT, context.me().address());
         int changes = account.keys(KeyUse.ENCRYPTION).changes().size();
         return Duty.done(context.submit(

@@ -13,6 +13,7 @@ import computer.autonet.engine.work.training.WorkEvent;
 import computer.autonet.protocol.aggregator.AggregatorState;
 import computer.autonet.protocol.project.ProjectState;
 import computer.autonet.protocol.project.ProjectTerms;
+import computer.autonet.protocol.project.RoundPolicies;
 import computer.autonet.protocol.project.Stage;
 import computer.autonet.protocol.role.Role;
 import computer.autonet.protocol.task.TaskState;
@@ -165,8 +166,7 @@ public final class Participant implements AutoCloseable {
                     .isJoining(founded)
                     .thenCompose(joining -> joining ? awaitJoining() : leave(founded, owing));
         }
-        // CERT-13, OWNED-16: no round begins without this role, and the running one can finish.
-        Role halting = founded.terms().ownerData().isPresent() ? Role.SOLVER : Role.PROPOSER;
+        Role halting = RoundPolicies.data(founded.terms()).openingRole();
         return (context.role() == halting ? pulse.beats(seen) : CompletableFuture.completedFuture(true))
                 .thenCompose(certified -> situation(founded)
                         .thenComposeAsync(

@@ -17,9 +17,9 @@ import computer.autonet.engine.work.training.WorkListener;
 import computer.autonet.port.training.Examples;
 import computer.autonet.port.training.Trainer;
 import computer.autonet.port.training.WorkStore;
-import computer.autonet.protocol.challenge.ChallengeTerms;
 import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.project.ProjectTerms;
+import computer.autonet.protocol.project.RoundPolicies;
 import computer.autonet.protocol.role.Role;
 import java.lang.ref.WeakReference;
 import java.time.Duration;
@@ -87,8 +87,8 @@ public final class WorkEngine implements AutoCloseable {
 
     /** Why participants do not stake in a project with these terms, if its court is the reason. */
     public Optional<RefusedException> courtObjection(ProjectTerms terms) {
-        return terms.challenges()
-                .map(ChallengeTerms::court)
+        return RoundPolicies.settlement(terms)
+                .court()
                 .filter(court -> !acceptedCourts.contains(court))
                 .map(
                         court -> new RefusedException(

@@ -9,7 +9,6 @@ import computer.autonet.base.Tables;
 import computer.autonet.protocol.account.AccountCommand;
 import computer.autonet.protocol.account.Payment;
 import computer.autonet.protocol.coordinator.CoordinatorCommand;
-import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.process.Context;
 import computer.autonet.protocol.rewards.Payout;
 import computer.autonet.protocol.role.Role;
@@ -20,7 +19,6 @@ import computer.autonet.protocol.task.TaskCommand;
 import computer.autonet.protocol.task.TaskResult;
 import computer.autonet.protocol.task.Update;
 import computer.autonet.protocol.task.VoidReason;
-import computer.autonet.protocol.yuma.Fixed;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -66,11 +64,8 @@ final class AttemptFinisher {
         penalties.chargeSilence(proposal.law(), silent, compensated);
         penalties.slash(proposal.law(), wrong, appellant);
         List<Earning> earnings = new ArrayList<>();
-        if (reason == VoidReason.NO_DATA) {
-            // OWNED-09: an owner that prevents the replay still pays for the revealed updates.
-            Amount price = progress.state().terms().updatePay(proposal.law());
-            compensated.forEach(solver -> earn(earnings, Role.SOLVER, solver, price));
-        }
+        Amount price = RoundPolicies.pay(progress.state().terms()).compensation(reason, proposal.law());
+        compensated.forEach(solver -> earn(earnings, Role.SOLVER, solver, price));
         if (!earnings.isEmpty()) {
             pay(earnings);
         }
@@ -86,25 +81,20 @@ final class AttemptFinisher {
         List<MemberKey> silent = MemberKey.together(result.silent(), published.silent());
         dismiss(averaging.task(), Optional.of(result), silent);
         penalties.chargeSilence(proposal.law(), silent, List.of());
-        boolean held = progress.state().terms().challenges().isPresent();
-        // CHAL-05: a challenge may yet prove the dissenters right.
-        List<MemberKey> wrong = MemberKey.together(result.wrong(), held ? List.of() : published.wrong());
+        SettlementPolicy settlement = RoundPolicies.settlement(progress.state().terms());
+        List<MemberKey> wrong = MemberKey.together(result.wrong(), settlement.slashedAtPublication(published));
         penalties.slash(proposal.law(), wrong, result.appellant());
         // PROJ-23: for a round in which it signed something false, nobody earns as a coordinator.
         var dividends = new TreeMap<>(result.dividends());
         dividends.keySet().removeAll(MemberKey.in(Role.COORDINATOR, published.wrong()));
-        Payout payout = payout(averaging, dividends);
+        Payout payout = RoundPolicies.pay(progress.state().terms())
+                .payout(proposal.law(), result, averaging.task().solvers().size(), dividends);
         List<Earning> earnings = new ArrayList<>();
         payout.solvers().forEach((who, amount) -> earn(earnings, Role.SOLVER, who, amount));
         payout.coordinators().forEach((who, amount) -> earn(earnings, Role.COORDINATOR, who, amount));
         payout.proposers().forEach((who, amount) -> earn(earnings, Role.PROPOSER, who, amount));
         published.aggregator().ifPresent(who -> earn(earnings, Role.AGGREGATOR, who, payout.aggregator()));
-        if (held) {
-            new RoundChallenges(progress).hold(averaging, published, earnings);
-        } else {
-            pay(earnings);
-            releaseReward();
-        }
+        List<Earning> paid = settlement.settle(progress, averaging, published, earnings);
         List<Identity> next = progress.turns(averaging.task().beacon(), proposal.round() + 1, proposal.law());
         end(
                 new RoundSummary(
@@ -121,7 +111,7 @@ final class AttemptFinisher {
                         wrong,
                         total(earnings),
                         result.report()),
-                held ? List.of() : earnings);
+                paid);
         if (proposal.round() >= progress.state().terms().rounds()) {
             progress.complete();
         } else if (keepsDiverging()) {
@@ -145,39 +135,7 @@ final class AttemptFinisher {
         return inARow >= progress.state().terms().attempts();
     }
 
-    private Payout payout(Stage.Averaging averaging, SortedMap<Identity, Long> dividends) {
-        Law law = averaging.task().proposal().law();
-        ProjectTerms terms = progress.state().terms();
-        TaskResult result = averaging.result();
-        if (terms.ownerData().isPresent()) {
-            List<Identity> accepted =
-                    result.accepted().stream().map(Update::solver).toList();
-            return Payout.atFixedPrice(law, terms.reward(), terms.solvers(), accepted, dividends);
-        }
-        if (terms.isConsortium()) {
-            // REWARD-07
-            List<Identity> accepted =
-                    result.accepted().stream().map(Update::solver).toList();
-            return Payout.of(
-                    law,
-                    terms.reward(),
-                    0,
-                    equally(result.truths(), terms.truths()),
-                    equally(accepted, terms.solvers()),
-                    Tables.empty(),
-                    dividends);
-        }
-        return Payout.of(
-                law,
-                terms.reward(),
-                terms.usefulnessPay(),
-                equally(result.truths(), terms.truths()),
-                own(result, work(result, averaging.task().solvers().size())),
-                own(result, result.incentives()),
-                dividends);
-    }
-
-    private void pay(List<Earning> earnings) {
+    void pay(List<Earning> earnings) {
         pay(progress.state().escrow().lock(), earnings);
     }
 
@@ -190,27 +148,6 @@ final class AttemptFinisher {
 
     private static Amount total(List<Earning> earnings) {
         return earnings.stream().map(Earning::amount).reduce(Amount.ZERO, Amount::plus);
-    }
-
-    /** REWARD-05. */
-    private SortedMap<Identity, Long> work(TaskResult result, int drawn) {
-        return progress.state().terms().privateData()
-                ? Tables.empty()
-                : equally(result.accepted().stream().map(Update::solver).toList(), drawn);
-    }
-
-    /** TASK-21: of each solver's share, the part for its own images. Nobody else gets the rest, so nobody gains by it. */
-    private static SortedMap<Identity, Long> own(TaskResult result, SortedMap<Identity, Long> shares) {
-        var own = new TreeMap<>(shares);
-        own.replaceAll((solver, share) -> share * (Law.WHOLE - result.copied().getOrDefault(solver, 0L)) / Law.WHOLE);
-        return own;
-    }
-
-    /** Each has the share that it has if all did their part: nobody earns by another's failure. */
-    private static SortedMap<Identity, Long> equally(List<Identity> members, int wanted) {
-        SortedMap<Identity, Long> shares = new TreeMap<>();
-        members.forEach(who -> shares.put(who, Fixed.ONE / wanted));
-        return shares;
     }
 
     /** Whom a summary names as silent. */
@@ -303,7 +240,7 @@ final class AttemptFinisher {
     }
 
     /** What was not paid is free in the escrow again. */
-    private void releaseReward() {
+    void releaseReward() {
         progress.send(
                 progress.escrow(),
                 new AccountCommand.Release(progress.state().escrow().lock(), 0));

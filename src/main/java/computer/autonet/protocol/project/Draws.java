@@ -18,13 +18,10 @@ import computer.autonet.protocol.process.Refusal;
 import computer.autonet.protocol.role.Role;
 import computer.autonet.protocol.role.Service;
 import computer.autonet.protocol.solver.SolverCommand;
-import computer.autonet.protocol.task.Safeguards;
 import computer.autonet.protocol.task.Seat;
 import computer.autonet.protocol.task.TaskCommand;
-import computer.autonet.protocol.task.TaskTerms;
 import computer.autonet.protocol.task.VoidReason;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -126,14 +123,9 @@ final class Draws {
             return;
         }
         Proposal proposal = drawing.proposal();
-        ProjectTerms terms = progress.state().terms();
-        List<Identity> accepted = drawing.invitation().members();
-        List<Identity> solvers = terms.ownerData().isPresent()
-                ? drawing.invitation().candidates().stream()
-                        .filter(accepted::contains)
-                        .toList()
-                : bySeniority(accepted);
-        if (solvers.isEmpty() || (terms.isReproducible() && solvers.size() < terms.solvers())) {
+        DataPolicy data = RoundPolicies.data(progress.state().terms());
+        List<Identity> solvers = data.orderSolvers(progress.state(), drawing.invitation());
+        if (solvers.size() < data.leastSolvers()) {
             solvers.forEach(solver -> progress.send(
                     context.owned(Kind.SOLVER, solver.address()),
                     new SolverCommand.Release(proposal.reference(), Service.UNUSED)));
@@ -142,51 +134,8 @@ final class Draws {
             return;
         }
         ProcessId task = progress.nextChild(Kind.TASK);
-        progress.send(
-                task,
-                new TaskCommand.Open(new TaskTerms(
-                        context.self(),
-                        proposal.round(),
-                        proposal.attempt(),
-                        proposal.reference(),
-                        proposal.truths(),
-                        progress.state().terms().leastTruths(),
-                        proposal.recipe(),
-                        progress.state().base(),
-                        progress.state().madeBase(),
-                        solvers,
-                        terms.ownerData()
-                                .map(data -> shards(data, proposal.round(), solvers))
-                                .orElseGet(() -> pledges(Role.SOLVER, solvers)),
-                        progress.state().terms().samples(),
-                        progress.state().terms().weight(),
-                        progress.state().terms().coordinators(),
-                        progress.state().terms().phases(),
-                        proposal.law(),
-                        terms.ownerData().map(data -> data.assignment(proposal, drawing.beacon())),
-                        terms.safeguards().map(Safeguards::forTask))));
+        progress.send(task, new TaskCommand.Open(data.taskTerms(context.self(), progress.state(), drawing, solvers)));
         progress.record(new ProjectEvent.TaskCreated(task, solvers));
-    }
-
-    /** OWNED-03: a solver's slot is its place in the draw. */
-    private SortedMap<Identity, Hash> shards(OwnerData data, int round, List<Identity> solvers) {
-        var shards = new TreeMap<Identity, Hash>();
-        for (int slot = 0; slot < solvers.size(); slot++) {
-            shards.put(
-                    solvers.get(slot),
-                    data.shard(round, progress.state().terms().solvers(), slot).hash());
-        }
-        return shards;
-    }
-
-    /** TASK-20: in the order in which they joined. */
-    private List<Identity> bySeniority(List<Identity> solvers) {
-        return solvers.stream()
-                .sorted(Comparator.<Identity>comparingLong(
-                                who -> Tables.at(progress.state().roster(), new MemberKey(Role.SOLVER, who))
-                                        .since())
-                        .thenComparing(Comparator.naturalOrder()))
-                .toList();
     }
 
     /** PROJ-08: a failed committee is dissolved before the next one is drawn. */
@@ -251,12 +200,15 @@ final class Draws {
                     running.task(),
                     new TaskCommand.Committee(
                             seats,
-                            pledges(
-                                    Role.COORDINATOR,
-                                    seats.stream().map(Seat::coordinator).toList()),
-                            progress.state().terms().samples() == 0
-                                    ? Optional.empty()
-                                    : Optional.of(running.beacon())));
+                            progress.state()
+                                    .pledges(
+                                            Role.COORDINATOR,
+                                            seats.stream()
+                                                    .map(Seat::coordinator)
+                                                    .toList()),
+                            RoundPolicies.verification(progress.state().terms())
+                                    .scope()
+                                    .sampleBeacon(running.beacon())));
         }
     }
 
@@ -271,16 +223,5 @@ final class Draws {
         weights.keySet().removeIf(who -> !seated.contains(who) && !state.present(Role.COORDINATOR, who));
         seated.forEach(who -> weights.putIfAbsent(who, Amount.ZERO));
         return weights;
-    }
-
-    /** PROJ-24: what these gave when they joined; nothing where data is private. */
-    private SortedMap<Identity, Hash> pledges(Role role, List<Identity> members) {
-        var pledges = new TreeMap<Identity, Hash>();
-        for (Identity who : members) {
-            Tables.at(progress.state().roster(), new MemberKey(role, who))
-                    .pledge()
-                    .ifPresent(pledge -> pledges.put(who, pledge));
-        }
-        return pledges;
     }
 }

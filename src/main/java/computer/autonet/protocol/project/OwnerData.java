@@ -3,10 +3,8 @@ package computer.autonet.protocol.project;
 import computer.autonet.base.BlobId;
 import computer.autonet.base.Commitment;
 import computer.autonet.base.Hash;
-import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.process.Code;
 import computer.autonet.protocol.process.Refusal;
-import computer.autonet.protocol.process.RulesFeature;
 import computer.autonet.protocol.role.Role;
 import computer.autonet.protocol.task.DataAssignment;
 import java.util.List;
@@ -71,26 +69,6 @@ public record OwnerData(
     Recipe recipe(Recipe first, int round, int rounds) {
         long decayed = (long) first.learningRateMicros() * (rounds - round + 1) / rounds;
         return decay ? first.withLearningRate((int) Math.max(1, decayed)) : first;
-    }
-
-    /** OWNED-01: why these terms cannot use owner-supplied data, if so. */
-    Optional<Refusal> unfit(ProjectTerms terms, Law law) {
-        return RulesFeature.OWNER_DATA.unlessEnacted(law).or(() -> unfit(terms));
-    }
-
-    private Optional<Refusal> unfit(ProjectTerms terms) {
-        if (shards.isEmpty() || shards.size() > MAX_SHARDS) {
-            return ProjectTerms.no(shards.size() + " shards", "divide the training set into 1 to " + MAX_SHARDS);
-        }
-        if (terms.truths() != 0
-                || !terms.proposers().isEmpty()
-                || terms.privateData()
-                || terms.workPay() != Law.WHOLE) {
-            return ProjectTerms.no(
-                    "owner-supplied data is combined with terms for solver-supplied data",
-                    "ask for no truths, proposers or private data, and a work-pay of 100%");
-        }
-        return membership.flatMap(named -> named.unfit(terms.solvers() + terms.coordinators()));
     }
 
     /** The refusal for a participant that {@link ProjectTerms#admits} excludes. */

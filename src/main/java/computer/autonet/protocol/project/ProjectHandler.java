@@ -9,7 +9,6 @@ import computer.autonet.base.ProcessId;
 import computer.autonet.base.Tables;
 import computer.autonet.protocol.account.AccountCommand;
 import computer.autonet.protocol.account.Backing;
-import computer.autonet.protocol.account.KeyUse;
 import computer.autonet.protocol.aggregator.AggregationTerms;
 import computer.autonet.protocol.aggregator.AggregatorCommand;
 import computer.autonet.protocol.agreement.AgreementCommand;
@@ -66,15 +65,9 @@ record ProjectHandler(ProjectState.Founded state, Context context)
         }
         Role role = Role.labelled(stake.purpose()).orElseThrow();
         var key = new MemberKey(role, new Identity(stake.owner()));
-        if (!state.terms().admits(role, key.identity())) {
-            return new Decision.Refused<>(state.terms().notAdmitted(key));
-        }
-        Optional<Refusal> unwanted = switch (role) {
-            case PROPOSER -> againstProposer(key.identity(), stake);
-            case SOLVER -> state.terms().ownerData().flatMap(data -> againstStake(role, stake));
-            case COORDINATOR -> state.terms().safeguards().flatMap(any -> againstStake(role, stake));
-            case AGGREGATOR -> Optional.empty();
-        };
+        DataPolicy data = RoundPolicies.data(state.terms());
+        Optional<Refusal> unwanted = data.exclusion(key)
+                .or(() -> role == Role.PROPOSER ? againstProposer(key.identity(), stake) : againstStake(role, stake));
         if (unwanted.isPresent()) {
             return new Decision.Refused<>(unwanted.get());
         }
@@ -97,8 +90,8 @@ record ProjectHandler(ProjectState.Founded state, Context context)
             return Decision.refuse(
                     Code.FULL, "the project has " + state.roster().size() + " members", "join another");
         }
-        Optional<Hash> pledge = pledge(role, command, stake);
-        Optional<Refusal> unable = againstPledge(role, pledge);
+        Optional<Hash> pledge = data.pledge(role, command, stake);
+        Optional<Refusal> unable = data.unfitPledge(state, role, pledge);
         if (unable.isPresent()) {
             return new Decision.Refused<>(unable.get());
         }
@@ -139,52 +132,6 @@ record ProjectHandler(ProjectState.Founded state, Context context)
                         Code.STAKE_TOO_LOW,
                         "stake " + stake.amount() + " ATN, minimum for a " + role.label() + " here " + least,
                         "lock " + least.minus(stake.amount()) + " ATN more and retry"));
-    }
-
-    /** PROJ-24. */
-    private Optional<Hash> pledge(Role role, ProjectCommand.Join command, Backing stake) {
-        if (state.terms().privateData() || state.terms().ownerData().isPresent()) {
-            return Optional.empty();
-        }
-        return switch (role) {
-            case SOLVER -> command.data();
-            case COORDINATOR ->
-                Optional.ofNullable(stake.keys().get(KeyUse.ENCRYPTION)).map(key -> Hash.digest(key.toArray()));
-            case PROPOSER, AGGREGATOR -> Optional.empty();
-        };
-    }
-
-    /** PROJ-24: why nobody could check this solver's work, or this coordinator nobody's; absent if they can. */
-    private Optional<Refusal> againstPledge(Role role, Optional<Hash> pledge) {
-        if (state.terms().privateData()
-                || state.terms().ownerData().isPresent()
-                || role == Role.PROPOSER
-                || role == Role.AGGREGATOR) {
-            return Optional.empty();
-        }
-        if (pledge.isEmpty()) {
-            return Optional.of(
-                    role == Role.SOLVER
-                            ? new Refusal(
-                                    Code.INVALID_ARGUMENT,
-                                    "a solver of a project with public data names the root of its data set",
-                                    "start a worker or a node with that data: it joins by itself")
-                            : new Refusal(
-                                    Code.INVALID_ARGUMENT,
-                                    "solvers could not tell this coordinator their data",
-                                    "register a key for encryption first"));
-        }
-        boolean taken = role == Role.SOLVER
-                && state.roster().entrySet().stream()
-                        .anyMatch(member -> member.getKey().role() == Role.SOLVER
-                                && member.getValue().pledge().equals(pledge));
-        return taken
-                ? Optional.of(new Refusal(
-                        Code.DATA_TAKEN,
-                        "another solver has joined with the data set "
-                                + pledge.get().brief(),
-                        "train on other images; one more or less is another set"))
-                : Optional.empty();
     }
 
     /** PROJ-14: a stake in use is released when the attempt is over. */
@@ -440,7 +387,7 @@ record ProjectHandler(ProjectState.Founded state, Context context)
                         running.get().aggregators(),
                         state.terms().phases().aggregateMillis(),
                         state.terms().phases().openMillis(),
-                        state.terms().challenges().isPresent())));
+                        RoundPolicies.settlement(state.terms()).keepsEvidence())));
         return progress.accepted();
     }
 

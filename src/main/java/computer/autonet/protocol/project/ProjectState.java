@@ -18,6 +18,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.stream.LongStream;
 
 /** Where a project stands. */
@@ -136,21 +137,7 @@ public sealed interface ProjectState {
         }
 
         Founded with(RoundFinality value) {
-            return new Founded(
-                    owner,
-                    terms,
-                    escrow,
-                    roster,
-                    frozen,
-                    turns,
-                    round,
-                    attempt,
-                    lapsesMillis,
-                    stage,
-                    summaries,
-                    models,
-                    truths,
-                    Optional.of(value));
+            return copy(next -> next.finality = Optional.of(value));
         }
 
         Founded paid(List<Earning> earnings) {
@@ -216,6 +203,15 @@ public sealed interface ProjectState {
                             && summaries.get(summaries.size() - 1).wrong().contains(key);
         }
 
+        /** PROJ-24: what these gave when they joined; nothing where data is private. */
+        SortedMap<Identity, Hash> pledges(Role role, List<Identity> members) {
+            var pledges = new TreeMap<Identity, Hash>();
+            for (Identity who : members) {
+                Tables.at(roster, new MemberKey(role, who)).pledge().ifPresent(pledge -> pledges.put(who, pledge));
+            }
+            return pledges;
+        }
+
         /** PROJ-22: whom these belong to, as they had said in any of their roles when the attempt opened. */
         Set<Hash> ownersOf(Collection<Identity> members) {
             var owners = new TreeSet<Hash>();
@@ -260,110 +256,56 @@ public sealed interface ProjectState {
         }
 
         Founded lapsing(long millis) {
-            return new Founded(
-                    owner, terms, escrow, roster, frozen, turns, round, attempt, millis, stage, summaries, models,
-                    truths, finality);
+            return copy(next -> next.lapsesMillis = millis);
         }
 
         Founded with(Escrow value) {
-            return new Founded(
-                    owner,
-                    terms,
-                    value,
-                    roster,
-                    frozen,
-                    turns,
-                    round,
-                    attempt,
-                    lapsesMillis,
-                    stage,
-                    summaries,
-                    models,
-                    truths,
-                    finality);
+            return copy(next -> next.escrow = value);
         }
 
         Founded with(Stage value) {
-            return new Founded(
-                    owner,
-                    terms,
-                    escrow,
-                    roster,
-                    frozen,
-                    turns,
-                    round,
-                    attempt,
-                    lapsesMillis,
-                    value,
-                    summaries,
-                    models,
-                    truths,
-                    finality);
+            return copy(next -> next.stage = value);
         }
 
         Founded with(MemberKey key, Member member) {
-            return members(Tables.with(roster, key, member), frozen, turns, round, attempt);
+            return copy(next -> next.roster = Tables.with(roster, key, member));
         }
 
         Founded without(MemberKey key) {
-            return members(Tables.without(roster, key), frozen, turns, round, attempt);
+            return copy(next -> next.roster = Tables.without(roster, key));
         }
 
         /** PROJ-30: the proposers of the round are drawn anew, from those who are members now. */
         Founded drawing() {
-            return members(roster, roster, List.of(), round, attempt);
+            return copy(next -> {
+                next.frozen = roster;
+                next.turns = List.of();
+            });
         }
 
         Founded inTurn(List<Identity> order) {
-            return members(roster, frozen, order, round, attempt);
+            return copy(next -> next.turns = order);
         }
 
         /** An attempt opens: who joins, adds to its stake or leaves from now on counts in the next one. */
         Founded opened(int newRound, int newAttempt) {
-            return members(roster, roster, turns, newRound, newAttempt);
+            return copy(next -> {
+                next.frozen = roster;
+                next.round = newRound;
+                next.attempt = newAttempt;
+            });
         }
 
-        private Founded members(
-                SortedMap<MemberKey, Member> all,
-                SortedMap<MemberKey, Member> drawable,
-                List<Identity> order,
-                int newRound,
-                int newAttempt) {
-            return new Founded(
-                    owner,
-                    terms,
-                    escrow,
-                    all,
-                    drawable,
-                    order,
-                    newRound,
-                    newAttempt,
-                    lapsesMillis,
-                    stage,
-                    summaries,
-                    models,
-                    truths,
-                    finality);
+        private Founded copy(Consumer<ProjectStateBuilder> change) {
+            var next = new ProjectStateBuilder(this);
+            change.accept(next);
+            return next.build();
         }
 
         Founded spent(BlobId truth) {
             var all = new ArrayList<>(truths);
             all.add(truth);
-            return new Founded(
-                    owner,
-                    terms,
-                    escrow,
-                    roster,
-                    frozen,
-                    turns,
-                    round,
-                    attempt,
-                    lapsesMillis,
-                    stage,
-                    summaries,
-                    models,
-                    all,
-                    finality);
+            return copy(next -> next.truths = all);
         }
 
         /** PROJ-05: a published round is followed by the next; a voided attempt by another one with a new number. */
@@ -375,22 +317,16 @@ public sealed interface ProjectState {
             }
             var published = new ArrayList<>(models);
             summary.model().ifPresent(published::add);
-            boolean done = summary.model().isPresent();
-            return new Founded(
-                    owner,
-                    terms,
-                    escrow,
-                    roster,
-                    Tables.empty(),
-                    done ? List.of() : turns,
-                    done ? round + 1 : round,
-                    done ? 0 : attempt,
-                    lapsesMillis,
-                    stage,
-                    all,
-                    published,
-                    truths,
-                    finality);
+            return copy(next -> {
+                next.frozen = Tables.empty();
+                next.summaries = all;
+                next.models = published;
+                if (summary.model().isPresent()) {
+                    next.turns = List.of();
+                    next.round = round + 1;
+                    next.attempt = 0;
+                }
+            });
         }
     }
 }

@@ -1,7 +1,6 @@
 package computer.autonet.protocol.project;
 
 import computer.autonet.base.Asset;
-import computer.autonet.base.Commitment;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
 import computer.autonet.base.Kind;
@@ -11,7 +10,6 @@ import computer.autonet.protocol.account.AccountCommand;
 import computer.autonet.protocol.challenge.ChallengeTerms;
 import computer.autonet.protocol.committee.CommitteeCommand;
 import computer.autonet.protocol.draw.Draw;
-import computer.autonet.protocol.draw.Roster;
 import computer.autonet.protocol.draw.SeededDraw;
 import computer.autonet.protocol.draw.Seeds;
 import computer.autonet.protocol.law.Law;
@@ -26,11 +24,7 @@ import computer.autonet.protocol.task.TruthSeal;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 
 /** Builds one state transition of a project, with its events and outbox, and decides which attempt follows. */
 final class ProjectTransition {
@@ -104,86 +98,16 @@ final class ProjectTransition {
                 || !enough(Role.COORDINATOR, state.terms().coordinators(), law)
                 || state.eligible(Role.COORDINATOR, law).owners()
                         < TaskRules.leastSeats(state.terms().coordinators())
-                || state.eligible(Role.AGGREGATOR, law).owners() == 0
-                || (state.terms().ownerData().isPresent() && !canStaffOwnerData(law))) {
-            if (!(state.stage() instanceof Stage.Gathering)) {
-                record(new ProjectEvent.Gathering());
-            }
+                || state.eligible(Role.AGGREGATOR, law).owners() == 0) {
+            awaitMembers();
             return;
         }
-        if (state.terms().ownerData().isPresent()) {
-            openWithoutProposers(state.terms().ownerData().get(), round, attempt, law);
-            return;
-        }
-        Roster proposers = state.eligible(Role.PROPOSER, law);
-        List<Identity> order = state.turns().stream()
-                .filter(who -> proposers.places().containsKey(who))
-                .toList();
-        if (drawn ? order.size() < state.terms().leastTruths() : outdated(order.size(), attempt, proposers.owners())) {
-            wantTurns();
-            return;
-        }
-        List<Identity> inTurn = IntStream.range(0, Math.min(state.terms().truths(), order.size()))
-                .mapToObj(place -> order.get((attempt - 1 + place) % order.size()))
-                .toList();
-        long deadline = context.timestampMillis() + state.terms().phases().proposeMillis();
-        record(new ProjectEvent.RoundOpened(round, attempt, inTurn, deadline, law));
-        bound();
+        RoundPolicies.data(state.terms()).openAttempt(this, round, attempt, drawn);
     }
 
-    /** OWNED-02, OWNED-04: a committee must remain whichever solvers are drawn, or their updates would be revealed and not paid. */
-    private boolean canStaffOwnerData(Law law) {
-        ProjectTerms terms = state.terms();
-        Roster solvers = state.eligible(Role.SOLVER, law);
-        Roster coordinators = state.eligible(Role.COORDINATOR, law);
-        Set<Hash> solving = solvers.places().values().stream()
-                .map(Roster.Place::owner)
-                .collect(Collectors.toCollection(TreeSet::new));
-        long inBothRoles = coordinators.places().values().stream()
-                .map(Roster.Place::owner)
-                .distinct()
-                .filter(solving::contains)
-                .count();
-        return coordinators.owners() - Math.min(inBothRoles, terms.solvers())
-                        >= TaskRules.leastSeats(terms.coordinators())
-                && (!terms.isReproducible() || solvers.owners() >= terms.solvers());
-    }
-
-    /** OWNED-02: the owner's terms are the proposal. */
-    private void openWithoutProposers(OwnerData data, int round, int attempt, Law law) {
-        record(new ProjectEvent.RoundOpened(round, attempt, List.of(), context.timestampMillis(), law));
-        bound();
-        record(new ProjectEvent.ProposalsClosed(new Proposal(
-                round,
-                attempt,
-                Commitments.reference(context.self(), round, attempt),
-                state.owner(),
-                Tables.empty(),
-                data.recipe(state.terms().recipe(), round, state.terms().rounds()),
-                law)));
-        askReward();
-    }
-
-    /**
-     * PROJ-30: whether too few can propose. After a void attempt all others must have a turn, too: one that spoils each would have
-     * every turn if they had joined since.
-     */
-    private boolean outdated(int inOrder, int attempt, int owners) {
-        return inOrder < Math.min(state.terms().truths(), owners)
-                || (attempt > 1 ? inOrder < owners : 2 * inOrder < owners);
-    }
-
-    /** PROJ-30: nobody who joins after the beacon is asked for is drawn by it. */
-    private void wantTurns() {
-        if (!(state.stage() instanceof Stage.Gathering gathering)
-                || gathering.turns().isEmpty()) {
-            Hash reference = Commitment.tagged("autonet/turns/1")
-                    .with(context.self().hash())
-                    .with(state.round())
-                    .with(context.slot())
-                    .hash();
-            record(new ProjectEvent.TurnsWanted(reference));
-            askBeacon(reference);
+    void awaitMembers() {
+        if (!(state.stage() instanceof Stage.Gathering)) {
+            record(new ProjectEvent.Gathering());
         }
     }
 

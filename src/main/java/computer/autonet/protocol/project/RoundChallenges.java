@@ -14,6 +14,7 @@ import computer.autonet.protocol.process.Decision;
 import computer.autonet.protocol.process.Refusal;
 import computer.autonet.protocol.task.TaskResult;
 import computer.autonet.protocol.task.Update;
+import computer.autonet.protocol.task.VerificationPolicy;
 import computer.autonet.protocol.task.VoidReason;
 import java.util.List;
 import java.util.Optional;
@@ -33,7 +34,7 @@ public final class RoundChallenges {
     /** CHAL-03: why the project would refuse a challenge of this work now, if so. */
     public static Optional<Refusal> unfit(ProjectState.Founded project, ContestedWork work, long nowMillis) {
         ProjectTerms terms = project.terms();
-        if (terms.challenges().isEmpty()) {
+        if (RoundPolicies.settlement(terms).court().isEmpty()) {
             return ProjectTerms.no(
                     "the project names no court, so its rounds are final when published",
                     "use task repeat to check an update");
@@ -46,16 +47,17 @@ public final class RoundChallenges {
                     "no challenge window is open for " + work.task().brief(),
                     "challenge a published round before its window closes; see project show"));
         }
-        if (work.solver().isPresent() && terms.privateData()) {
-            return ProjectTerms.no("an update on private data cannot be replayed", "challenge the average");
+        VerificationPolicy verification = RoundPolicies.verification(terms);
+        Optional<Refusal> unverifiable = work.solver().flatMap(solver -> verification.unfitUpdateChallenge());
+        if (unverifiable.isPresent()) {
+            return unverifiable;
         }
         if (!round.get().liability().covers(work)) {
             return ProjectTerms.no(
                     work.describe() + " was not accepted, or is already convicted",
                     "see task show for the accepted updates");
         }
-        int segments =
-                work.solver().isPresent() && terms.isSampled() ? terms.recipe().segments() : 0;
+        int segments = work.solver().isPresent() ? verification.scope().tracedSegments() : 0;
         return work.segment() >= 0 && work.segment() <= segments
                 ? Optional.empty()
                 : ProjectTerms.no(
@@ -92,10 +94,9 @@ public final class RoundChallenges {
     }
 
     private boolean isFromCourt() {
-        return progress.state()
-                .terms()
-                .challenges()
-                .filter(terms -> context.sentBy(terms.court()))
+        return RoundPolicies.settlement(progress.state().terms())
+                .court()
+                .filter(context::sentBy)
                 .isPresent();
     }
 

@@ -3,9 +3,7 @@ package computer.autonet.protocol.project;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
 import computer.autonet.protocol.challenge.ChallengeOutcome;
-import computer.autonet.protocol.draw.Seeds;
 import computer.autonet.protocol.role.Role;
-import computer.autonet.protocol.task.Sample;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -64,13 +62,7 @@ public record RoundLiability(
     }
 
     private boolean hadToReplay(Identity solver, int segment, ProjectTerms terms) {
-        return !terms.isSampled()
-                || Sample.of(
-                                Seeds.segments(sampleBeacon.orElseThrow(), reference, solver.address()),
-                                terms.recipe().segments(),
-                                terms.samples())
-                        .segments()
-                        .contains(segment - 1);
+        return RoundPolicies.verification(terms).scope().covers(sampleBeacon, reference, solver, segment - 1);
     }
 
     /** After a conviction, so that nothing is convicted twice. */

@@ -49,9 +49,7 @@ public record SamplingBond(ProjectTerms terms, Law law) {
     }
 
     private boolean applies() {
-        return terms.ownerData().isPresent()
-                && terms.samples() > 0
-                && terms.samples() < terms.recipe().segments();
+        return RoundPolicies.verification(terms).bondedSamples() > 0;
     }
 
     private int minimumSamples() {

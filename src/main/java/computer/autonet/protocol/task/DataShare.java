@@ -33,6 +33,11 @@ public record DataShare(
         return new DataShare(run, run, Optional.of(run));
     }
 
+    /** OWNED-05: a share that only carries checks. The stored format requires two blobs, so both name the revealed update. */
+    public static DataShare forChecksOf(Update update) {
+        return new DataShare(update.ciphertext(), update.ciphertext());
+    }
+
     public List<BlobId> blobs() {
         return Stream.concat(Stream.of(ciphertext, keys), run.stream()).toList();
     }

@@ -7,6 +7,7 @@ import computer.autonet.base.Identity;
 import computer.autonet.base.Tables;
 import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.project.MemberKey;
+import computer.autonet.protocol.project.RoundPolicies;
 import computer.autonet.protocol.role.Role;
 import computer.autonet.protocol.scoring.Agreement;
 import computer.autonet.protocol.scoring.OpenedVote;
@@ -17,7 +18,6 @@ import computer.autonet.protocol.yuma.YumaOutcome;
 import computer.autonet.protocol.yuma.YumaParameters;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -45,7 +45,7 @@ sealed interface Tally {
 
     /** Whether the vote has each revealed update in one place, and names truths that were revealed. */
     static boolean wellFormed(TaskState.Evidence evidence, Vote vote) {
-        if (evidence.terms().hasOwnerData() && vote.equals(Vote.noData())) {
+        if (evidence.terms().verification().isAbstention(vote)) {
             return true;
         }
         var truths = new ArrayList<>(vote.unreadableTruths());
@@ -56,8 +56,8 @@ sealed interface Tally {
                 || !evidence.truths().keySet().containsAll(truths)
                 || !isAscending(vote.unaveraged())
                 || !vote.scores().keySet().containsAll(vote.unaveraged())
-                || !copiesFit(evidence, vote)
-                || !fitsDataSource(evidence.terms(), vote)) {
+                || !copiesFit(vote)
+                || !evidence.terms().verification().acceptsFindings(evidence.terms(), vote)) {
             return false;
         }
         if (isBlind(evidence, vote)) {
@@ -76,27 +76,12 @@ sealed interface Tally {
                 && isAscending(vote.rejected())
                 && isAscending(vote.unreadable())
                 && isAscending(vote.forged())
-                && (vote.forged().isEmpty() || evidence.terms().isPublic())
                 && vote.scores().values().stream().allMatch(score -> score >= 0 && score <= Law.WHOLE);
     }
 
-    /** OWNED-06: on owner-supplied data a seat has no discretion; an update that replays has the full score. */
-    private static boolean fitsDataSource(TaskTerms terms, Vote vote) {
-        if (!terms.hasOwnerData()) {
-            return vote.report().stream().allMatch(report -> terms.takesReports() && report.isWellFormed(List.of()));
-        }
-        return vote.report()
-                        .filter(report -> report.isWellFormed(vote.unaveraged()))
-                        .isPresent()
-                && vote.rejected().isEmpty()
-                && vote.copied().isEmpty()
-                && vote.scores().values().stream().allMatch(score -> score == Law.WHOLE);
-    }
-
-    /** TASK-21: only of accepted updates, and only where a committee sees the images. */
-    private static boolean copiesFit(TaskState.Evidence evidence, Vote vote) {
-        return (vote.copied().isEmpty() || evidence.terms().isPublic())
-                && vote.scores().keySet().containsAll(vote.copied().keySet())
+    /** TASK-21: only of accepted updates. */
+    private static boolean copiesFit(Vote vote) {
+        return vote.scores().keySet().containsAll(vote.copied().keySet())
                 && vote.copied().values().stream().allMatch(part -> part > 0 && part <= Law.WHOLE);
     }
 
@@ -215,11 +200,6 @@ sealed interface Tally {
             accepted.add(Tables.at(evidence.solutions(), solver));
             incentives.put(solver, decided.incentive().get(columns.indexOf(solver)));
         }
-        if (evidence.terms().hasOwnerData()) {
-            // OWNED-04: summed in the order of slots, the average does not depend on who was drawn.
-            accepted.sort(
-                    Comparator.comparingInt(update -> evidence.terms().solvers().indexOf(update.solver())));
-        }
         SortedMap<Identity, Long> dividends = new TreeMap<>();
         List<Seat> bonds = new ArrayList<>();
         for (int i = 0; i < reached.standing().size(); i++) {
@@ -237,7 +217,7 @@ sealed interface Tally {
                 .toList();
         return new Decided(new TaskResult(
                 truths,
-                accepted,
+                evidence.terms().verification().averagingOrder(evidence.terms(), accepted),
                 agreed.unaveraged(),
                 agreed.rejected(),
                 MemberKey.together(silent, opening.silentCoordinators()),
@@ -250,6 +230,6 @@ sealed interface Tally {
                 opening.seats(),
                 Optional.empty(),
                 agreed.report(),
-                evidence.terms().safeguardsOrNone().challenges().flatMap(any -> evidence.beacon())));
+                RoundPolicies.settlement(evidence.terms()).keepsEvidence() ? evidence.beacon() : Optional.empty()));
     }
 }

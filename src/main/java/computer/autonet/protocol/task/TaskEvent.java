@@ -137,9 +137,7 @@ public sealed interface TaskEvent extends Event {
                                 seating.contested().isEmpty()
                                         ? beacon
                                         : seating.evidence().beacon()));
-                return seating.evidence().terms().hasSharingPhase()
-                        ? new TaskState.Sharing(seated, seats, deadlineMillis)
-                        : new TaskState.Sealing(seated, seats, Tables.empty(), deadlineMillis);
+                return seating.evidence().terms().verification().afterSeating(seated, seats, deadlineMillis);
             }
             throw impossible(state, this);
         }

@@ -237,9 +237,7 @@ public final class TaskRules implements Rules<TaskState, TaskCommand, TaskEvent>
                 transition.noCommittee(s);
             } else {
                 long deadline = context.timestampMillis()
-                        + (terms.hasSharingPhase()
-                                ? terms.phases().revealMillis()
-                                : terms.phases().sealMillis());
+                        + terms.verification().millisAfterSeating(command.seats(), terms.phases());
                 transition.event(
                         new TaskEvent.CommitteeSeated(command.seats(), command.keys(), command.beacon(), deadline));
             }
@@ -268,7 +266,7 @@ public final class TaskRules implements Rules<TaskState, TaskCommand, TaskEvent>
                                 : "no run of a training of which segments are repeated",
                         "share the run where the project's terms name samples, and nowhere else");
             }
-            if (!WitnessRules.fits(s, command.share())) {
+            if (!s.seating().evidence().terms().verification().acceptsShare(s.seats(), command.share())) {
                 return Decision.refuse(
                         Code.INVALID_ARGUMENT,
                         "the share's checks or data key do not fit the project's terms",
@@ -330,7 +328,9 @@ public final class TaskRules implements Rules<TaskState, TaskCommand, TaskEvent>
                     .equals(seal)) {
                 return mismatch("sealed vote");
             }
-            if (!WitnessRules.fits(s.seating().evidence(), coordinator, command.vote())) {
+            WitnessPolicy witnesses =
+                    s.seating().evidence().terms().verification().witnesses();
+            if (!witnesses.fits(s.seating().evidence(), coordinator, command.vote())) {
                 return Decision.refuse(
                         Code.INVALID_ARGUMENT,
                         "the vote's witnesses do not fit the solvers' checks",

@@ -3,12 +3,10 @@ package computer.autonet.protocol.task;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
 import computer.autonet.base.Tables;
-import computer.autonet.protocol.draw.Seeds;
 import computer.autonet.protocol.project.MemberKey;
 import computer.autonet.protocol.role.Role;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -231,11 +229,7 @@ public sealed interface TaskState {
 
         /** TASK-18: what the committee repeats of this solver's training; nothing if it repeats the whole. */
         public Optional<Sample> sample(Identity solver) {
-            return beacon.filter(drawn -> terms.isSampled())
-                    .map(drawn -> Sample.of(
-                            Seeds.segments(drawn, terms.reference(), solver.address()),
-                            terms.recipe().segments(),
-                            terms.samples()));
+            return terms.verification().scope().sample(beacon, terms.reference(), solver);
         }
 
         /** The checks that a solver published for the present committee. */
@@ -333,14 +327,9 @@ public sealed interface TaskState {
             return new Seating(value, committee, silentCoordinators, contested);
         }
 
-        /** OWNED-20: a forger knows its sample before it shares, so showing nothing must not spare it the replay. */
-        private boolean replaysUnshared() {
-            return evidence.terms().hasOwnerData() && evidence.terms().isSampled() && contested.isEmpty();
-        }
-
         /** What the committee votes on once the time for sharing is over. */
         Evidence afterSharing() {
-            return replaysUnshared() ? evidence : evidence.checkable();
+            return evidence.terms().verification().afterSharing(this);
         }
 
         /** Everybody who was silent so far. */
@@ -467,7 +456,9 @@ public sealed interface TaskState {
 
         /** OWNED-09: how many seats cannot read the owner's data. */
         int seatsWithoutData() {
-            return seating.evidence().terms().hasOwnerData() ? Collections.frequency(votes.values(), Vote.noData()) : 0;
+            VerificationPolicy verification = seating.evidence().terms().verification();
+            return (int)
+                    votes.values().stream().filter(verification::isAbstention).count();
         }
 
         /** Who of this committee has opened no vote. */

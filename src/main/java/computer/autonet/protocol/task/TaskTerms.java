@@ -10,6 +10,7 @@ import computer.autonet.protocol.learning.AggregationRule;
 import computer.autonet.protocol.process.RulesFeature;
 import computer.autonet.protocol.project.PhaseTimes;
 import computer.autonet.protocol.project.Recipe;
+import computer.autonet.protocol.project.RoundPolicies;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -142,7 +143,7 @@ public record TaskTerms(
 
     /** TASK-18: whether they repeat only some segments of each training. */
     public boolean isSampled() {
-        return isPublic() && samples > 0 && samples < recipe.segments();
+        return verification().scope().isSampled();
     }
 
     public boolean hasOwnerData() {
@@ -154,14 +155,13 @@ public record TaskTerms(
         return new BlobId(Tables.at(data, solver));
     }
 
-    /** OWNED-05: whether solvers have anything to send to a seated committee. */
-    boolean hasSharingPhase() {
-        return hasOwnerData() ? isSampled() || safeguardsOrNone().forcedErrors() : isPublic();
+    VerificationPolicy verification() {
+        return RoundPolicies.verification(this);
     }
 
     /** OWNED-09: whether this commitment says that the solver cannot read the owner's data. */
     public boolean isAbstention(Hash commitment) {
-        return hasOwnerData() && commitment.equals(Commitments.NO_DATA);
+        return verification().isAbstention(commitment);
     }
 
     /** OWNED-07: whether votes may report the round's metric. */

@@ -55,11 +55,7 @@ final class TaskTransition {
             return;
         }
         long deadline = context.timestampMillis() + s.terms().phases().revealMillis();
-        acts.event(new TaskEvent.CommitsClosed(deadline));
-        if (s.terms().hasOwnerData()) {
-            // OWNED-05: there is no held-out set to wait for.
-            acts.event(new TaskEvent.TruthsClosed(deadline));
-        }
+        s.terms().verification().closeCommits(deadline).forEach(this::event);
     }
 
     /** OWNED-09: nobody is charged, and the owner pays for the updates that it can read. */

@@ -9,33 +9,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
-/** The rules of a task for checks and witnesses. */
+/** The phase in which solvers open their witnesses. */
 final class WitnessRules {
     private WitnessRules() {}
-
-    /** FORCE-01, CHAL-03: whether a share has the checks and the key that the terms ask for, and no others. */
-    static boolean fits(TaskState.Sharing state, DataShare share) {
-        Safeguards terms = state.seating().evidence().terms().safeguardsOrNone();
-        List<Identity> seats =
-                state.seats().stream().map(Seat::coordinator).sorted().toList();
-        return share.dataKey().isPresent() == terms.openData()
-                && share.checks().isPresent() == terms.forcedErrors()
-                && share.checks().stream()
-                        .allMatch(
-                                checks -> List.copyOf(checks.bySeat().keySet()).equals(seats));
-    }
-
-    /** FORCE-02: whether a vote has a fitting witness for exactly the updates that it says replay. */
-    static boolean fits(TaskState.Evidence evidence, Identity seat, Vote vote) {
-        if (!evidence.terms().safeguardsOrNone().forcedErrors()) {
-            return vote.witnesses().isEmpty();
-        }
-        return List.copyOf(vote.witnesses().keySet()).equals(vote.replayed())
-                && vote.witnesses().entrySet().stream()
-                        .allMatch(witness -> evidence.checks(witness.getKey())
-                                .filter(checks -> checks.fits(seat, witness.getValue()))
-                                .isPresent());
-    }
 
     /** FORCE-03: the solvers for which some vote has a witness. */
     static List<Identity> witnessed(TaskState.Opening state) {

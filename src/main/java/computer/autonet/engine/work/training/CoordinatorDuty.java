@@ -24,18 +24,17 @@ public class CoordinatorDuty implements Duty {
     private record Measured(ProcessId task, int committee, Vote vote) {}
 
     protected final ParticipantContext context;
-    private final Measurement measurement;
-    private final OwnerDataVoter ownerDataVoter;
     private final Averages averages;
     private volatile @Nullable Measured measured;
+
+    /** Created for the first vote; all tasks of a project have the same source. */
+    private volatile TrainingSource.@Nullable SeatVoter voter;
 
     /** The latest task in which it sat on an appeal committee. */
     private volatile @Nullable ProcessId appealed;
 
     public CoordinatorDuty(ParticipantContext context) {
         this.context = context;
-        this.measurement = new Measurement(context);
-        this.ownerDataVoter = new OwnerDataVoter(context);
         this.averages = new Averages(context);
     }
 
@@ -148,8 +147,11 @@ public class CoordinatorDuty implements Duty {
 
     /** What this coordinator says about the evidence; the same whenever it is asked. */
     protected CompletionStage<Vote> vote(ProcessId task, TaskState.Evidence evidence) {
-        return evidence.terms().hasOwnerData()
-                ? ownerDataVoter.vote(task, evidence, task.equals(appealed))
-                : measurement.vote(task, evidence);
+        TrainingSource.SeatVoter known = voter;
+        if (known == null) {
+            known = TrainingSource.of(evidence.terms()).voter(context);
+            voter = known;
+        }
+        return known.vote(task, evidence, task.equals(appealed));
     }
 }

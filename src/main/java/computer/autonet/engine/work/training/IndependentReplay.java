@@ -69,7 +69,7 @@ public final class IndependentReplay {
             RevealedWork work, Optional<SigningKey> member, Trainer.Watcher watcher) {
         BlobId shard = work.terms().shardOf(work.update().solver());
         ModelDefinition model = Recipes.model(work.terms().recipe());
-        return codec(work.terms().assignment().orElseThrow().keys(), member)
+        return codec(OwnerDataset.keys(work.terms()), member)
                 .thenCompose(codec -> ownersBlob(shard).thenApplyAsync(bytes -> codec.decode(bytes, model), executor))
                 .thenCompose(
                         examples -> replay(work, examples.orElseThrow(() -> OwnerDataset.malformed(shard)), watcher));

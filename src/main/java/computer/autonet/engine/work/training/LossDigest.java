@@ -3,6 +3,7 @@ package computer.autonet.engine.work.training;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
 import computer.autonet.base.Tables;
+import computer.autonet.protocol.project.RoundPolicies;
 import computer.autonet.protocol.task.TaskState;
 import computer.autonet.protocol.task.Vote;
 import java.nio.ByteBuffer;
@@ -32,11 +33,9 @@ public final class LossDigest {
                 .orElse(List.of(losses)));
     }
 
-    /** FORCE-02. Each seat tests the checks of all seats, so that a solver cannot make one honest seat disagree with the rest. */
+    /** FORCE-02: whether the replayed losses fit the solver's checks. */
     static boolean fitsChecks(TaskState.Evidence evidence, Identity solver, Hash digest) {
-        return evidence.checks(solver)
-                .map(checks -> checks.areOpenedBy(checks.witnesses(digest)))
-                .orElse(!evidence.terms().safeguardsOrNone().forcedErrors());
+        return RoundPolicies.verification(evidence.terms()).witnesses().acceptsReplay(evidence.checks(solver), digest);
     }
 
     /** The vote with this seat's witnesses, if the task has forced errors. */

@@ -22,16 +22,24 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /** Loads the revealed updates and evaluates them on the held-out set, for a coordinator (WORK-08). */
-final class Measurement {
-    private final ParticipantContext context;
-    private final TrainingReplay repetition;
-
-    Measurement(ParticipantContext context) {
-        this.context = context;
-        this.repetition = new TrainingReplay(context);
+final class Measurement implements TrainingSource.SeatVoter {
+    /** Checks how an update was made, before it is scored. */
+    @FunctionalInterface
+    interface UpdateCheck {
+        CompletionStage<TrainingReplay.Result> of(
+                ProcessId task, TaskState.Evidence evidence, Update update, Parameters base, ExampleDeduplicator seen);
     }
 
-    CompletionStage<Vote> vote(ProcessId task, TaskState.Evidence evidence) {
+    private final ParticipantContext context;
+    private final UpdateCheck repetition;
+
+    Measurement(ParticipantContext context, UpdateCheck repetition) {
+        this.context = context;
+        this.repetition = repetition;
+    }
+
+    @Override
+    public CompletionStage<Vote> vote(ProcessId task, TaskState.Evidence evidence, boolean onAppeal) {
         TaskTerms terms = evidence.terms();
         ModelDefinition model = Recipes.model(terms.recipe());
         List<Identity> proposers = List.copyOf(evidence.truths().keySet());

@@ -72,8 +72,7 @@ final class OwnerDataVoter {
                 .validations
                 .get(
                         new SharedResults.Validated(terms.project(), model.id()),
-                        () -> dataset.shard(
-                                        terms, terms.assignment().orElseThrow().validation())
+                        () -> dataset.validation(terms)
                                 .thenCompose(examples -> context.trainer()
                                         .measure(Recipes.model(terms.recipe()), model.toArray(), examples)))
                 .thenApplyAsync(measured -> measured, context.executor());

@@ -97,11 +97,20 @@ public final class OwnerDataset {
 
     /** A training shard or the validation shard of a task. */
     public CompletionStage<Examples> shard(TaskTerms terms, BlobId id) {
-        return examples(id, terms.assignment().orElseThrow().keys(), terms.recipe());
+        return examples(id, keys(terms), terms.recipe());
+    }
+
+    CompletionStage<Examples> validation(TaskTerms terms) {
+        return shard(terms, terms.assignment().orElseThrow().validation());
+    }
+
+    /** The blob of the encrypted data key; empty if the data is public. */
+    static Optional<BlobId> keys(TaskTerms terms) {
+        return terms.assignment().orElseThrow().keys();
     }
 
     CompletionStage<Salt> runKey(TaskState.Evidence evidence, Identity solver) {
-        return codec(evidence.terms().assignment().orElseThrow().keys())
+        return codec(keys(evidence.terms()))
                 .thenApply(codec -> codec.runKey(
                         Tables.at(evidence.solutions(), solver),
                         evidence.sample(solver).orElseThrow()));

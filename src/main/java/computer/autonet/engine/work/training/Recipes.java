@@ -1,13 +1,10 @@
 package computer.autonet.engine.work.training;
 
-import computer.autonet.base.Commitment;
-import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
 import computer.autonet.port.training.ModelDefinition;
 import computer.autonet.port.training.TrainingPlan;
 import computer.autonet.protocol.project.Recipe;
 import computer.autonet.protocol.task.TaskTerms;
-import java.nio.ByteBuffer;
 
 /** Converts between a project's recipe and a {@link TrainingPlan}. */
 public final class Recipes {
@@ -29,24 +26,11 @@ public final class Recipes {
 
     /** WORK-06: what a solver does in a task, and whoever repeats it. */
     static TrainingPlan toTrainer(TaskTerms terms, Identity solver) {
-        return toTrainer(terms.recipe()).withSeed(solverSeed(terms, solver));
+        return toTrainer(terms.recipe()).withSeed(TrainingSource.of(terms).seed(terms, solver));
     }
 
     /** The same recipe for a project. */
     public static Recipe toProject(TrainingPlan recipe) {
         return recipe.toRecipe();
-    }
-
-    /** A solver's own order of its data. Not by the task's id, which depends on what else the project has logged, such as a stall. */
-    private static long solverSeed(TaskTerms terms, Identity solver) {
-        if (terms.assignment().isPresent()) {
-            return terms.assignment().get().seedOf(terms.solvers().indexOf(solver));
-        }
-        Hash mixed = Commitment.tagged("autonet/order/1")
-                .with(Hash.digest(Long.toString(terms.recipe().seed())))
-                .with(terms.reference())
-                .with(solver.address())
-                .hash();
-        return ByteBuffer.wrap(mixed.toArray()).getLong();
     }
 }

@@ -18,6 +18,7 @@ import computer.autonet.protocol.crypto.Salt;
 import computer.autonet.protocol.crypto.SaltShares;
 import computer.autonet.protocol.crypto.Sealing;
 import computer.autonet.protocol.project.Recipe;
+import computer.autonet.protocol.project.RoundPolicies;
 import computer.autonet.protocol.task.DataShare;
 import computer.autonet.protocol.task.TaskState;
 import java.util.ArrayList;
@@ -70,9 +71,7 @@ public final class SharedData {
      */
     CompletionStage<DataShare> store(Examples data, TaskState.Evidence evidence, Optional<byte[]> run) {
         Salt salt = context.key().salt(context.project(), 0, "data/" + data.root());
-        Optional<Hash> published = evidence.terms().safeguardsOrNone().openData()
-                ? Optional.of(Hash.of(salt.toArray()))
-                : Optional.empty();
+        Optional<Hash> published = RoundPolicies.verification(evidence.terms()).publishedKey(Hash.of(salt.toArray()));
         // All at once: the time to share is short, and a node that does not answer costs each blob much of it.
         var shares = shares(salt, evidence).thenComposeAsync(bytes -> put(bytes.toArray()), context.executor());
         var sealed = sealed(() -> Sealing.seal(salt, data.toBytes()));

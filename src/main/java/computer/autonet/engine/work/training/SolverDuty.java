@@ -11,6 +11,7 @@ import computer.autonet.port.training.TrainingPoint;
 import computer.autonet.protocol.crypto.Salt;
 import computer.autonet.protocol.crypto.Sealing;
 import computer.autonet.protocol.learning.Parameters;
+import computer.autonet.protocol.project.RoundPolicies;
 import computer.autonet.protocol.project.Stage;
 import computer.autonet.protocol.task.Commitments;
 import computer.autonet.protocol.task.DataShare;
@@ -33,10 +34,8 @@ public class SolverDuty implements Duty {
     private static final int TOLD_STEPS = 100;
 
     protected final ParticipantContext context;
-    private final Optional<Examples> data;
+    private final SolverInputs inputs;
     private final SolverWitnesses witnesses;
-    private final OwnerDataset dataset;
-    private final SharedData shared;
     private final TraceStore traces;
     private volatile @Nullable EncryptedUpdate prepared;
     private volatile @Nullable ProcessId uploaded;
@@ -48,10 +47,8 @@ public class SolverDuty implements Duty {
     /** @param data empty for a solver that works only on owner-supplied data */
     public SolverDuty(ParticipantContext context, Optional<Examples> data) {
         this.context = context;
-        this.data = data;
+        this.inputs = new SolverInputs(context, data);
         this.witnesses = new SolverWitnesses(context);
-        this.dataset = new OwnerDataset(context);
-        this.shared = new SharedData(context);
         this.traces = new TraceStore(context.store(), context.project(), context.me());
     }
 
@@ -64,9 +61,10 @@ public class SolverDuty implements Duty {
         if (situation.task().get().state() instanceof TaskState.Committing s
                 && s.terms().solvers().contains(context.me())
                 && !s.commitments().containsKey(context.me())) {
-            return dataset.orAbstain(
-                    commit(task, s),
-                    () -> Duty.done(context.submit(task, new TaskCommand.Commit(Commitments.NO_DATA))));
+            return inputs.dataset()
+                    .orAbstain(
+                            commit(task, s),
+                            () -> Duty.done(context.submit(task, new TaskCommand.Commit(Commitments.NO_DATA))));
         }
         if (situation.task().get().state() instanceof TaskState.AwaitingSolutions s
                 && s.evidence().commitments().containsKey(context.me())
@@ -123,14 +121,15 @@ public class SolverDuty implements Duty {
         if (state instanceof TaskState.AwaitingSolutions s) {
             return s.evidence().commitments().containsKey(context.me())
                     && !s.evidence().abstained().contains(context.me())
-                    && (s.evidence().terms().isPublic()
+                    && (RoundPolicies.verification(s.evidence().terms()).needsSolverAfterReveal()
                             || !s.evidence().solutions().containsKey(context.me()));
         }
         // Until the task is decided, another committee may ask for its data, or it may have to appeal.
         return !(state instanceof TaskState.Decided)
                 && TaskState.evidenceOf(state)
-                        .filter(evidence -> evidence.terms().isPublic()
-                                && evidence.solutions().containsKey(context.me()))
+                        .filter(evidence ->
+                                RoundPolicies.verification(evidence.terms()).needsSolverAfterReveal()
+                                        && evidence.solutions().containsKey(context.me()))
                         .isPresent();
     }
 
@@ -141,10 +140,9 @@ public class SolverDuty implements Duty {
 
     protected CompletionStage<Void> commit(ProcessId task, TaskState.Committing state) {
         TaskTerms terms = state.terms();
-        Hash joined = terms.data().get(context.me());
-        if (!terms.hasOwnerData() && joined != null && !joined.equals(ownData().root())) {
-            return CompletableFuture.failedFuture(
-                    SharedData.changed(joined, ownData().root()));
+        Optional<IllegalStateException> mismatch = TrainingSource.of(terms).mismatch(inputs, terms);
+        if (mismatch.isPresent()) {
+            return CompletableFuture.failedFuture(mismatch.get());
         }
         return sealed(task, terms)
                 .thenCompose(update -> upload(update)
@@ -188,14 +186,12 @@ public class SolverDuty implements Duty {
 
     protected CompletionStage<Void> share(ProcessId task, TaskState.Sharing state) {
         TaskState.Evidence evidence = state.seating().evidence();
-        CompletionStage<DataShare> stored = evidence.terms().hasOwnerData()
-                ? storeRun(task, evidence)
-                : run(task, evidence).thenCompose(run -> shared.store(ownData(), evidence, run));
-        if (evidence.terms().safeguardsOrNone().forcedErrors()) {
-            stored = stored.thenCombine(
-                    losses(task, evidence.terms()), (share, losses) -> share.with(witnesses.checks(state, losses)));
-        }
-        return Duty.done(stored.thenCompose(share -> context.submit(task, new TaskCommand.ShareData(share))));
+        TaskTerms terms = evidence.terms();
+        CompletionStage<DataShare> stored =
+                TrainingSource.of(terms).share(inputs, evidence, () -> sealed(task, terms), () -> run(task, evidence));
+        return Duty.done(witnesses
+                .withChecks(stored, state, () -> losses(task, terms))
+                .thenCompose(share -> context.submit(task, new TaskCommand.ShareData(share))));
     }
 
     protected CompletionStage<Void> openWitnesses(ProcessId task, TaskState.Evidence evidence) {
@@ -216,25 +212,6 @@ public class SolverDuty implements Duty {
                                     return trained.losses();
                                 },
                                 context.executor()));
-    }
-
-    /** OWNED-05, OWNED-10: a training that diverged has no points to show. */
-    private CompletionStage<DataShare> storeRun(ProcessId task, TaskState.Evidence evidence) {
-        if (!evidence.terms().isSampled()) {
-            // Only the checks are new to the seats.
-            BlobId update = Tables.at(evidence.solutions(), context.me()).ciphertext();
-            return CompletableFuture.completedFuture(new DataShare(update, update));
-        }
-        return sealed(task, evidence.terms())
-                .thenCompose(update -> update.trace().equals(Divergence.TRACE.root())
-                        ? CompletableFuture.completedFuture(new byte[0])
-                        : run(task, evidence).thenApply(Optional::orElseThrow))
-                .thenCombineAsync(
-                        dataset.runKey(evidence, context.me()),
-                        (run, key) -> Sealing.seal(key, run),
-                        context.executor())
-                .thenCompose(ciphertext -> context.network().putBlob(context.key(), ciphertext))
-                .thenApply(DataShare::ofRun);
     }
 
     /** TRAIN-12: the points that the committee asks for where it repeats a sample. */
@@ -267,18 +244,11 @@ public class SolverDuty implements Duty {
 
     /** What this solver trains on in a task. */
     protected CompletionStage<Examples> examples(TaskTerms terms) {
-        return terms.hasOwnerData()
-                ? dataset.shard(terms, terms.shardOf(context.me()))
-                : CompletableFuture.completedFuture(ownData());
-    }
-
-    private Examples ownData() {
-        return data.orElseThrow(() ->
-                new IllegalStateException("this project's solvers bring their own data: start this one with --data"));
+        return TrainingSource.of(terms).examples(inputs, terms);
     }
 
     private CompletionStage<Parameters> base(TaskTerms terms) {
-        return terms.hasOwnerData() ? dataset.base(terms) : context.model(terms.base(), terms.recipe());
+        return TrainingSource.of(terms).base(inputs, terms);
     }
 
     protected final Salt salt(TaskTerms terms) {
@@ -329,16 +299,16 @@ public class SolverDuty implements Duty {
     /** What this solver makes of the base. */
     protected CompletionStage<Trainer.Trained> train(ProcessId task, TaskTerms terms, Parameters base) {
         return examples(terms)
-                .thenCompose(examples -> Divergence.recover(terms, base, train(task, terms, base, examples)));
+                .thenCompose(examples -> TrainingSource.of(terms).recover(base, train(task, terms, base, examples)));
     }
 
     private CompletionStage<Trainer.Trained> train(
             ProcessId task, TaskTerms terms, Parameters base, Examples examples) {
         TrainingPlan recipe = plan(terms);
         int every = Math.max(1, recipe.steps() / TOLD_STEPS);
-        Optional<TraceStore.Recording> recording = terms.isSampled()
-                ? Optional.of(traces.begin(task, base, terms.recipe().segments()))
-                : Optional.empty();
+        int traced = RoundPolicies.verification(terms).scope().tracedSegments();
+        Optional<TraceStore.Recording> recording =
+                traced > 0 ? Optional.of(traces.begin(task, base, traced)) : Optional.empty();
         return context.trainer()
                 .train(recipe, base.toArray(), examples, (point, steps, loss) -> {
                     recording.ifPresent(trace -> trace.add(point));

@@ -92,12 +92,7 @@ public final class TaskHistory {
      * @throws RefusedException DATA_PRIVATE or NOTHING_REVEALED
      */
     public RevealedWork workOf(Identity solver) {
-        if (!terms.isPublic()) {
-            throw new RefusedException(
-                    "DATA_PRIVATE",
-                    "the data of " + terms.project().brief() + " is private, so no solver has committed to a data set",
-                    "name a task of a project that uses training replay; see project show");
-        }
+        TrainingSource.of(terms).requireReplayable(terms);
         TaskEvent.SolutionRevealed revealed = events(TaskEvent.SolutionRevealed.class)
                 .filter(event -> event.update().solver().equals(solver))
                 .findFirst()

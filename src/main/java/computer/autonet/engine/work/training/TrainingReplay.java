@@ -84,9 +84,6 @@ public final class TrainingReplay {
     /** @param seen images of the solvers that joined before this one */
     CompletionStage<Result> of(
             ProcessId task, TaskState.Evidence evidence, Update update, Parameters base, ExampleDeduplicator seen) {
-        if (!evidence.terms().isPublic()) {
-            return CompletableFuture.completedFuture(Result.of(Finding.STANDS));
-        }
         return data.read(evidence, Tables.at(evidence.data(), update.solver()))
                 .thenCompose(read -> read.isEmpty()
                         ? CompletableFuture.completedFuture(Result.of(Finding.UNREADABLE))
@@ -149,9 +146,10 @@ public final class TrainingReplay {
             Parameters base,
             Examples examples,
             Trainer.Watcher watcher) {
-        Examples ordered = terms.hasOwnerData() ? examples : examples.canonical();
-        return outcome(Divergence.recover(
-                terms, base, trainer.train(Recipes.toTrainer(terms, solver), base.toArray(), ordered, watcher)));
+        TrainingSource source = TrainingSource.of(terms);
+        Examples ordered = source.replayOrder(examples);
+        return outcome(source.recover(
+                base, trainer.train(Recipes.toTrainer(terms, solver), base.toArray(), ordered, watcher)));
     }
 
     /**

@@ -4,14 +4,12 @@ import computer.autonet.base.BlobId;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
 import computer.autonet.base.Tables;
-import computer.autonet.client.RefusedException;
 import computer.autonet.engine.challenge.Examination;
-import computer.autonet.port.training.Examples;
+import computer.autonet.engine.work.training.TrainingSource.AuditData;
 import computer.autonet.port.training.Trainer;
 import computer.autonet.port.training.TrainingPlan;
 import computer.autonet.port.training.TrainingPoint;
 import computer.autonet.protocol.challenge.ChallengeOutcome;
-import computer.autonet.protocol.crypto.Salt;
 import computer.autonet.protocol.crypto.Sealing;
 import computer.autonet.protocol.learning.Parameters;
 import computer.autonet.protocol.project.ContestedWork;
@@ -24,14 +22,12 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.function.Supplier;
 
 /** Replays one accepted update for a challenger or a juror (CHAL-04). Its methods block. */
 final class UpdateAudit {
-    /** The examples in training order, and the key of the shown run if there is one. */
-    private record Data(Examples examples, Supplier<Salt> runKey) {}
 
     private final PublishedRound round;
+    private final TrainingSource source;
     private final TaskState.Evidence evidence;
     private final Identity solver;
     private final TrainingReplay.Claim claim;
@@ -41,6 +37,7 @@ final class UpdateAudit {
 
     UpdateAudit(PublishedRound round, Identity solver) {
         this.round = round;
+        this.source = TrainingSource.of(round.terms());
         this.evidence = round.decided().evidence();
         this.solver = solver;
         Update update = round.decided().result().accepted().stream()
@@ -96,7 +93,7 @@ final class UpdateAudit {
                 key);
     }
 
-    private Optional<ProjectCommand.ChallengeWork> findInTraining(Data data, Optional<Hash> key) {
+    private Optional<ProjectCommand.ChallengeWork> findInTraining(AuditData data, Optional<Hash> key) {
         Optional<byte[]> shown = sampled().isEmpty() || claimsDivergence() ? Optional.empty() : shownRun();
         if (shown.isEmpty()) {
             int segment = !sampled().isEmpty() && claimsDivergence() ? sampled().get(0) + 1 : 0;
@@ -123,14 +120,14 @@ final class UpdateAudit {
         return Optional.empty();
     }
 
-    private Examination whole(Data data) {
+    private Examination whole(AuditData data) {
         return claim.isOf(round.await(TrainingReplay.whole(
                         round.trainer(), round.terms(), solver, base, data.examples(), Trainer.Watcher.NONE)))
                 ? Examination.of(ChallengeOutcome.STANDS, "the training replays")
                 : Examination.of(ChallengeOutcome.FALSE, "the training does not replay");
     }
 
-    private Examination segment(Data data, ProjectCommand.ChallengeWork challenge) {
+    private Examination segment(AuditData data, ProjectCommand.ChallengeWork challenge) {
         Optional<byte[]> shown = shownRun();
         if (shown.isEmpty()) {
             // Not FALSE: without the run, nothing shows that this segment is the forged one, for which seats might be
@@ -173,60 +170,12 @@ final class UpdateAudit {
     }
 
     /** Applies {@code use} to the data, or {@code fault} to the finding that its absence leads to. */
-    private <T> T withData(Optional<Hash> disclosed, Function<Examination, T> fault, Function<Data, T> use) {
-        if (round.terms().hasOwnerData()) {
-            return use.apply(ownerData());
-        }
-        DataShare shared = share.orElseThrow();
-        Optional<Salt> key = shared.dataKey().or(() -> disclosed).map(hash -> Salt.of(hash.toArray()));
-        if (key.isEmpty()) {
-            return fault.apply(
-                    Examination.of(ChallengeOutcome.STANDS, "the challenge has no key to the solver's data"));
-        }
-        Optional<byte[]> stored = round.blob(shared.ciphertext(), round.model().maxBytes(Integer.MAX_VALUE));
-        if (stored.isEmpty()) {
-            return fault.apply(Examination.missing(ChallengeOutcome.UNAVAILABLE, "the solver's data is missing"));
-        }
-        Optional<Examples> pledged = ShardCodec.decrypt(key.get(), stored.get())
-                .flatMap(ParticipantContext::examples)
-                .filter(examples ->
-                        examples.root().equals(Tables.at(round.terms().data(), solver)));
-        return pledged.isPresent()
-                ? use.apply(new Data(pledged.get().canonical(), () -> SharedData.ofRun(key.get(), evidence, solver)))
-                : fault.apply(Examination.of(
-                        shared.dataKey().isPresent() ? ChallengeOutcome.FALSE : ChallengeOutcome.STANDS,
-                        "the key does not open the pledged data"));
+    private <T> T withData(Optional<Hash> disclosed, Function<Examination, T> fault, Function<AuditData, T> use) {
+        return source.withAuditData(round, claim.update(), share, disclosed, fault, use);
     }
 
-    /** What the owner withholds is nobody else's fault, so it is an exception and not a finding. */
-    private Data ownerData() {
-        ShardCodec codec = round.terms()
-                .assignment()
-                .orElseThrow()
-                .keys()
-                .map(keys -> round.unlock(keys).orElseThrow(() -> encrypted("the project's members")))
-                .orElse(ShardCodec.PUBLIC);
-        BlobId shard = round.terms().shardOf(solver);
-        byte[] stored =
-                round.blob(shard, ShardCodec.maxBytes(round.model())).orElseThrow(() -> OwnerDataset.missing(shard));
-        return new Data(
-                codec.decode(stored, round.model()).orElseThrow(() -> OwnerDataset.malformed(shard)),
-                () -> codec.runKey(claim.update(), evidence.sample(solver).orElseThrow()));
-    }
-
-    /** Without open data, a seat that challenges has to publish the key that the solver gave it. */
     private Optional<Hash> keyToDisclose() {
-        return share.filter(shared ->
-                        !round.terms().hasOwnerData() && shared.dataKey().isEmpty())
-                .map(shared -> Hash.of(round.unlock(shared.keys())
-                        .flatMap(ShardCodec::key)
-                        .orElseThrow(() -> encrypted("the round's committee"))
-                        .toArray()));
-    }
-
-    private static RefusedException encrypted(String readers) {
-        return new RefusedException(
-                "DATA_ENCRYPTED", "the training data is encrypted to " + readers, "name one of them with --as");
+        return share.flatMap(shared -> source.keyToDisclose(round, shared));
     }
 
     /** A solver that named no run has shown an empty one. */
@@ -240,18 +189,18 @@ final class UpdateAudit {
                                 round.terms().recipe().segments(), sampled().size(), base.count()));
     }
 
-    private Optional<OpenedTrace> open(Data data, byte[] run) {
+    private Optional<OpenedTrace> open(AuditData data, byte[] run) {
         return ShardCodec.decrypt(data.runKey().get(), run)
                 .flatMap(bytes -> TrainingReplay.committedRun(claim, plan, base, sampled(), bytes));
     }
 
     /** Optimiser moments leak gradients, so a point is encrypted like the run. */
-    private BlobId store(Data data, TrainingPoint point) {
+    private BlobId store(AuditData data, TrainingPoint point) {
         return round.await(round.client()
                 .putBlob(round.reader(), Sealing.seal(data.runKey().get().bound(point.root()), point.toBytes())));
     }
 
-    private Optional<TrainingPoint> load(Data data, BlobId id, Hash root) {
+    private Optional<TrainingPoint> load(AuditData data, BlobId id, Hash root) {
         int size = TrainingPoint.size(base.count());
         return round.blob(id, size)
                 .flatMap(bytes -> ShardCodec.decrypt(data.runKey().get().bound(root), bytes))
@@ -261,12 +210,12 @@ final class UpdateAudit {
     }
 
     /** The end of a segment, if it is the point that the trace names. */
-    private Optional<TrainingPoint> next(Data data, OpenedTrace run, int index, TrainingPoint from) {
+    private Optional<TrainingPoint> next(AuditData data, OpenedTrace run, int index, TrainingPoint from) {
         return advance(data, from)
                 .filter(end -> end.root().equals(run.trace().points().get(index + 1)));
     }
 
-    private Optional<TrainingPoint> advance(Data data, TrainingPoint from) {
+    private Optional<TrainingPoint> advance(AuditData data, TrainingPoint from) {
         return round.await(TrainingReplay.outcome(round.trainer().advance(plan, from, data.examples())));
     }
 
@@ -279,7 +228,7 @@ final class UpdateAudit {
     }
 
     private boolean claimsDivergence() {
-        return round.terms().hasOwnerData() && claim.isOf(base.toArray(), Divergence.TRACE);
+        return source.claimsDivergence(claim, base);
     }
 
     private ProjectCommand.ChallengeWork challenge(int segment, Optional<BlobId> point, Optional<Hash> key) {

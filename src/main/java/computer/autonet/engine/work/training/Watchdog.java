@@ -18,6 +18,7 @@ import computer.autonet.protocol.project.PendingRound;
 import computer.autonet.protocol.project.ProjectCommand;
 import computer.autonet.protocol.project.ProjectState;
 import computer.autonet.protocol.project.RoundChallenges;
+import computer.autonet.protocol.project.RoundPolicies;
 import computer.autonet.protocol.project.Stage;
 import computer.autonet.protocol.trial.TrialState;
 import java.nio.ByteBuffer;
@@ -76,7 +77,7 @@ public final class Watchdog {
                                     state, work, await(client.network()).nowMillis())
                             .isEmpty()) {
                 try {
-                    check(state.terms().challenges().orElseThrow().court(), work);
+                    check(RoundPolicies.settlement(state.terms()).court().orElseThrow(), work);
                     nextCheckMillis.put(work, Long.MAX_VALUE);
                 } catch (CompletionException | RefusedException | TrainingException e) {
                     nextCheckMillis.put(work, client.timer().millis() + RETRY_MILLIS);

@@ -1,0 +1,112 @@
+package computer.autonet.engine.work.training;
+
+import computer.autonet.base.BlobId;
+import computer.autonet.base.Hash;
+import computer.autonet.base.Identity;
+import computer.autonet.base.Tables;
+import computer.autonet.engine.challenge.Examination;
+import computer.autonet.port.training.Examples;
+import computer.autonet.port.training.Trainer;
+import computer.autonet.protocol.crypto.Sealing;
+import computer.autonet.protocol.learning.Parameters;
+import computer.autonet.protocol.project.ProjectState;
+import computer.autonet.protocol.task.DataShare;
+import computer.autonet.protocol.task.TaskState;
+import computer.autonet.protocol.task.TaskTerms;
+import computer.autonet.protocol.task.Update;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/** Participants fetch the owner's shards, so solvers share only their sampled segments and checks. */
+final class OwnerDataSource extends TrainingSource {
+    @Override
+    public CompletionStage<DatasetSize> prefetch(
+            ParticipantContext context, ProjectState.Founded project, Optional<Hash> localData) {
+        return new OwnerDataset(context).prefetch(project);
+    }
+
+    @Override
+    CompletionStage<Parameters> base(SolverInputs inputs, TaskTerms terms) {
+        return inputs.dataset().base(terms);
+    }
+
+    @Override
+    CompletionStage<Examples> examples(SolverInputs inputs, TaskTerms terms) {
+        return inputs.dataset().shard(terms, terms.shardOf(inputs.context().me()));
+    }
+
+    @Override
+    long seed(TaskTerms terms, Identity solver) {
+        return terms.assignment().orElseThrow().seedOf(terms.solvers().indexOf(solver));
+    }
+
+    @Override
+    Examples replayOrder(Examples examples) {
+        return examples;
+    }
+
+    /** OWNED-10: a divergence on the owner's data is not the solver's fault. */
+    @Override
+    CompletionStage<Trainer.Trained> recover(Parameters base, CompletionStage<Trainer.Trained> training) {
+        return TrainingReplay.outcome(training).thenApply(trained -> trained.orElseGet(() -> Divergence.from(base)));
+    }
+
+    @Override
+    boolean claimsDivergence(TrainingReplay.Claim claim, Parameters base) {
+        return claim.isOf(base.toArray(), Divergence.TRACE);
+    }
+
+    /** OWNED-05, OWNED-10: a training that diverged has no points to show. */
+    @Override
+    CompletionStage<DataShare> share(
+            SolverInputs inputs,
+            TaskState.Evidence evidence,
+            Supplier<CompletionStage<EncryptedUpdate>> update,
+            Supplier<CompletionStage<Optional<byte[]>>> run) {
+        ParticipantContext context = inputs.context();
+        if (evidence.sample(context.me()).isEmpty()) {
+            return CompletableFuture.completedFuture(
+                    DataShare.forChecksOf(Tables.at(evidence.solutions(), context.me())));
+        }
+        return update.get()
+                .thenCompose(committed -> committed.trace().equals(Divergence.TRACE.root())
+                        ? CompletableFuture.completedFuture(new byte[0])
+                        : run.get().thenApply(Optional::orElseThrow))
+                .thenCombineAsync(
+                        inputs.dataset().runKey(evidence, context.me()),
+                        (points, key) -> Sealing.seal(key, points),
+                        context.executor())
+                .thenCompose(ciphertext -> context.network().putBlob(context.key(), ciphertext))
+                .thenApply(DataShare::ofRun);
+    }
+
+    @Override
+    SeatVoter voter(ParticipantContext context) {
+        return new OwnerDataVoter(context)::vote;
+    }
+
+    /** Data that the owner withholds is nobody else's fault, so it is an exception and not a finding. */
+    @Override
+    <T> T withAuditData(
+            PublishedRound round,
+            Update update,
+            Optional<DataShare> share,
+            Optional<Hash> disclosed,
+            Function<Examination, T> fault,
+            Function<AuditData, T> use) {
+        ShardCodec codec = OwnerDataset.keys(round.terms())
+                .map(keys -> round.unlock(keys).orElseThrow(() -> encrypted("the project's members")))
+                .orElse(ShardCodec.PUBLIC);
+        BlobId shard = round.terms().shardOf(update.solver());
+        byte[] stored =
+                round.blob(shard, ShardCodec.maxBytes(round.model())).orElseThrow(() -> OwnerDataset.missing(shard));
+        return use.apply(new AuditData(
+                codec.decode(stored, round.model()).orElseThrow(() -> OwnerDataset.malformed(shard)),
+                () -> codec.runKey(
+                        update,
+                        round.decided().evidence().sample(update.solver()).orElseThrow())));
+    }
+}

@@ -1,0 +1,57 @@
+package computer.autonet.engine.work.training;
+
+import computer.autonet.base.Commitment;
+import computer.autonet.base.Hash;
+import computer.autonet.base.Identity;
+import computer.autonet.client.RefusedException;
+import computer.autonet.port.training.Examples;
+import computer.autonet.protocol.learning.Parameters;
+import computer.autonet.protocol.process.Code;
+import computer.autonet.protocol.project.ProjectState;
+import computer.autonet.protocol.role.Role;
+import computer.autonet.protocol.task.TaskTerms;
+import java.nio.ByteBuffer;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+
+/** Each solver trains on its own data. */
+abstract sealed class SolverDataSource extends TrainingSource permits PledgedDataSource, PrivateDataSource {
+    @Override
+    public CompletionStage<DatasetSize> prefetch(
+            ParticipantContext context, ProjectState.Founded project, Optional<Hash> localData) {
+        if (context.role() == Role.SOLVER && localData.isEmpty()) {
+            throw new RefusedException(
+                    Code.INVALID_ARGUMENT.name(),
+                    "this project's solvers bring their own data, and this one has none",
+                    "join another project");
+        }
+        return CompletableFuture.completedFuture(DatasetSize.NONE);
+    }
+
+    @Override
+    CompletionStage<Parameters> base(SolverInputs inputs, TaskTerms terms) {
+        return inputs.context().model(terms.base(), terms.recipe());
+    }
+
+    @Override
+    CompletionStage<Examples> examples(SolverInputs inputs, TaskTerms terms) {
+        return CompletableFuture.completedFuture(inputs.ownData());
+    }
+
+    /** A solver's own order of its data. Not by the task's id, which depends on what else the project has logged, such as a stall. */
+    @Override
+    long seed(TaskTerms terms, Identity solver) {
+        Hash mixed = Commitment.tagged("autonet/order/1")
+                .with(Hash.digest(Long.toString(terms.recipe().seed())))
+                .with(terms.reference())
+                .with(solver.address())
+                .hash();
+        return ByteBuffer.wrap(mixed.toArray()).getLong();
+    }
+
+    @Override
+    Examples replayOrder(Examples examples) {
+        return examples.canonical();
+    }
+}

@@ -1,0 +1,95 @@
+package computer.autonet.protocol.project;
+
+import computer.autonet.base.BlobId;
+import computer.autonet.base.Hash;
+import computer.autonet.base.Identity;
+import computer.autonet.base.ProcessId;
+import computer.autonet.protocol.account.Backing;
+import computer.autonet.protocol.law.Law;
+import computer.autonet.protocol.process.Refusal;
+import computer.autonet.protocol.role.Role;
+import computer.autonet.protocol.task.DataAssignment;
+import computer.autonet.protocol.task.Safeguards;
+import computer.autonet.protocol.task.TaskTerms;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+
+/** Decides what follows from the source of a project's data: who may join, how an attempt opens, and what each solver trains on. */
+public abstract sealed class DataPolicy permits OwnerDataPolicy, SolverDataPolicy {
+    final ProjectTerms terms;
+
+    DataPolicy(ProjectTerms terms) {
+        this.terms = terms;
+    }
+
+    /** The data blobs that the terms name, for exports and backups. */
+    public abstract List<BlobId> blobs();
+
+    /** CERT-13, OWNED-16: no round begins without this role, but the running one can finish. */
+    public abstract Role openingRole();
+
+    /** The refusal for a participant that the terms exclude. */
+    abstract Optional<Refusal> exclusion(MemberKey who);
+
+    /** PROJ-24: the data set or encryption key that a joining member commits to. */
+    Optional<Hash> pledge(Role role, ProjectCommand.Join command, Backing stake) {
+        return Optional.empty();
+    }
+
+    /** PROJ-24: the refusal for a missing or duplicate pledge. */
+    Optional<Refusal> unfitPledge(ProjectState.Founded state, Role role, Optional<Hash> pledge) {
+        return Optional.empty();
+    }
+
+    /**
+     * Opens the next attempt, or records what it waits for. The roster already meets PROJ-05.
+     *
+     * @param drawn whether the order of proposers was drawn just now
+     */
+    abstract void openAttempt(ProjectTransition progress, int round, int attempt, boolean drawn);
+
+    /** The solvers that accepted, in the task's order. */
+    abstract List<Identity> orderSolvers(ProjectState.Founded state, Invitation invitation);
+
+    /** The fewest solvers with which a task can start. */
+    abstract int leastSolvers();
+
+    /** The fewest held-out sets with which a round can be scored. */
+    abstract int leastTruths();
+
+    /** LEARN-07: millionths of its step that the average keeps. */
+    long weight() {
+        return Law.WHOLE;
+    }
+
+    /** The hash of each solver's training data, where the committee may know it. */
+    abstract SortedMap<Identity, Hash> trainingData(ProjectState.Founded state, int round, List<Identity> solvers);
+
+    abstract Optional<DataAssignment> assignment(Proposal proposal, Hash beacon);
+
+    /** The terms of an attempt's task, from which it derives the same policies as its project. */
+    final TaskTerms taskTerms(
+            ProcessId project, ProjectState.Founded state, Stage.Drawing drawing, List<Identity> solvers) {
+        Proposal proposal = drawing.proposal();
+        return new TaskTerms(
+                project,
+                proposal.round(),
+                proposal.attempt(),
+                proposal.reference(),
+                proposal.truths(),
+                leastTruths(),
+                proposal.recipe(),
+                state.base(),
+                state.madeBase(),
+                solvers,
+                trainingData(state, proposal.round(), solvers),
+                terms.samples(),
+                weight(),
+                terms.coordinators(),
+                terms.phases(),
+                proposal.law(),
+                assignment(proposal, drawing.beacon()),
+                terms.safeguards().map(Safeguards::forTask));
+    }
+}

@@ -1,0 +1,91 @@
+package computer.autonet.protocol.project;
+
+import computer.autonet.protocol.task.HoldoutVerification;
+import computer.autonet.protocol.task.PledgedVerification;
+import computer.autonet.protocol.task.ReplayScope;
+import computer.autonet.protocol.task.Safeguards;
+import computer.autonet.protocol.task.ShardVerification;
+import computer.autonet.protocol.task.TaskTerms;
+import computer.autonet.protocol.task.VerificationPolicy;
+import computer.autonet.protocol.task.WitnessPolicy;
+import java.util.function.Supplier;
+
+/**
+ * Derives a round's policies from its terms. Other code asks a policy to act or decide, and never reads the mode. Policies are
+ * cheap to create and never stored. {@link ProjectTermsValidator} defines which combinations of terms are legal.
+ */
+public final class RoundPolicies {
+    private RoundPolicies() {}
+
+    public static DataPolicy data(ProjectTerms terms) {
+        return select(
+                terms,
+                () -> new OwnerDataPolicy(terms, terms.ownerData().orElseThrow()),
+                () -> new PledgedDataPolicy(terms),
+                () -> new PrivateDataPolicy(terms, terms.safeguardsOrNone().consortium()));
+    }
+
+    static PayPolicy pay(ProjectTerms terms) {
+        return select(
+                terms,
+                () -> new PayPolicy.FixedPrice(terms),
+                () -> new PayPolicy.WorkAndUsefulness(terms),
+                () -> terms.isConsortium() ? new PayPolicy.EqualShares(terms) : new PayPolicy.UsefulnessOnly(terms));
+    }
+
+    public static VerificationPolicy verification(ProjectTerms terms) {
+        var choices = new Verifications(terms.recipe(), terms.samples(), terms.safeguardsOrNone());
+        return select(terms, choices::shards, choices::pledged, choices::holdoutOnly);
+    }
+
+    public static VerificationPolicy verification(TaskTerms terms) {
+        var choices = new Verifications(terms.recipe(), terms.samples(), terms.safeguardsOrNone());
+        return select(terms, choices::shards, choices::pledged, choices::holdoutOnly);
+    }
+
+    public static SettlementPolicy settlement(ProjectTerms terms) {
+        return settlement(terms.safeguardsOrNone());
+    }
+
+    public static SettlementPolicy settlement(TaskTerms terms) {
+        return settlement(terms.safeguardsOrNone());
+    }
+
+    private static SettlementPolicy settlement(Safeguards safeguards) {
+        return safeguards
+                .challenges()
+                .<SettlementPolicy>map(SettlementPolicy.AfterWindow::new)
+                .orElseGet(SettlementPolicy.Immediate::new);
+    }
+
+    /** Chooses by the source of data. Public only for the engines' policy, which this layer cannot name. */
+    public static <T> T select(
+            ProjectTerms terms, Supplier<T> ownerData, Supplier<T> pledgedData, Supplier<T> privateData) {
+        return (terms.ownerData().isPresent() ? ownerData : terms.privateData() ? privateData : pledgedData).get();
+    }
+
+    /** The same choice for a task of that project. */
+    public static <T> T select(
+            TaskTerms terms, Supplier<T> ownerData, Supplier<T> pledgedData, Supplier<T> privateData) {
+        return (terms.hasOwnerData() ? ownerData : terms.isPublic() ? pledgedData : privateData).get();
+    }
+
+    /** Builds verification policies from the terms that a project and its tasks have in common. */
+    private record Verifications(Recipe recipe, int samples, Safeguards safeguards) {
+        VerificationPolicy shards() {
+            return new ShardVerification(new ReplayScope(recipe, samples), witnesses());
+        }
+
+        VerificationPolicy pledged() {
+            return new PledgedVerification(new ReplayScope(recipe, samples), witnesses(), safeguards.openData());
+        }
+
+        VerificationPolicy holdoutOnly() {
+            return new HoldoutVerification(recipe);
+        }
+
+        private WitnessPolicy witnesses() {
+            return safeguards.forcedErrors() ? new WitnessPolicy.ForcedErrors() : new WitnessPolicy.Unwitnessed();
+        }
+    }
+}

@@ -1,0 +1,71 @@
+package computer.autonet.protocol.task;
+
+import computer.autonet.base.Hash;
+import computer.autonet.protocol.law.Law;
+import java.util.Comparator;
+import java.util.List;
+
+/** The committee replays each update on its shard of the owner's data, and the replay alone decides. */
+public final class ShardVerification extends VerificationPolicy {
+    public ShardVerification(ReplayScope scope, WitnessPolicy witnesses) {
+        super(scope, witnesses);
+    }
+
+    /** OWNED-10: a claimed divergence is replayed in full, so deadlines must allow for that. */
+    @Override
+    public long maxReplayedSteps() {
+        return scope().allSteps();
+    }
+
+    @Override
+    public int bondedSamples() {
+        return scope().shownSegments();
+    }
+
+    /** OWNED-05: there is no held-out set to wait for. */
+    @Override
+    List<TaskEvent> closeCommits(long deadlineMillis) {
+        return List.of(new TaskEvent.CommitsClosed(deadlineMillis), new TaskEvent.TruthsClosed(deadlineMillis));
+    }
+
+    /** OWNED-05: seats already have the data. */
+    @Override
+    boolean awaitsShares(List<Seat> seats) {
+        return scope().isSampled() || !witnesses().checkedSeats(seats).isEmpty();
+    }
+
+    /** OWNED-20: a forger knows its sample before it shares, so showing nothing must not spare it the replay. */
+    @Override
+    TaskState.Evidence afterSharing(TaskState.Seating seating) {
+        return scope().isSampled() && seating.contested().isEmpty() ? seating.evidence() : super.afterSharing(seating);
+    }
+
+    @Override
+    boolean isAbstention(Hash commitment) {
+        return commitment.equals(Commitments.NO_DATA);
+    }
+
+    @Override
+    boolean isAbstention(Vote vote) {
+        return vote.equals(Vote.noData());
+    }
+
+    /** OWNED-06: on owner-supplied data a seat has no discretion; an update that replays has the full score. */
+    @Override
+    boolean acceptsFindings(TaskTerms terms, Vote vote) {
+        return vote.report()
+                        .filter(report -> report.isWellFormed(vote.unaveraged()))
+                        .isPresent()
+                && vote.rejected().isEmpty()
+                && vote.copied().isEmpty()
+                && vote.scores().values().stream().allMatch(score -> score == Law.WHOLE);
+    }
+
+    /** OWNED-04: summed in the order of slots, the average does not depend on who was drawn. */
+    @Override
+    List<Update> averagingOrder(TaskTerms terms, List<Update> accepted) {
+        return accepted.stream()
+                .sorted(Comparator.comparingInt(update -> terms.solvers().indexOf(update.solver())))
+                .toList();
+    }
+}

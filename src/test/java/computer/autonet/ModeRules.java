@@ -1,0 +1,132 @@
+package computer.autonet;
+
+import static com.tngtech.archunit.base.DescribedPredicate.describe;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+
+import com.tngtech.archunit.core.domain.JavaAccess;
+import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.lang.ArchCondition;
+import com.tngtech.archunit.lang.ArchRule;
+import com.tngtech.archunit.lang.ConditionEvents;
+import com.tngtech.archunit.lang.SimpleConditionEvent;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** The rules with which {@link ArchitectureTest} confines checks of a round's mode and of the rules version. */
+final class ModeRules {
+    private static final String FACTORY = "RoundPolicies";
+
+    private static final Set<String> POLICIES = Set.of(
+            "DataPolicy", "PayPolicy", "SettlementPolicy", "VerificationPolicy", "WitnessPolicy", "TrainingSource");
+
+    /** The fields and methods that reveal a mode, by class. */
+    private static final Map<String, Set<String>> MODES = Map.of(
+            "ProjectTerms",
+            Set.of("ownerData", "privateData", "samples", "safeguards", "challenges", "isConsortium"),
+            "TaskTerms",
+            Set.of("assignment", "hasOwnerData", "isPublic", "samples", "isSampled", "safeguards"),
+            "Safeguards",
+            Set.of("forcedErrors", "challenges", "openData", "consortium"),
+            "ChallengeTerms",
+            Set.of("openData"),
+            "OwnerData",
+            Set.of("reproducible"),
+            "ReplayScope",
+            Set.of("isSampled"),
+            FACTORY,
+            Set.of("select"));
+
+    /** Methods of the terms that only store or copy a mode. */
+    private static final Set<String> COPIES = Set.of("<init>", "with", "forTask", "safeguardsOrNone");
+
+    private static final Map<String, Set<String>> MODE_READERS = Map.of(
+            "selects the policies, or defines the legal combinations", Set.of(FACTORY, "ProjectTermsValidator"),
+            "implements part of one policy, and reads its parameters",
+                    Set.of("OwnerData", "OwnerDataset", "ReplayScope", "RoundChallenges", "SamplingBond"),
+            "matches a worker's configuration and consent to a project",
+                    Set.of("AutoJoiner", "ParticipantStarter", "ProjectWork"),
+            "fakes a vote without the engine", Set.of("LazyCoordinator"));
+
+    private static final Map<String, Set<String>> VERSION_READERS = Map.of(
+            "selects a version's logic", Set.of("RulesFeature", "Kernel"),
+            "defines and enacts versions", Set.of("Law", "ConstitutionRules"),
+            "detects any change of version during a vote", Set.of("DaoHandler", "DaoTransition"));
+
+    /** Commands and demos are exempt: they write terms and describe them to users. */
+    static final ArchRule MODE_READS = noClasses()
+            .that(describe(
+                    "are not policies",
+                    (JavaClass type) -> !isPolicy(outermost(type)) && !isListed(MODE_READERS, type)))
+            .and()
+            .resideOutsideOfPackages("computer.autonet.cli..", "computer.autonet.app..")
+            .should(access("read a round's mode", ModeRules::readsMode))
+            .because(
+                    "a mode is chosen once: add a method to the policy from RoundPolicies or TrainingSource.of, and call it"
+                            + " (docs/extending.md, How to add a verification policy)");
+
+    static final ArchRule POLICY_VARIANTS = noClasses()
+            .that(describe(
+                    "are neither policies nor their factory",
+                    (JavaClass type) -> !isPolicy(outermost(type))
+                            && !outermost(type).getSimpleName().equals(FACTORY)))
+            .should()
+            .dependOnClassesThat(describe("are variants of a policy", ModeRules::isVariant))
+            .because(
+                    "callers must not ask which policy they have: add a method to the policy instead of using instanceof");
+
+    /** Demos are exempt: they write the version into a genesis. */
+    static final ArchRule VERSION_READS = noClasses()
+            .that(describe("do not manage versions", (JavaClass type) -> !isListed(VERSION_READERS, type)))
+            .and()
+            .resideOutsideOfPackage("computer.autonet.app.demo..")
+            .should(access(
+                    "read the rules version",
+                    use -> use.getTargetOwner().getSimpleName().equals("Law")
+                            && use.getName().equals("rulesVersion")))
+            .because("one table knows the versions: add a RulesFeature, and call its isEnacted or unlessEnacted");
+
+    private ModeRules() {}
+
+    private static boolean readsMode(JavaAccess<?> use) {
+        String from = use.getOrigin().getName();
+        boolean definesMode = isMode(use.getOriginOwner(), from)
+                || (MODES.containsKey(use.getOriginOwner().getSimpleName()) && COPIES.contains(from));
+        return isMode(use.getTargetOwner(), use.getName()) && !definesMode;
+    }
+
+    private static boolean isMode(JavaClass owner, String member) {
+        return MODES.getOrDefault(owner.getSimpleName(), Set.of()).contains(member);
+    }
+
+    private static boolean isPolicy(JavaClass type) {
+        return POLICIES.contains(type.getSimpleName()) || isVariant(type);
+    }
+
+    private static boolean isVariant(JavaClass type) {
+        return Stream.concat(type.getAllRawSuperclasses().stream(), type.getAllRawInterfaces().stream())
+                .anyMatch(parent -> POLICIES.contains(parent.getSimpleName()));
+    }
+
+    private static boolean isListed(Map<String, Set<String>> byReason, JavaClass type) {
+        return byReason.values().stream()
+                .anyMatch(names -> names.contains(outermost(type).getSimpleName()));
+    }
+
+    private static JavaClass outermost(JavaClass type) {
+        return type.getEnclosingClass().map(ModeRules::outermost).orElse(type);
+    }
+
+    /** Matches calls, method references and field accesses. */
+    private static ArchCondition<JavaClass> access(String description, Predicate<JavaAccess<?>> matches) {
+        return new ArchCondition<>(description) {
+            @Override
+            public void check(JavaClass type, ConditionEvents events) {
+                type.getAccessesFromSelf().stream()
+                        .filter(matches)
+                        .forEach(use -> events.add(SimpleConditionEvent.satisfied(use, use.getDescription())));
+            }
+        };
+    }
+}
