@@ -19,17 +19,20 @@
     <scala.binary>2.13</scala.binary>
     <scala.version>2.13.18</scala.version>
     <pekko.version>1.7.0</pekko.version>
-    <!-- The newest discovery in reach: application.conf turns the mixed-version check off for this one module. -->
+    <!-- Older than the other Pekko modules: cluster.conf turns the mixed-version check off for this one module. -->
     <pekko.discovery.version>1.2.1</pekko.discovery.version>
     <pekko.http.version>1.3.0</pekko.http.version>
     <pekko.http.cors.version>1.1.0</pekko.http.cors.version>
     <pekko.grpc.version>1.1.1</pekko.grpc.version>
-    <pekko.grpc.plugin.version>1.1.0</pekko.grpc.plugin.version>
     <!-- What pekko-grpc's runtime is built on. -->
     <grpc.version>1.67.1</grpc.version>
     <pekko.cassandra.version>1.1.0</pekko.cassandra.version>
     <cassandra.driver.version>4.19.3</cassandra.driver.version>
     <protobuf.version>3.25.5</protobuf.version>
+    <!-- Parsers from 3.25 merge a message field that occurs twice differently, which could change how a stored command replays. -->
+    <protoc.version>3.21.6</protoc.version>
+    <protoc.os>linux</protoc.os>
+    <protoc.arch>x86_64</protoc.arch>
     <kryo.version>5.6.2</kryo.version>
     <bouncycastle.version>1.86</bouncycastle.version>
     <chicory.version>1.7.5</chicory.version>
@@ -41,6 +44,8 @@
     <pytorch.jni.version>2.7.1-0.35.1</pytorch.jni.version>
     <pytorch.platform>linux-x86_64</pytorch.platform>
     <rocksdb.version>10.10.1.1</rocksdb.version>
+    <!-- Empty for all platforms. The launcher sets linux64 where that fits. -->
+    <rocksdb.platform></rocksdb.platform>
     <jackson.version>2.21.8</jackson.version>
     <commons-csv.version>1.14.1</commons-csv.version>
     <netty.version>4.1.140.Final</netty.version>
@@ -318,6 +323,7 @@
       <groupId>org.rocksdb</groupId>
       <artifactId>rocksdbjni</artifactId>
       <version>${rocksdb.version}</version>
+      <classifier>${rocksdb.platform}</classifier>
     </dependency>
     <dependency>
       <groupId>ai.djl</groupId>
@@ -418,84 +424,6 @@
       <groupId>org.jspecify</groupId>
       <artifactId>jspecify</artifactId>
     </dependency>
-
-    <dependency>
-      <groupId>org.junit.jupiter</groupId>
-      <artifactId>junit-jupiter</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.junit.platform</groupId>
-      <artifactId>junit-platform-launcher</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>com.fasterxml.jackson.dataformat</groupId>
-      <artifactId>jackson-dataformat-yaml</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.assertj</groupId>
-      <artifactId>assertj-core</artifactId>
-      <version>${assertj.version}</version>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>com.tngtech.archunit</groupId>
-      <artifactId>archunit-junit5</artifactId>
-      <version>${archunit.version}</version>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.apache.pekko</groupId>
-      <artifactId>pekko-actor-testkit-typed_${scala.binary}</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.apache.pekko</groupId>
-      <artifactId>pekko-persistence-testkit_${scala.binary}</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.apache.pekko</groupId>
-      <artifactId>pekko-persistence-tck_${scala.binary}</artifactId>
-      <version>${pekko.version}</version>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <!-- The version that the TCK is compiled against. -->
-      <groupId>org.scalatest</groupId>
-      <artifactId>scalatest_${scala.binary}</artifactId>
-      <version>${scalatest.version}</version>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <!-- Its Reed-Solomon coder is compared with ours. -->
-      <groupId>org.apache.hadoop</groupId>
-      <artifactId>hadoop-common</artifactId>
-      <version>${hadoop.version}</version>
-      <scope>test</scope>
-      <exclusions>
-        <exclusion>
-          <groupId>*</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-      </exclusions>
-    </dependency>
-    <dependency>
-      <!-- What that coder calls. -->
-      <groupId>org.apache.hadoop.thirdparty</groupId>
-      <artifactId>hadoop-shaded-guava</artifactId>
-      <version>${hadoop-guava.version}</version>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <!-- Only measured against the chosen journal engine (docs/adr/0002-embedded-journal.md). -->
-      <groupId>com.h2database</groupId>
-      <artifactId>h2-mvstore</artifactId>
-      <version>${h2.version}</version>
-      <scope>test</scope>
-    </dependency>
   </dependencies>
 
   <build>
@@ -503,183 +431,80 @@
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-enforcer-plugin</artifactId>
-        <version>3.7.0</version>
-        <executions>
-          <execution>
-            <id>versions</id>
-            <goals>
-              <goal>enforce</goal>
-            </goals>
-            <configuration>
-              <rules>
-                <requireMavenVersion>
-                  <version>[3.8,)</version>
-                </requireMavenVersion>
-                <requireJavaVersion>
-                  <version>[17,)</version>
-                </requireJavaVersion>
-                <banDuplicatePomDependencyVersions/>
-                <requireUpperBoundDeps>
-                  <excludes>
-                    <!-- The newest discovery in reach; see the property above. -->
-                    <exclude>org.apache.pekko:pekko-discovery_${scala.binary}</exclude>
-                  </excludes>
-                </requireUpperBoundDeps>
-              </rules>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.pekko</groupId>
-        <artifactId>pekko-grpc-maven-plugin</artifactId>
-        <version>${pekko.grpc.plugin.version}</version>
-        <configuration>
-          <language>Java</language>
-          <generateClient>true</generateClient>
-          <generateServer>true</generateServer>
-          <protocVersion>-v3.11.4</protocVersion>
-        </configuration>
-        <executions>
-          <execution>
-            <id>messages</id>
-            <goals>
-              <goal>generate</goal>
-            </goals>
-            <configuration>
-              <protoPaths>
-                <protoPath>src/main/proto</protoPath>
-              </protoPaths>
-            </configuration>
-          </execution>
-          <execution>
-            <!-- Those of the kinds that stand among the tests. -->
-            <id>test-messages</id>
-            <phase>generate-sources</phase>
-            <goals>
-              <goal>test-generate</goal>
-            </goals>
-            <configuration>
-              <outputDirectory>target/generated-sources/test</outputDirectory>
-              <protoPaths>
-                <protoPath>src/test/proto</protoPath>
-              </protoPaths>
-            </configuration>
-          </execution>
-        </executions>
-        <dependencies>
-          <dependency>
-            <groupId>org.apache.pekko</groupId>
-            <artifactId>pekko-grpc-codegen_2.12</artifactId>
-            <version>${pekko.grpc.version}</version>
-          </dependency>
-        </dependencies>
-      </plugin>
-      <plugin>
-        <!-- Java classes for the contracts, from contracts/artifacts: neither Node nor a Solidity compiler is needed. -->
-        <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-antrun-plugin</artifactId>
         <version>3.1.0</version>
         <executions>
           <execution>
-            <id>contract-wrappers</id>
+            <id>sources</id>
             <phase>generate-sources</phase>
             <goals>
               <goal>run</goal>
             </goals>
             <configuration>
               <target>
-                <property name="wrappers" location="${project.build.directory}/generated-sources/contracts"/>
-                <uptodate property="wrappers.current" targetfile="${wrappers}/generated.stamp">
-                  <srcfiles dir="contracts" includes="artifacts/*.json,script/WrapperGenerator.java"/>
-                </uptodate>
-                <pathconvert property="generator.classpath" refid="maven.plugin.classpath"/>
-                <sequential xmlns:unless="ant:unless" unless:set="wrappers.current">
-                  <exec executable="${java.home}/bin/java" failonerror="true">
-                    <arg value="-cp"/>
-                    <arg value="${generator.classpath}"/>
-                    <arg file="contracts/script/WrapperGenerator.java"/>
-                    <arg file="contracts/artifacts"/>
-                    <arg value="${wrappers}"/>
-                    <arg value="computer.autonet.adapter.chain.contract"/>
-                  </exec>
-                  <touch file="${wrappers}/generated.stamp"/>
-                </sequential>
+                <pathconvert property="generators" refid="maven.plugin.classpath"/>
+                <pathconvert property="libraries" refid="maven.runtime.classpath"/>
+                <ant antfile="src/main/codegen/build.xml"/>
               </target>
             </configuration>
           </execution>
           <execution>
-            <id>old-messages</id>
-            <phase>initialize</phase>
+            <!-- Deletes first: running programs use hard links to these files. -->
+            <id>libs</id>
+            <phase>package</phase>
             <goals>
               <goal>run</goal>
             </goals>
             <configuration>
               <target>
-                <delete dir="${project.build.directory}/generated-sources/pekko-grpcjava"/>
-                <delete dir="${project.build.directory}/generated-sources/test"/>
-              </target>
-            </configuration>
-          </execution>
-          <execution>
-            <!-- Messages are generated at each build. Only what differs is copied, so the rest is not compiled again. -->
-            <id>changed-messages</id>
-            <phase>process-sources</phase>
-            <goals>
-              <goal>run</goal>
-            </goals>
-            <configuration>
-              <target>
-                <macrodef name="changed">
-                  <attribute name="from"/>
-                  <attribute name="to"/>
-                  <sequential>
-                    <mkdir dir="@{to}"/>
-                    <copy todir="@{to}" overwrite="true">
-                      <fileset dir="@{from}">
-                        <different targetdir="@{to}" ignoreFileTimes="true"/>
-                      </fileset>
-                    </copy>
-                    <delete>
-                      <fileset dir="@{to}">
-                        <present targetdir="@{from}" present="srconly"/>
-                      </fileset>
-                    </delete>
-                  </sequential>
-                </macrodef>
-                <changed from="${project.build.directory}/generated-sources/pekko-grpcjava" to="${project.build.directory}/generated-sources/messages"/>
-                <changed from="${project.build.directory}/generated-sources/test/pekko-grpcjava" to="${project.build.directory}/generated-test-sources/messages"/>
+                <delete dir="${project.build.directory}/lib"/>
+                <copy todir="${project.build.directory}/lib" flatten="true">
+                  <restrict>
+                    <path refid="maven.runtime.classpath"/>
+                    <name name="*.jar"/>
+                  </restrict>
+                </copy>
               </target>
             </configuration>
           </execution>
         </executions>
         <dependencies>
           <dependency>
+            <groupId>com.google.protobuf</groupId>
+            <artifactId>protoc</artifactId>
+            <version>${protoc.version}</version>
+            <classifier>${protoc.os}-${protoc.arch}</classifier>
+            <type>exe</type>
+          </dependency>
+          <dependency>
+            <groupId>org.apache.pekko</groupId>
+            <artifactId>pekko-grpc-codegen_2.12</artifactId>
+            <version>${pekko.grpc.version}</version>
+            <exclusions>
+              <exclusion>
+                <groupId>io.grpc</groupId>
+                <artifactId>grpc-protobuf</artifactId>
+              </exclusion>
+            </exclusions>
+          </dependency>
+          <dependency>
+            <!-- Needs only JavaPoet and the program's own libraries. -->
             <groupId>org.web3j</groupId>
             <artifactId>codegen</artifactId>
             <version>${web3j.version}</version>
+            <exclusions>
+              <exclusion>
+                <groupId>*</groupId>
+                <artifactId>*</artifactId>
+              </exclusion>
+            </exclusions>
+          </dependency>
+          <dependency>
+            <groupId>com.squareup</groupId>
+            <artifactId>javapoet</artifactId>
+            <version>1.13.0</version>
           </dependency>
         </dependencies>
-      </plugin>
-      <plugin>
-        <groupId>org.codehaus.mojo</groupId>
-        <artifactId>build-helper-maven-plugin</artifactId>
-        <version>3.6.1</version>
-        <executions>
-          <execution>
-            <id>contract-wrappers</id>
-            <phase>generate-sources</phase>
-            <goals>
-              <goal>add-source</goal>
-            </goals>
-            <configuration>
-              <sources>
-                <source>${project.build.directory}/generated-sources/contracts</source>
-              </sources>
-            </configuration>
-          </execution>
-        </executions>
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
@@ -694,26 +519,10 @@
           <showWarnings>true</showWarnings>
           <parameters>true</parameters>
           <compilerArgs>
-            <arg>-XDcompilePolicy=simple</arg>
-            <arg>--should-stop=ifError=FLOW</arg>
-            <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
             <!-- By default the JVM generates classes for each + of strings at its first use, which short commands pay for. -->
             <arg>-XDstringConcat=inline</arg>
             <arg>--add-modules=jdk.incubator.vector</arg>
-            <arg>${compiler.findings}</arg>
           </compilerArgs>
-          <annotationProcessorPaths>
-            <path>
-              <groupId>com.google.errorprone</groupId>
-              <artifactId>error_prone_core</artifactId>
-              <version>${errorprone.version}</version>
-            </path>
-            <path>
-              <groupId>com.uber.nullaway</groupId>
-              <artifactId>nullaway</artifactId>
-              <version>${nullaway.version}</version>
-            </path>
-          </annotationProcessorPaths>
         </configuration>
         <executions>
           <execution>
@@ -729,6 +538,12 @@
                 <compileSourceRoot>${project.build.directory}/generated-sources/contracts</compileSourceRoot>
               </compileSourceRoots>
               <proc>none</proc>
+              <!-- Through javax.tools, javac would keep every comment and end position in memory. -->
+              <forceLegacyJavacApi>true</forceLegacyJavacApi>
+              <!-- A newly downloaded jar is no reason to compile these again. -->
+              <fileExtensions>
+                <fileExtension>class</fileExtension>
+              </fileExtensions>
               <showWarnings>false</showWarnings>
               <compilerArgs combine.self="override">
                 <arg>-Xlint:none</arg>
@@ -751,32 +566,6 @@
                 <compileSourceRoot>${project.build.directory}/generated-test-sources/messages</compileSourceRoot>
               </compileSourceRoots>
             </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <groupId>com.diffplug.spotless</groupId>
-        <artifactId>spotless-maven-plugin</artifactId>
-        <version>3.11.0</version>
-        <configuration>
-          <java>
-            <includes>
-              <include>src/main/java/**/*.java</include>
-              <include>src/test/java/**/*.java</include>
-            </includes>
-            <palantirJavaFormat>
-              <version>${palantir.version}</version>
-            </palantirJavaFormat>
-            <removeUnusedImports/>
-          </java>
-        </configuration>
-        <executions>
-          <execution>
-            <id>format</id>
-            <phase>verify</phase>
-            <goals>
-              <goal>check</goal>
-            </goals>
           </execution>
         </executions>
       </plugin>
@@ -822,24 +611,313 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>
         <version>3.8.1</version>
-        <executions>
-          <execution>
-            <id>libs</id>
-            <phase>package</phase>
-            <goals>
-              <goal>copy-dependencies</goal>
-            </goals>
-            <configuration>
-              <includeScope>runtime</includeScope>
-              <outputDirectory>${project.build.directory}/lib</outputDirectory>
-            </configuration>
-          </execution>
-        </executions>
       </plugin>
     </plugins>
   </build>
 
   <profiles>
+    <profile>
+      <!-- Test libraries and static checks: in every build except the launcher's. -->
+      <id>checks</id>
+      <activation>
+        <property>
+          <name>!autonet.quick</name>
+        </property>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>org.junit.jupiter</groupId>
+          <artifactId>junit-jupiter</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>org.junit.platform</groupId>
+          <artifactId>junit-platform-launcher</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>com.fasterxml.jackson.dataformat</groupId>
+          <artifactId>jackson-dataformat-yaml</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>org.assertj</groupId>
+          <artifactId>assertj-core</artifactId>
+          <version>${assertj.version}</version>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>com.tngtech.archunit</groupId>
+          <artifactId>archunit-junit5</artifactId>
+          <version>${archunit.version}</version>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>org.apache.pekko</groupId>
+          <artifactId>pekko-actor-testkit-typed_${scala.binary}</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>org.apache.pekko</groupId>
+          <artifactId>pekko-persistence-testkit_${scala.binary}</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>org.apache.pekko</groupId>
+          <artifactId>pekko-persistence-tck_${scala.binary}</artifactId>
+          <version>${pekko.version}</version>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <!-- The version that the TCK is compiled against. -->
+          <groupId>org.scalatest</groupId>
+          <artifactId>scalatest_${scala.binary}</artifactId>
+          <version>${scalatest.version}</version>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <!-- Its Reed-Solomon coder is compared with ours. -->
+          <groupId>org.apache.hadoop</groupId>
+          <artifactId>hadoop-common</artifactId>
+          <version>${hadoop.version}</version>
+          <scope>test</scope>
+          <exclusions>
+            <exclusion>
+              <groupId>*</groupId>
+              <artifactId>*</artifactId>
+            </exclusion>
+          </exclusions>
+        </dependency>
+        <dependency>
+          <!-- What that coder calls. -->
+          <groupId>org.apache.hadoop.thirdparty</groupId>
+          <artifactId>hadoop-shaded-guava</artifactId>
+          <version>${hadoop-guava.version}</version>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <!-- Only measured against the chosen journal engine (docs/adr/0002-embedded-journal.md). -->
+          <groupId>com.h2database</groupId>
+          <artifactId>h2-mvstore</artifactId>
+          <version>${h2.version}</version>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-enforcer-plugin</artifactId>
+            <version>3.7.0</version>
+            <executions>
+              <execution>
+                <id>versions</id>
+                <goals>
+                  <goal>enforce</goal>
+                </goals>
+                <configuration>
+                  <rules>
+                    <requireMavenVersion>
+                      <version>[3.8,)</version>
+                    </requireMavenVersion>
+                    <requireJavaVersion>
+                      <version>[17,)</version>
+                    </requireJavaVersion>
+                    <banDuplicatePomDependencyVersions/>
+                    <requireUpperBoundDeps>
+                      <excludes>
+                        <!-- Older than the other Pekko modules; see the property above. -->
+                        <exclude>org.apache.pekko:pekko-discovery_${scala.binary}</exclude>
+                      </excludes>
+                    </requireUpperBoundDeps>
+                  </rules>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <!-- Shows the generated sources to IDEs. -->
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>build-helper-maven-plugin</artifactId>
+            <version>3.6.1</version>
+            <executions>
+              <execution>
+                <id>generated</id>
+                <phase>generate-sources</phase>
+                <goals>
+                  <goal>add-source</goal>
+                </goals>
+                <configuration>
+                  <sources>
+                    <source>${project.build.directory}/generated-sources/messages</source>
+                    <source>${project.build.directory}/generated-sources/contracts</source>
+                  </sources>
+                </configuration>
+              </execution>
+              <execution>
+                <id>generated-for-tests</id>
+                <goals>
+                  <goal>add-test-source</goal>
+                </goals>
+                <configuration>
+                  <sources>
+                    <source>${project.build.directory}/generated-test-sources/messages</source>
+                  </sources>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-antrun-plugin</artifactId>
+            <executions>
+              <execution>
+                <!-- After a quick build, an empty list of compiled sources makes Error Prone see them all. -->
+                <id>recheck</id>
+                <phase>initialize</phase>
+                <goals>
+                  <goal>run</goal>
+                </goals>
+                <configuration>
+                  <target>
+                    <move file="${project.build.directory}/unchecked" failonerror="false" quiet="true"
+                          tofile="${project.build.directory}/maven-status/maven-compiler-plugin/compile/default-compile/inputFiles.lst"/>
+                  </target>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <configuration>
+              <compilerArgs combine.children="append">
+                <arg>-XDcompilePolicy=simple</arg>
+                <arg>--should-stop=ifError=FLOW</arg>
+                <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
+                <arg>${compiler.findings}</arg>
+              </compilerArgs>
+              <annotationProcessorPaths>
+                <path>
+                  <groupId>com.google.errorprone</groupId>
+                  <artifactId>error_prone_core</artifactId>
+                  <version>${errorprone.version}</version>
+                </path>
+                <path>
+                  <groupId>com.uber.nullaway</groupId>
+                  <artifactId>nullaway</artifactId>
+                  <version>${nullaway.version}</version>
+                </path>
+              </annotationProcessorPaths>
+            </configuration>
+          </plugin>
+          <plugin>
+            <groupId>com.diffplug.spotless</groupId>
+            <artifactId>spotless-maven-plugin</artifactId>
+            <version>3.11.0</version>
+            <configuration>
+              <java>
+                <includes>
+                  <include>src/main/java/**/*.java</include>
+                  <include>src/test/java/**/*.java</include>
+                </includes>
+                <palantirJavaFormat>
+                  <version>${palantir.version}</version>
+                </palantirJavaFormat>
+                <removeUnusedImports/>
+              </java>
+            </configuration>
+            <executions>
+              <execution>
+                <id>format</id>
+                <phase>verify</phase>
+                <goals>
+                  <goal>check</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <!-- The launcher's build: the program alone. -->
+      <id>quick</id>
+      <activation>
+        <property>
+          <name>autonet.quick</name>
+        </property>
+      </activation>
+      <properties>
+        <maven.test.skip>true</maven.test.skip>
+        <maven.compiler.proc>none</maven.compiler.proc>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-antrun-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>unchecked</id>
+                <phase>initialize</phase>
+                <goals>
+                  <goal>run</goal>
+                </goals>
+                <configuration>
+                  <target>
+                    <touch file="${project.build.directory}/unchecked" mkdirs="true"/>
+                  </target>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>default-test</id>
+                <phase>none</phase>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <id>macos</id>
+      <activation>
+        <os>
+          <family>mac</family>
+        </os>
+      </activation>
+      <properties>
+        <protoc.os>osx</protoc.os>
+      </properties>
+    </profile>
+    <profile>
+      <id>windows</id>
+      <activation>
+        <os>
+          <family>windows</family>
+        </os>
+      </activation>
+      <properties>
+        <protoc.os>windows</protoc.os>
+      </properties>
+    </profile>
+    <profile>
+      <id>arm64</id>
+      <activation>
+        <os>
+          <arch>aarch64</arch>
+        </os>
+      </activation>
+      <properties>
+        <protoc.arch>aarch_64</protoc.arch>
+      </properties>
+    </profile>
     <profile>
       <!-- What a release is made of: mvn package -Pbill writes target/bill-of-materials.json (CycloneDX). -->
       <id>bill</id>

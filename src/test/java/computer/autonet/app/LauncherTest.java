@@ -181,9 +181,9 @@ class LauncherTest {
         try (var log = new RandomAccessFile(steps.toFile(), "rw")) {
             log.writeBytes("[INFO] Scanning for projects...\n");
             awaitPhase("reading the project");
-            log.writeBytes("Downloaded from central: a.pom\nDownloaded from central: a.jar\n");
+            log.writeBytes("Downloaded from central: a.pom\n[INFO] Downloaded from central: a.jar\n");
             awaitPhase("fetching what Maven needs, 2 files so far");
-            log.writeBytes("[INFO] --- pekko-grpc:1.2.0:generate (default) @ autonet ---\n");
+            log.writeBytes("[INFO] --- antrun:3.1.0:run (sources) @ autonet ---\n");
             awaitPhase("generating messages and contracts' classes");
             log.writeBytes("[INFO] --- compiler:3.14.0:compile (default-compile) @ autonet ---\n[INFO] Compiling\n");
             awaitPhase("compiling");
@@ -209,13 +209,79 @@ class LauncherTest {
         Patience.await(phase, 15, () -> told().stream().anyMatch(line -> line.matches("building, \\d+ s: " + phase)));
     }
 
-    @Test
-    void aBuildCompilesNoTests() throws Exception {
+    private List<String> mavenArgumentsOn(String platform, boolean glibc) throws Exception {
+        script("bin/uname", "echo " + platform);
+        script("bin/getconf", String.valueOf(glibc));
+        script("bin/sleep", QUICK_SLEEP);
         script("bin/mvn", "printf '%s\\n' \"$@\" >\"${0%/*}/asked\"", "exit 1");
-        assertThat(launch("status").waitFor(Patience.seconds(30), TimeUnit.SECONDS))
-                .isTrue();
-        // With -DskipTests Maven would compile them.
-        assertThat(Files.readAllLines(checkout.resolve("bin/asked"))).contains("package", "-Dmaven.test.skip=true");
+        assertThat(launch("status").waitFor()).isOne();
+        return Files.readAllLines(checkout.resolve("bin/asked"));
+    }
+
+    @Test
+    void aBuildSkipsTheChecksAndTakesTheSmallRocksDbOnlyWhereItRuns() throws Exception {
+        String small = "-Drocksdb.platform=linux64";
+        assertThat(mavenArgumentsOn("Linux x86_64", true)).contains("package", "-Dautonet.quick", small);
+        assertThat(mavenArgumentsOn("Linux x86_64", false)).doesNotContain(small);
+        assertThat(mavenArgumentsOn("Linux aarch64", true)).doesNotContain(small);
+        assertThat(mavenArgumentsOn("Darwin arm64", false)).doesNotContain(small);
+    }
+
+    /** Runs lines in a checkout with a class list. Its program prints the class archive that it got, and exits with 7. */
+    private List<String> withClassList(String... lines) throws Exception {
+        Files.writeString(
+                Files.createDirectories(checkout.resolve("deploy/image")).resolve("classes.txt"), "java/util/List\n");
+        script("bin/sleep", QUICK_SLEEP);
+        script("jdk/bin/java", """
+                for word; do
+                  case $word in
+                    -XX:DumpLoadedClassList=*) echo java/lang/Object >"${word#*=}" ;;
+                    -XX:SharedArchiveFile=*) archive=${word#*=} ;;
+                  esac
+                done
+                case "$*" in
+                  *CdsWarmup*) . "${0%/*}/rehearsal" ;;
+                  *-Xshare:dump*) echo archived >"$archive" ;;
+                  *) cat "${archive:-}" 2>/dev/null || echo plain; exit 7 ;;
+                esac""");
+        return shell(
+                "export JAVA_HOME=\"$PWD/jdk\" PATH=\"$PWD/bin:$PATH\"",
+                "await_archiver() { for try in $(seq 600); do [ -f target/run/*/archiving ] || break; sleep 1; done; }",
+                String.join("\n", lines));
+    }
+
+    @Test
+    void neitherCommandsNorTheirPipesWaitForTheArchiveOfANewBuild() throws Exception {
+        script("jdk/bin/rehearsal", "for try in $(seq 600); do [ -f proceed ] || sleep 1; done");
+        assertThat(withClassList(
+                        "{ ./autonet train; echo $?; } 2>&1 3>&1 | tail -n 2",
+                        "./autonet predict",
+                        ": >proceed; await_archiver",
+                        "cat target/run/*/*.jsa",
+                        "./autonet predict"))
+                .containsExactly("plain", "7", "plain", "archived", "archived");
+    }
+
+    @Test
+    void versionWaitsForTheArchiveAndLeavesNoJob() throws Exception {
+        assertThat(withClassList("./autonet --version", "find target -name archiving"))
+                .containsExactly("archived");
+    }
+
+    @Test
+    void anIncompleteKindFoundInTheBackgroundStopsTheNextCommand() throws Exception {
+        script("jdk/bin/rehearsal", "echo 'KIND_UNFIT: counter: no field' >&2", "exit 2");
+        assertThat(withClassList("./autonet status; await_archiver", "./autonet status 2>&1; echo $?"))
+                .containsExactly("plain", "KIND_UNFIT: counter: no field", "2");
+    }
+
+    @Test
+    void aKilledArchiverDoesNotLeaveTheBuildWithoutAnArchive() throws Exception {
+        assertThat(withClassList(
+                        "./autonet --version >&2; rm target/run/*/*.jsa",
+                        "sh -c 'echo $$' >\"target/run/$(cat target/run/newest)/archiving\"",
+                        "./autonet status"))
+                .containsExactly("archived");
     }
 
     @Test

@@ -1,0 +1,98 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<!-- Generates the Java sources of messages, services and contracts. pom.xml runs it, and resolves the generators. -->
+<project xmlns:if="ant:if" xmlns:unless="ant:unless" default="generate">
+  <property name="sources" location="${project.build.directory}/generated-sources"/>
+  <property name="work" location="${project.build.directory}/codegen"/>
+
+  <presetdef name="generator">
+    <exec executable="${java.home}/bin/java" failonerror="true">
+      <arg line="-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Dfile.encoding=UTF-8"/>
+    </exec>
+  </presetdef>
+
+  <macrodef name="protoc">
+    <attribute name="scope"/>
+    <attribute name="protos"/>
+    <sequential>
+      <mkdir dir="${work}/@{scope}"/>
+      <apply executable="${work}/protoc.exe" dir="@{protos}" relative="true" parallel="true" failonerror="true">
+        <arg line="--include_imports --include_source_info"/>
+        <arg value="--descriptor_set_out=${work}/@{scope}.binpb"/>
+        <arg value="--java_out=${work}/@{scope}"/>
+        <fileset dir="@{protos}" includes="**/*.proto"/>
+      </apply>
+    </sequential>
+  </macrodef>
+
+  <!-- Unchanged files keep their timestamps, so that they are not compiled again. -->
+  <macrodef name="update">
+    <attribute name="from"/>
+    <attribute name="to"/>
+    <sequential>
+      <mkdir dir="@{to}"/>
+      <copy todir="@{to}" overwrite="true">
+        <fileset dir="@{from}">
+          <different targetdir="@{to}" ignoreFileTimes="true"/>
+        </fileset>
+      </copy>
+      <delete>
+        <fileset dir="@{to}">
+          <present targetdir="@{from}" present="srconly"/>
+        </fileset>
+      </delete>
+    </sequential>
+  </macrodef>
+
+  <target name="generate">
+    <delete dir="${work}"/>
+    <copy tofile="${work}/protoc.exe">
+      <restrict>
+        <path path="${generators}"/>
+        <name name="*.exe"/>
+      </restrict>
+    </copy>
+    <chmod file="${work}/protoc.exe" perm="u+x"/>
+    <copy todir="${work}/proto">
+      <fileset dir="src/main/proto"/>
+    </copy>
+    <!-- Where file names ignore case, as on macOS, the descriptor class Autoid would overwrite the message AutoId. -->
+    <available property="case.ignored" file="${work}/PROTO"/>
+    <echo if:set="case.ignored" file="${work}/proto/autonet/v1/autoid.proto" append="true">option java_outer_classname = "AutoIdProto";</echo>
+    <pathconvert property="generator.jars">
+      <restrict>
+        <path path="${generators}"/>
+        <name name="*.jar"/>
+      </restrict>
+    </pathconvert>
+    <uptodate property="wrappers.current" targetfile="${sources}/contracts/generated.stamp">
+      <srcfiles dir="contracts" includes="artifacts/*.json,script/WrapperGenerator.java"/>
+    </uptodate>
+    <parallel>
+      <sequential>
+        <protoc scope="main" protos="${work}/proto"/>
+        <protoc scope="test" protos="src/test/proto"/>
+        <generator>
+          <arg value="-cp"/>
+          <arg path="${generator.jars}"/>
+          <arg file="src/main/codegen/ServiceGenerator.java"/>
+          <arg file="${work}/main.binpb"/>
+          <arg file="${work}/main"/>
+        </generator>
+        <update from="${work}/main" to="${sources}/messages"/>
+        <update from="${work}/test" to="${project.build.directory}/generated-test-sources/messages"/>
+      </sequential>
+      <!-- From contracts/artifacts: neither Node nor a Solidity compiler is needed. -->
+      <sequential unless:set="wrappers.current">
+        <generator>
+          <arg value="-cp"/>
+          <arg path="${generator.jars}:${libraries}"/>
+          <arg file="contracts/script/WrapperGenerator.java"/>
+          <arg file="contracts/artifacts"/>
+          <arg file="${sources}/contracts"/>
+          <arg value="computer.autonet.adapter.chain.contract"/>
+        </generator>
+        <touch file="${sources}/contracts/generated.stamp"/>
+      </sequential>
+    </parallel>
+  </target>
+</project>
