@@ -86,8 +86,8 @@ class PythonReferenceTest {
         Path graph = Files.write(
                 folder.resolve("model.onnx"),
                 model.toOnnx(sample.randomParameters()).orElseThrow());
-        Path tensors = Files.write(
-                folder.resolve("io.safetensors"), Safetensors.write(List.of(input(model, examples)), Map.of()));
+        Path tensors =
+                Files.write(folder.resolve("io.safetensors"), Safetensors.write(List.of(input(examples)), Map.of()));
         PythonPeer.run(Path.of("src/test/python/run_onnx.py"), graph.toString(), tensors.toString());
 
         int width = model.objective().outputs();
@@ -101,7 +101,7 @@ class PythonReferenceTest {
         }
     }
 
-    private static NamedTensor input(CpuModel model, EncodedExamples examples) {
+    private static NamedTensor input(EncodedExamples examples) {
         if (examples.schema().input() instanceof ExampleSchema.Pixels image) {
             float[] pixels = new float[3 * image.maxBytes()];
             IntStream.range(0, 3).forEach(i -> examples.copyImage(i, pixels, i * image.maxBytes()));
