@@ -113,7 +113,8 @@ class ChallengesTest {
     void chal05AFalseAverageConvictsItsSignersAndSparesTheDissenter(boolean privateData) {
         workshop.solverData = privateData;
         workshop.privateData = privateData;
-        workshop.rounds = 8;
+        // Enough rounds for one to follow the verdict.
+        workshop.rounds = 12;
         court.aggregation = Aggregation.MEDIAN;
         court.cheat(new FalseAverage(2), 4, 5, AGGREGATOR).start();
         assertThat(court.auditor(CHALLENGER).findFault(ContestedWork.average(court.published(1))))
