@@ -10,6 +10,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -20,6 +21,7 @@ class DocumentationTest {
     private static final Path README = Path.of("README.md");
     private static final Pattern CODE_BLOCK = Pattern.compile("(?ms)^ *```.*?^ *```$");
     private static final Pattern LINK = Pattern.compile("\\]\\((?![a-z]+:)([^)\\s]+)[^)]*\\)");
+    private static final Pattern FIGURE = Pattern.compile("-?\\d+[.,]\\d+(%| s\\b)?");
     private static final Pattern HEADING = Pattern.compile("(?m)^#+ +(.+)$");
 
     @Test
@@ -49,6 +51,17 @@ class DocumentationTest {
             }
         }
         assertThat(missing).isEmpty();
+    }
+
+    @Test
+    void theReadmesFiguresAreThoseOfTheMeasurements() throws IOException {
+        String readme = prose(README);
+        String table = readme.substring(readme.indexOf("## Figures"), readme.indexOf("## Limits"));
+        assertThat(figures(table)).isNotEmpty().isSubsetOf(figures(prose(Path.of("docs/measurements.md"))));
+    }
+
+    private static List<String> figures(String text) {
+        return FIGURE.matcher(text).results().map(MatchResult::group).toList();
     }
 
     @Test
