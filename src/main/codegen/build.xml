@@ -43,7 +43,17 @@
     </sequential>
   </macrodef>
 
-  <target name="generate">
+  <!-- A build folder without this stamp may hold classes of moved sources that Maven has no record of. -->
+  <property name="stamp" location="${project.build.directory}/classes.stamp"/>
+  <available property="stamped" file="${stamp}"/>
+  <target name="delete-stale-classes" unless="stamped">
+    <delete dir="${project.build.directory}/classes"/>
+    <delete dir="${project.build.directory}/test-classes"/>
+    <delete dir="${project.build.directory}/maven-status"/>
+    <touch file="${stamp}" mkdirs="true"/>
+  </target>
+
+  <target name="generate" depends="delete-stale-classes">
     <delete dir="${work}"/>
     <copy tofile="${work}/protoc.exe">
       <restrict>

@@ -54,6 +54,12 @@ class DeployTest {
         assertThat(says(unpacked, "./autonet", "network", "create", "--out", "mine", "--nodes", "a"))
                 .contains("nodes     a");
         assertThat(unpacked.resolve("mine/a.p12")).exists();
+        assertThat(unpacked.resolve("lib").toFile().list())
+                .as("RocksDB for all platforms, without a classifier")
+                .filteredOn(jar -> jar.startsWith("rocksdbjni"))
+                .singleElement()
+                .asString()
+                .matches("rocksdbjni-[0-9.]+jar");
         assertThat(unpacked.resolve("README.md")).isNotEmptyFile();
         assertThat(unpacked.resolve("docs/spec/node.md")).isNotEmptyFile();
         assertThat(List.of("autonet.bash", "node.conf", "autonet.1", "autonet.service", "bill-of-materials.json"))

@@ -185,8 +185,11 @@ class LauncherTest {
             awaitPhase("fetching what Maven needs, 2 files so far");
             log.writeBytes("[INFO] --- antrun:3.1.0:run (sources) @ autonet ---\n");
             awaitPhase("generating messages and contracts' classes");
-            log.writeBytes("[INFO] --- compiler:3.14.0:compile (default-compile) @ autonet ---\n"
-                    + "[INFO] Downloaded from central: compiler.jar\n[INFO] Compiling\n");
+            log.writeBytes("""
+                    [INFO] --- compiler:3.14.0:compile (default-compile) @ autonet ---
+                    [INFO] Downloaded from central: compiler.jar
+                    [INFO] Compiling
+                    """);
             awaitPhase("compiling");
             log.writeBytes("[INFO] --- jar:3.4.2:jar (default-jar) @ autonet ---\n");
             awaitPhase("packing");
