@@ -3,7 +3,6 @@ package computer.autonet.ml.data.hub;
 import static computer.autonet.support.JsonMappers.JSON;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
 import computer.autonet.base.Hash;
 import computer.autonet.ml.data.DataException;
 import computer.autonet.ml.data.DataException.Reason;
@@ -11,11 +10,11 @@ import computer.autonet.ml.data.ScratchFolder;
 import computer.autonet.ml.model.llama.DecoderCheckpoint;
 import computer.autonet.ml.weights.Safetensors;
 import computer.autonet.port.training.TrainingException;
+import computer.autonet.support.SafetensorsHeader;
 import java.io.CharConversionException;
-import java.io.DataInputStream;
-import java.io.EOFException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,6 +22,7 @@ import java.nio.file.StandardCopyOption;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
@@ -188,20 +188,23 @@ public final class ModelHub {
 
     /** Judged by the file's own structure, because mirrors send no ETag and may send no length. */
     private static boolean isComplete(Path path, String file) throws IOException {
-        try (var in = new DataInputStream(Files.newInputStream(path))) {
+        try (var in = Files.newInputStream(path)) {
             if (!file.endsWith(".safetensors")) {
                 return !file.endsWith(".json") || JSON.readTree(in).isObject();
             }
-            long header = Long.reverseBytes(in.readLong());
-            if (header < 0 || header > MAX_HEADER_BYTES) {
+            OptionalInt length = SafetensorsHeader.jsonLength(
+                    ByteBuffer.wrap(in.readNBytes(SafetensorsHeader.LENGTH_BYTES)), MAX_HEADER_BYTES);
+            if (length.isEmpty()) {
                 return false;
             }
-            long end = 0;
-            for (JsonNode tensor : JSON.readTree(in.readNBytes((int) header))) {
-                end = Math.max(end, tensor.path("data_offsets").path(1).asLong());
-            }
-            return Long.BYTES + header + end == Files.size(path);
-        } catch (JsonProcessingException | CharConversionException | EOFException invalid) {
+            var header = SafetensorsHeader.parse(
+                    in.readNBytes(length.getAsInt()), IllegalArgumentException::new, IllegalArgumentException::new);
+            long end = header.entries().stream()
+                    .mapToLong(SafetensorsHeader.Entry::end)
+                    .max()
+                    .orElse(0);
+            return SafetensorsHeader.LENGTH_BYTES + length.getAsInt() + end == Files.size(path);
+        } catch (JsonProcessingException | CharConversionException | IllegalArgumentException invalid) {
             return false;
         }
     }
