@@ -1,6 +1,6 @@
 <!--
   The terminal shows what this program warns of, and errors of the libraries below it; what those warn of is in the node's
-  log file (app.LogFile). AUTONET_LOG=WARN (or INFO, DEBUG) brings everything of that level to the terminal, too.
+  log file (service.log.LogFile). AUTONET_LOG=WARN (or INFO, DEBUG) brings everything of that level to the terminal, too.
 -->
 <configuration>
   <conversionRule conversionWord="msg" class="computer.autonet.app.log.EscapedMessage"/>

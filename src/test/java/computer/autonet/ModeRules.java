@@ -24,15 +24,23 @@ final class ModeRules {
     /** The fields and methods that reveal a mode, by class. */
     private static final Map<String, Set<String>> MODES = Map.of(
             "ProjectTerms",
-            Set.of("ownerData", "privateData", "samples", "safeguards", "challenges", "isConsortium"),
+            Set.of(
+                    "ownerData",
+                    "privateData",
+                    "samples",
+                    "safeguards",
+                    "challenges",
+                    "isConsortium",
+                    "privateWeight",
+                    "escapeProbability"),
             "TaskTerms",
-            Set.of("assignment", "hasOwnerData", "isPublic", "samples", "isSampled", "safeguards"),
+            Set.of("data", "assignment", "hasOwnerData", "isPublic", "samples", "isSampled", "safeguards"),
             "Safeguards",
-            Set.of("forcedErrors", "challenges", "openData", "consortium"),
+            Set.of("forcedErrors", "challenges", "openData", "consortium", "equals"),
             "ChallengeTerms",
             Set.of("openData"),
             "OwnerData",
-            Set.of("reproducible"),
+            Set.of("reproducible", "membership"),
             "ReplayScope",
             Set.of("isSampled"),
             FACTORY,
@@ -41,26 +49,45 @@ final class ModeRules {
     /** Methods of the terms that only store or copy a mode. */
     private static final Set<String> COPIES = Set.of("<init>", "with", "forTask", "safeguardsOrNone");
 
+    /** The classes, or single methods, that may read a mode, by reason. */
     private static final Map<String, Set<String>> MODE_READERS = Map.of(
-            "selects the policies, or defines the legal combinations", Set.of(FACTORY, "ProjectTermsValidator"),
+            "selects the policies, or defines the legal combinations",
+            Set.of(FACTORY, "ProjectTermsValidator"),
             "implements part of one policy, and reads its parameters",
-                    Set.of("OwnerData", "OwnerDataset", "ReplayScope", "RoundChallenges", "SamplingBond"),
+            Set.of(
+                    "OwnerData",
+                    "OwnerDataset",
+                    "ReplayScope",
+                    "RoundChallenges.terms",
+                    "SamplingBond",
+                    "RevealedWork.pledge",
+                    "TaskTerms.shardOf",
+                    "TrainingReplay"),
             "matches a worker's configuration and consent to a project",
-                    Set.of("AutoJoiner", "ParticipantStarter", "ProjectWork"),
-            "fakes a vote without the engine", Set.of("LazyCoordinator"));
+            Set.of("AutoJoiner", "ParticipantStarter", "ProjectWork"),
+            "fakes a vote without the engine",
+            Set.of("LazyCoordinator"),
+            "writes terms from flags",
+            Set.of("NewProjectOptions", "ProjectCommands", "SafeguardOptions"),
+            "describes terms to a user",
+            Set.of("ProjectReport", "SafeguardReport", "TaskCommands", "TrainingResult", "TrainWorkflow"),
+            "checks that a command or flag applies to a project",
+            Set.of("AccountCommands", "ChallengeCommand", "EngineOption", "RepeatCommand", "WatchdogCommand"));
 
     private static final Map<String, Set<String>> VERSION_READERS = Map.of(
-            "selects a version's logic", Set.of("RulesFeature", "Kernel"),
-            "defines and enacts versions", Set.of("Law", "ConstitutionRules"),
-            "detects any change of version during a vote", Set.of("DaoHandler", "DaoTransition"));
+            "selects a version's logic",
+            Set.of("RulesFeature", "Kernel"),
+            "defines and enacts versions",
+            Set.of("Law", "Parameter", "ConstitutionRules", "ConstitutionGuard", "KnownVersions", "LawCodec"),
+            "writes the version into a genesis",
+            Set.of("EmbeddedNetwork"),
+            "detects any change of version during a vote",
+            Set.of("DaoHandler", "DaoTransition"));
 
-    /** Commands and demos are exempt: they write terms and describe them to users. */
     static final ArchRule MODE_READS = noClasses()
             .that(describe(
                     "are not policies",
                     (JavaClass type) -> !isPolicy(outermost(type)) && !isListed(MODE_READERS, type)))
-            .and()
-            .resideOutsideOfPackages("computer.autonet.cli..", "computer.autonet.app..")
             .should(access("read a round's mode", ModeRules::readsMode))
             .because(
                     "a mode is chosen once: add a method to the policy from RoundPolicies or TrainingSource.of, and call it"
@@ -83,8 +110,8 @@ final class ModeRules {
             .resideOutsideOfPackage("computer.autonet.app.demo..")
             .should(access(
                     "read the rules version",
-                    use -> use.getTargetOwner().getSimpleName().equals("Law")
-                            && use.getName().equals("rulesVersion")))
+                    use -> Set.of("Law.rulesVersion", "Parameter.RULES_VERSION")
+                            .contains(use.getTargetOwner().getSimpleName() + "." + use.getName())))
             .because("one table knows the versions: add a RulesFeature, and call its isEnacted or unlessEnacted");
 
     private ModeRules() {}
@@ -93,7 +120,10 @@ final class ModeRules {
         String from = use.getOrigin().getName();
         boolean definesMode = isMode(use.getOriginOwner(), from)
                 || (MODES.containsKey(use.getOriginOwner().getSimpleName()) && COPIES.contains(from));
-        return isMode(use.getTargetOwner(), use.getName()) && !definesMode;
+        String method = use.getOriginOwner().getSimpleName() + "." + from;
+        return isMode(use.getTargetOwner(), use.getName())
+                && !definesMode
+                && MODE_READERS.values().stream().noneMatch(names -> names.contains(method));
     }
 
     private static boolean isMode(JavaClass owner, String member) {

@@ -28,7 +28,7 @@ public final class NativeBulk {
 
     /**
      * The same for sealing alone, which pays with the optimising compiler, too: that takes up Java's AES-GCM only after thousands of
-     * calls, and a blob is one. Until then a seat needs longer to open a shown run than for all else beside training.
+     * calls, and a blob is one. Until then a seat needs longer to decrypt a trace than for all else beside training.
      */
     public static boolean useForSealing() {
         return use(false);

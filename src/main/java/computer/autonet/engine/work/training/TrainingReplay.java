@@ -11,6 +11,7 @@ import computer.autonet.port.training.TrainedSegment;
 import computer.autonet.port.training.Trainer;
 import computer.autonet.port.training.TrainingException;
 import computer.autonet.port.training.TrainingPlan;
+import computer.autonet.port.training.TrainingRunner;
 import computer.autonet.protocol.learning.Parameters;
 import computer.autonet.protocol.task.Commitments;
 import computer.autonet.protocol.task.Sample;
@@ -140,7 +141,7 @@ public final class TrainingReplay {
 
     /** All steps of a solver's training; nothing if they give no update on any machine. */
     static CompletionStage<Optional<Trainer.Trained>> whole(
-            Trainer trainer,
+            TrainingRunner trainer,
             TaskTerms terms,
             Identity solver,
             Parameters base,
@@ -153,7 +154,7 @@ public final class TrainingReplay {
     }
 
     /**
-     * WORK-19: all that a seat does with the bytes of a shown run (TRAIN-12).
+     * WORK-19: all that a seat does with the bytes of an opened trace (TRAIN-12).
      *
      * @param places of the segments that were drawn, ascending
      */
@@ -164,7 +165,7 @@ public final class TrainingReplay {
             Examples examples,
             List<Integer> places,
             byte[] shown,
-            Trainer trainer,
+            TrainingRunner trainer,
             Executor executor) {
         return committedRun(claim, plan, base, places, shown)
                 .map(run -> sampled(plan, examples.canonical(), run, places, trainer, executor))
@@ -185,7 +186,7 @@ public final class TrainingReplay {
             Examples examples,
             OpenedTrace run,
             List<Integer> places,
-            Trainer trainer,
+            TrainingRunner trainer,
             Executor executor) {
         return Sequentially.each(places, place -> losses(trainer, plan, run, examples, place, executor))
                 .thenApply(losses -> losses.stream().allMatch(Optional::isPresent)
@@ -200,7 +201,12 @@ public final class TrainingReplay {
 
     /** The losses of one segment; empty if it does not end at the next point of the trace. */
     static CompletionStage<Optional<float[]>> losses(
-            Trainer trainer, TrainingPlan plan, OpenedTrace run, Examples examples, int index, Executor executor) {
+            TrainingRunner trainer,
+            TrainingPlan plan,
+            OpenedTrace run,
+            Examples examples,
+            int index,
+            Executor executor) {
         Hash expected = run.trace().points().get(index + 1);
         return outcome(trainer.segment(plan, Tables.at(run.shown(), index), examples))
                 .thenApplyAsync(

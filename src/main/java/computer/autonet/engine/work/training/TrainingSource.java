@@ -31,7 +31,7 @@ public abstract sealed class TrainingSource permits OwnerDataSource, SolverDataS
         CompletionStage<Vote> vote(ProcessId task, TaskState.Evidence evidence, boolean onAppeal);
     }
 
-    /** The examples in training order, and the key of the shown run if there is one. */
+    /** The examples in training order, and the key of the opened trace if there is one. */
     record AuditData(Examples examples, Supplier<Salt> runKey) {}
 
     public static TrainingSource of(ProjectTerms terms) {
