@@ -39,8 +39,9 @@ class TrainingScenarioTest {
     }
 
     @Test
-    void aDemoUnderRulesVersionOneKeepsItsReleasedNetworkId() {
+    void aDemoUnderAReleasedRulesVersionKeepsItsNetworkId() {
         assertThat(network("digits", 1).brief()).isEqualTo("c7ad69de");
+        assertThat(network("digits", 2).brief()).isEqualTo("30988fa3");
     }
 
     @Test
