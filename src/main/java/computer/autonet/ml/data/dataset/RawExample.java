@@ -1,9 +1,12 @@
 package computer.autonet.ml.data.dataset;
 
+import computer.autonet.base.Hash;
+import computer.autonet.ml.data.table.TableRow;
 import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.ExampleSchema;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.Optional;
 import java.util.function.Supplier;
 
 /** An example whose input is encoded and whose label is not yet. */
@@ -17,14 +20,40 @@ final class RawExample {
     /** A class name or a number in Java's syntax; empty if there is none. */
     final String label;
 
+    /** The table row that it was read from, if any. */
+    final Optional<TableRow> row;
+
+    /** Identifies the chat or document of a language model's example. Examples of one passage are not split up. */
+    final Optional<Hash> passage;
+
     private final byte[] input;
 
     /** Takes the input as big-endian floats followed by ints, or as pixels. */
     RawExample(String name, Supplier<String> place, String label, byte[] input) {
+        this(name, place, label, input, Optional.empty(), Optional.empty());
+    }
+
+    private RawExample(
+            String name,
+            Supplier<String> place,
+            String label,
+            byte[] input,
+            Optional<TableRow> row,
+            Optional<Hash> passage) {
+        this.row = row;
+        this.passage = passage;
         this.name = name;
         this.place = place;
         this.label = label;
         this.input = input;
+    }
+
+    RawExample from(TableRow source) {
+        return new RawExample(name, place, label, input, Optional.of(source), passage);
+    }
+
+    RawExample within(Hash source) {
+        return new RawExample(name, place, label, input, row, Optional.of(source));
     }
 
     /** The bytes by which examples are shuffled on disk. */

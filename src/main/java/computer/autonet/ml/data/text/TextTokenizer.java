@@ -70,6 +70,15 @@ public final class TextTokenizer implements AutoCloseable {
         return ids(encoding(text));
     }
 
+    /** As {@link #encode(String)}, and runs {@code onTruncation} if the text is too long. */
+    public int[] encode(String text, Runnable onTruncation) {
+        Encoding encoding = encoding(text);
+        if (encoding.exceedMaxLength()) {
+            onTruncation.run();
+        }
+        return ids(encoding);
+    }
+
     /** Empty if the text would be truncated. */
     public Optional<int[]> encodeWhole(String text) {
         return Optional.of(encoding(text))
