@@ -7,7 +7,7 @@ import computer.autonet.port.training.TrainingPoint;
 final class ClippedAdam implements Optimizer {
     private static final float BETA_1 = 0.9f;
     private static final float BETA_2 = 0.99f;
-    private static final float EPSILON = 1e-8f;
+    static final float EPSILON = 1e-8f;
 
     /** Also keeps honest moments within the bounds that replay accepts (TRAIN-12). */
     private static final double MAX_GRADIENT_NORM = 5;
@@ -18,10 +18,19 @@ final class ClippedAdam implements Optimizer {
     /** Adding and subtracting this rounds far smaller values to zero; subnormal ones are slow on some processors. */
     private static final float FLUSH = 0x1p-30f;
 
-    private final TrainingPlan plan;
+    /** Computes the term that a step adds to the root of each second moment. */
+    interface Epsilon {
+        Epsilon FIXED = secondMoments -> EPSILON;
 
-    ClippedAdam(TrainingPlan plan) {
+        float of(float[] secondMoments);
+    }
+
+    private final TrainingPlan plan;
+    private final Epsilon epsilon;
+
+    ClippedAdam(TrainingPlan plan, Epsilon epsilon) {
         this.plan = plan;
+        this.epsilon = epsilon;
     }
 
     @Override
@@ -41,8 +50,9 @@ final class ClippedAdam implements Optimizer {
         for (int i = 0; i < second.length; i++) {
             second[i] = BETA_2 * second[i] + (1 - BETA_2) * gradient[i] * gradient[i] + FLUSH * FLUSH;
         }
+        float damping = epsilon.of(second);
         for (int i = 0; i < parameters.length; i++) {
-            parameters[i] -= size * first[i] / ((float) Math.sqrt(second[i]) + EPSILON);
+            parameters[i] -= size * first[i] / ((float) Math.sqrt(second[i]) + damping);
         }
         return new TrainingPoint(step, parameters, first, second);
     }

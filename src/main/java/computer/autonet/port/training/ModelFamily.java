@@ -1,5 +1,6 @@
 package computer.autonet.port.training;
 
+import computer.autonet.protocol.learning.Optimization;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
@@ -33,8 +34,19 @@ public interface ModelFamily {
      * Recommended settings for federated averaging.
      *
      * @param steps of one solver in one round
+     * @param optimization the learning rate is tuned for it, and does not suit another
      */
-    record Hyperparameters(int rounds, int steps, int batch, int learningRateMicros, int segmentSteps) {}
+    record Hyperparameters(
+            int rounds, int steps, int batch, int learningRateMicros, int segmentSteps, Optimization optimization) {
+        /** Settings for plain averaging. */
+        public Hyperparameters(int rounds, int steps, int batch, int learningRateMicros, int segmentSteps) {
+            this(rounds, steps, batch, learningRateMicros, segmentSteps, Optimization.PLAIN);
+        }
+
+        public Hyperparameters withOptimization(Optimization other) {
+            return new Hyperparameters(rounds, steps, batch, learningRateMicros, segmentSteps, other);
+        }
+    }
 
     /** The name in manifests and in {@code --model}. */
     String name();
@@ -45,8 +57,16 @@ public interface ModelFamily {
     /** Chooses an architecture; throws RECIPE_INVALID, naming what is supported, if there is none. */
     Design design(Request request);
 
-    /** Defaults for {@code exampleCount} examples divided among {@code solvers} solvers. */
+    /** Defaults for plain averaging, with {@code exampleCount} examples divided among {@code solvers} solvers. */
     Hyperparameters defaults(ModelManifest manifest, long exampleCount, int solvers);
+
+    /**
+     * Defaults for a project that may use any {@link Optimization}: one with the owner's data, under rules version 3. A family whose
+     * updates are not averaged, or that has no measured gain, does not override this.
+     */
+    default Hyperparameters scaledDefaults(ModelManifest manifest, long exampleCount, int solvers) {
+        return defaults(manifest, exampleCount, solvers);
+    }
 
     /**
      * Builds the model of an untrusted manifest.

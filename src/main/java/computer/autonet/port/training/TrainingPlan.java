@@ -1,5 +1,6 @@
 package computer.autonet.port.training;
 
+import computer.autonet.protocol.learning.Optimization;
 import computer.autonet.protocol.project.Recipe;
 import java.util.Optional;
 
@@ -13,9 +14,16 @@ import java.util.Optional;
  * @param batch examples per step, 1 to {@value #MAX_BATCH}
  * @param learningRateMicros the first step's learning rate in millionths, 1 to 1,000,000
  * @param segmentSteps how many steps lie between two points of the trace, 1 to {@value #MAX_STEPS}; changes no parameter
+ * @param optimization a trainer reads only its epsilon; the rest applies between rounds
  */
 public record TrainingPlan(
-        ModelDefinition model, long seed, int steps, int batch, int learningRateMicros, int segmentSteps) {
+        ModelDefinition model,
+        long seed,
+        int steps,
+        int batch,
+        int learningRateMicros,
+        int segmentSteps,
+        Optimization optimization) {
     /** What a round may at most ask of a solver. */
     public static final int MAX_STEPS = Recipe.MAX_STEPS;
 
@@ -29,6 +37,21 @@ public record TrainingPlan(
         inRange("batch", batch, MAX_BATCH);
         inRange("learning rate in millionths", learningRateMicros, Recipe.MICROS);
         inRange("steps per segment", segmentSteps, MAX_STEPS);
+        if (!optimization.isValid()) {
+            throw TrainingException.recipeInvalid(
+                    "the outer momentum or the relative epsilon is out of range",
+                    "give a momentum from 0 to 0.95 and an epsilon from 0 to 100");
+        }
+        if (model instanceof ModelSpec && optimization.relativeEpsilonMicros() != 0) {
+            throw TrainingException.recipeInvalid(
+                    "a built-in network has no relative epsilon", "create the model with train");
+        }
+    }
+
+    /** A plan for plain averaging. */
+    public TrainingPlan(
+            ModelDefinition model, long seed, int steps, int batch, int learningRateMicros, int segmentSteps) {
+        this(model, seed, steps, batch, learningRateMicros, segmentSteps, Optimization.PLAIN);
     }
 
     /** With a point after every {@value #STANDARD_SEGMENT} steps. */
@@ -52,11 +75,15 @@ public record TrainingPlan(
     }
 
     public TrainingPlan withSeed(long other) {
-        return new TrainingPlan(model, other, steps, batch, learningRateMicros, segmentSteps);
+        return new TrainingPlan(model, other, steps, batch, learningRateMicros, segmentSteps, optimization);
     }
 
     public TrainingPlan withSteps(int other) {
-        return new TrainingPlan(model, seed, other, batch, learningRateMicros, segmentSteps);
+        return new TrainingPlan(model, seed, other, batch, learningRateMicros, segmentSteps, optimization);
+    }
+
+    public TrainingPlan withOptimization(Optimization other) {
+        return new TrainingPlan(model, seed, steps, batch, learningRateMicros, segmentSteps, other);
     }
 
     /** The step of the first trace point after {@code step}. */

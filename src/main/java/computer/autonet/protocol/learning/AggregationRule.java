@@ -4,6 +4,7 @@ import computer.autonet.base.Identity;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Function;
 
 /**
  * A way to make one model of many updates: a pure function with the same bits on every machine, so that coordinators can
@@ -26,5 +27,12 @@ public interface AggregationRule {
         var chosen = new TreeMap<>(updates);
         chosen.keySet().retainAll(order);
         return aggregate(base, chosen);
+    }
+
+    /** The same, with updates loaded on demand, possibly twice. {@link FedAvg} holds one in memory at a time, and other rules all. */
+    default Parameters aggregate(Parameters base, List<Identity> order, Function<Identity, Parameters> load) {
+        var updates = new TreeMap<Identity, Parameters>();
+        order.forEach(solver -> updates.put(solver, load.apply(solver)));
+        return aggregate(base, updates, order);
     }
 }

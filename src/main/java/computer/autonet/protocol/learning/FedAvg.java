@@ -1,10 +1,11 @@
 package computer.autonet.protocol.learning;
 
 import computer.autonet.base.Identity;
+import computer.autonet.base.Tables;
 import computer.autonet.protocol.law.Law;
 import java.util.List;
 import java.util.SortedMap;
-import java.util.TreeMap;
+import java.util.function.Function;
 
 /**
  * The base moved by the mean of all steps, each weighing the same and none longer than half of them (McMahan et al., 2017,
@@ -42,8 +43,11 @@ public final class FedAvg implements AggregationRule {
     /** The average of the updates of the solvers in {@code order}, summed in that order (OWNED-04). */
     @Override
     public Parameters aggregate(Parameters base, SortedMap<Identity, Parameters> updates, List<Identity> order) {
-        var chosen = new TreeMap<>(updates);
-        chosen.keySet().retainAll(order);
-        return new ClippedSteps(base, chosen).mean(part, order);
+        return aggregate(base, order, solver -> Tables.at(updates, solver));
+    }
+
+    @Override
+    public Parameters aggregate(Parameters base, List<Identity> order, Function<Identity, Parameters> load) {
+        return new ClippedSteps(base, order, load).mean(part, order);
     }
 }

@@ -10,7 +10,8 @@ public final class MalformedParameters extends IllegalArgumentException {
         VERSION,
         LENGTH,
         TOO_MANY,
-        NOT_FINITE
+        NOT_FINITE,
+        NOT_CANONICAL
     }
 
     private final Reason reason;

@@ -3,8 +3,8 @@ package computer.autonet.protocol.learning;
 import computer.autonet.base.BlobId;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
-import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.function.IntToDoubleFunction;
 
 /** All trainable numbers of a model as one immutable run of finite float32, with one byte form (LEARN-01). */
 public final class Parameters {
@@ -14,13 +14,11 @@ public final class Parameters {
     /** No model multiplies so many of them that the product leaves the range of a float. */
     private static final float LARGEST_TRAINABLE = 1e4f;
 
-    private static final byte[] MAGIC = "ATNP".getBytes(StandardCharsets.US_ASCII);
-    private static final int VERSION = 1;
-    private static final int HEADER_BYTES = 12;
+    private static final VectorHeader HEADER = new VectorHeader("ATNP", "a parameter file", Parameters::size);
 
     /** How many bytes so many values have, encoded. */
     public static long size(int count) {
-        return HEADER_BYTES + 4L * count;
+        return VectorHeader.BYTES + 4L * count;
     }
 
     private final float[] values;
@@ -60,35 +58,8 @@ public final class Parameters {
      * @throws MalformedParameters if they are not exactly of that form
      */
     public static Parameters decode(byte[] bytes) {
-        if (bytes.length < HEADER_BYTES) {
-            throw new MalformedParameters(
-                    MalformedParameters.Reason.LENGTH,
-                    bytes.length + " bytes, fewer than the header's " + HEADER_BYTES);
-        }
-        if (!Arrays.equals(bytes, 0, MAGIC.length, MAGIC, 0, MAGIC.length)) {
-            throw new MalformedParameters(
-                    MalformedParameters.Reason.MAGIC, "the bytes do not begin with ATNP; give a parameter file");
-        }
-        ByteBuffer in = ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN).position(MAGIC.length);
-        int version = in.getInt();
-        if (version != VERSION) {
-            throw new MalformedParameters(
-                    MalformedParameters.Reason.VERSION,
-                    "version " + Integer.toUnsignedString(version) + "; only " + VERSION + " is known here");
-        }
-        long count = Integer.toUnsignedLong(in.getInt());
-        if (count > MAX_COUNT) {
-            throw new MalformedParameters(
-                    MalformedParameters.Reason.TOO_MANY, count + " parameters, at most " + MAX_COUNT);
-        }
-        if (in.remaining() != count * Float.BYTES) {
-            throw new MalformedParameters(
-                    MalformedParameters.Reason.LENGTH,
-                    in.remaining() + " bytes follow the header, and " + count + " parameters take "
-                            + count * Float.BYTES);
-        }
-        float[] values = new float[(int) count];
-        in.asFloatBuffer().get(values);
+        float[] values = new float[HEADER.count(bytes)];
+        VectorHeader.body(bytes).asFloatBuffer().get(values);
         return owning(values);
     }
 
@@ -108,11 +79,9 @@ public final class Parameters {
     }
 
     public byte[] encode() {
-        ByteBuffer out =
-                ByteBuffer.allocate(HEADER_BYTES + values.length * Float.BYTES).order(ByteOrder.LITTLE_ENDIAN);
-        out.put(MAGIC).putInt(VERSION).putInt(values.length);
-        out.asFloatBuffer().put(values);
-        return out.array();
+        byte[] out = HEADER.allocate(values.length);
+        VectorHeader.body(out).asFloatBuffer().put(values);
+        return out;
     }
 
     /** The id of the canonical bytes: what a certificate names. */
@@ -134,6 +103,14 @@ public final class Parameters {
         return values.length;
     }
 
+    void requireCount(int count) {
+        if (count != values.length) {
+            throw new MalformedParameters(
+                    MalformedParameters.Reason.LENGTH,
+                    count + " parameters, and the model has " + values.length + "; train the recipe's model");
+        }
+    }
+
     public float at(int index) {
         return values[index];
     }
@@ -145,9 +122,13 @@ public final class Parameters {
 
     /** These parameters and a part of a step, rounded to binary32 once; what is beyond its range becomes its end. */
     public Parameters moved(double[] step, int parts) {
+        return moved(i -> step[i] / parts);
+    }
+
+    Parameters moved(IntToDoubleFunction step) {
         float[] moved = new float[values.length];
         for (int i = 0; i < moved.length; i++) {
-            double value = values[i] + step[i] / parts;
+            double value = values[i] + step.applyAsDouble(i);
             moved[i] = (float) Math.max(-Float.MAX_VALUE, Math.min(Float.MAX_VALUE, value));
         }
         return owning(moved);
