@@ -2,6 +2,7 @@ package computer.autonet.cli.train;
 
 import computer.autonet.ml.data.DataException;
 import computer.autonet.ml.data.DataException.Reason;
+import computer.autonet.ml.data.FileOptions;
 import computer.autonet.ml.data.dataset.LearningTask;
 import computer.autonet.ml.data.dataset.ReadOptions;
 import computer.autonet.ml.data.image.PixelGrid;
@@ -54,6 +55,21 @@ public final class ReadingFlags {
     DecimalMark decimal;
 
     @Option(
+            names = "--encoding",
+            paramLabel = "NAME",
+            description = "The encoding of a text file, such as windows-1251. Default: Unicode, or else windows-1252.")
+    @Nullable
+    String encoding;
+
+    @Option(
+            names = "--sheet",
+            paramLabel = "NAME",
+            description =
+                    "The sheet of an xlsx workbook, by name or number. Default: the first with the named columns.")
+    @Nullable
+    String sheet;
+
+    @Option(
             names = "--image-size",
             paramLabel = "PIXELS",
             description =
@@ -82,7 +98,8 @@ public final class ReadingFlags {
                         "--max-tokens",
                         maxTokens,
                         TextTokenizer.MIN_TOKENS,
-                        label == null ? ExampleSchema.MAX_TOKENS : TextTokenizer.MAX_TOKENS));
+                        label == null ? ExampleSchema.MAX_TOKENS : TextTokenizer.MAX_TOKENS),
+                FileOptions.of(Optional.ofNullable(encoding), Optional.ofNullable(sheet)));
     }
 
     /** The options for a new project's sample, with the same checks. */

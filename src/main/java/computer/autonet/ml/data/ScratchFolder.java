@@ -10,6 +10,8 @@ import java.nio.file.Path;
 
 /** Numbered temporary files in a {@link PrivateFolder}. */
 public final class ScratchFolder implements AutoCloseable {
+    private static final String UNPACKED = ".autonet-unpacked";
+
     private final PrivateFolder folder;
     private int files;
 
@@ -34,6 +36,22 @@ public final class ScratchFolder implements AutoCloseable {
     /** An unused name in this folder. */
     public Path newPath() {
         return folder.path().resolve("part-" + files++);
+    }
+
+    /** An unused path for the content of {@code archive}, which {@link #nameOf} calls by the archive's file name. */
+    Path newPathFor(String archive) throws IOException {
+        return Files.createDirectories(newPath().resolve(UNPACKED))
+                .resolve(Path.of(archive).getFileName());
+    }
+
+    /** What messages call a path: itself, or {@code photos.zip/cat/1.png} if it was unpacked from an archive. */
+    public static String nameOf(Path path) {
+        for (int i = 1; i < path.getNameCount(); i++) {
+            if (path.getName(i - 1).toString().equals(UNPACKED)) {
+                return path.subpath(i, path.getNameCount()).toString();
+            }
+        }
+        return path.toString();
     }
 
     /** Copies a stream that cannot be read twice, such as a pipe, to a file. */

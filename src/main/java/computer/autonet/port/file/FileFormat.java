@@ -9,14 +9,32 @@ import java.util.Arrays;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** Formats that users pass by mistake, recognised by their first bytes, so that an error can say what a file really is. */
+/** File formats, recognised by their first bytes. Readers choose a decoder by them, and errors say what a file really is. */
 public enum FileFormat {
+    /** First, because it starts with a file name, which may look like any signature. */
+    TAR("a tar archive", "[^\\x00].{256}ustar(\\x00|  \\x00)"),
     GZIP("a gzip archive", "\\x1f\\x8b"),
-    ZIP("a zip archive", "PK\\x03\\x04"),
-    ZSTANDARD("a Zstandard archive", "\\x28\\xb5\\x2f\\xfd"),
+    ZIP("a zip archive", "PK(\\x03\\x04|\\x05\\x06)"),
+    ZSTANDARD("a Zstandard archive", "\\x28\\xb5\\x2f\\xfd|[P-_]\\x2a\\x4d\\x18"),
+    BZIP2("a bzip2 archive", "BZh[1-9]1AY&SY"),
+    XZ("an xz archive", "\\xfd7zXZ\\x00"),
+    LZ4("an LZ4 archive", "\\x04\\x22\\x4d\\x18"),
+    SEVEN_ZIP("a 7z archive", "7z\\xbc\\xaf"),
+    RAR("a RAR archive", "Rar!\\x1a"),
+    PARQUET("a Parquet file", "PAR1[\\x00-\\x08\\x0e-\\x1f\\x26]"),
+    ARROW("an Arrow or Feather file", "ARROW1\\x00"),
+    OLE("an xls workbook or a password-protected Office file", "\\xd0\\xcf\\x11\\xe0"),
+    NUMPY("a NumPy array", "\\x93NUMPY"),
+    HDF5("an HDF5 file", "\\x89HDF"),
+    SQLITE("an SQLite database", "SQLite format 3\\x00"),
     WASM("a WebAssembly module", "\\x00asm"),
     PNG("a PNG image", "\\x89PNG"),
     JPEG("a JPEG image", "\\xff\\xd8\\xff"),
+    BMP("a BMP image", "BM.{12}[\\x0c\\x28\\x34\\x38\\x40\\x6c\\x7c]\\x00{3}"),
+    TIFF("a TIFF image", "II[*+]\\x00|MM\\x00[*+]"),
+    WEBP("a WebP image", "RIFF.{4}WEBP"),
+    GIF("a GIF image", "GIF8[79]a"),
+    HEIF("a HEIC or AVIF image", "\\x00.{3}ftyp(hei[cx]|mif1|avi[fs])"),
     PDF("a PDF document", "%PDF-"),
     RTF("a rich text document", "\\{\\\\rtf"),
     HTML("a web page", "(?i)\\s*<(!doctype html|html)"),
@@ -29,7 +47,8 @@ public enum FileFormat {
     UTF_16("text in UTF-16", "\\xff\\xfe|\\xfe\\xff|([\\s -~]\\x00){4}|(\\x00[\\s -~]){4}"),
     JSON("a JSON document", "\\s*(\\[\\s*)?\\{\\s*\"");
 
-    private static final int HEAD_BYTES = 64;
+    /** The number of leading bytes that decide the format. */
+    public static final int HEAD_BYTES = 265;
 
     private final String description;
     private final Pattern signature;

@@ -2,6 +2,7 @@ package computer.autonet.ml.data.dataset;
 
 import computer.autonet.ml.data.DataException;
 import computer.autonet.ml.data.DataException.Reason;
+import computer.autonet.ml.data.DataFile;
 import computer.autonet.ml.data.DataSets;
 import computer.autonet.ml.data.ScratchFolder;
 import computer.autonet.ml.data.image.ImageFolder;
@@ -20,7 +21,12 @@ record DataPath(Path file, String name) {
 
     /** Copies a pipe, or standard input for {@code -}, to {@code scratch}. */
     static DataPath of(Path path, ScratchFolder scratch) {
-        String name = path.toString();
+        return of(ReadOptions.DEFAULTS.file(path, note -> {}), scratch);
+    }
+
+    static DataPath of(DataFile source, ScratchFolder scratch) {
+        Path path = source.path();
+        String name = source.name();
         try {
             if (name.equals("-")) {
                 return new DataPath(scratch.spool(System.in, "standard input", MAX_PIPED_BYTES), "standard input");

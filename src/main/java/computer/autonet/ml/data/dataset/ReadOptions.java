@@ -1,8 +1,13 @@
 package computer.autonet.ml.data.dataset;
 
+import computer.autonet.ml.data.DataFile;
+import computer.autonet.ml.data.FileOptions;
+import computer.autonet.ml.data.ScratchFolder;
 import computer.autonet.ml.data.table.DecimalMark;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
@@ -20,8 +25,21 @@ public record ReadOptions(
         List<String> categorical,
         Optional<DecimalMark> decimal,
         Optional<Integer> imageSize,
-        Optional<Integer> maxTokens) {
+        Optional<Integer> maxTokens,
+        FileOptions fileOptions) {
     public static final ReadOptions DEFAULTS = of(Optional.empty(), Optional.empty(), Optional.empty());
+
+    public ReadOptions(
+            Optional<String> label,
+            Optional<String> text,
+            Optional<LearningTask> task,
+            List<String> ignored,
+            List<String> categorical,
+            Optional<DecimalMark> decimal,
+            Optional<Integer> imageSize,
+            Optional<Integer> maxTokens) {
+        this(label, text, task, ignored, categorical, decimal, imageSize, maxTokens, FileOptions.DEFAULTS);
+    }
 
     public static ReadOptions of(Optional<String> label, Optional<String> text, Optional<DecimalMark> decimal) {
         return new ReadOptions(
@@ -30,6 +48,32 @@ public record ReadOptions(
 
     public static ReadOptions labelled(String label) {
         return of(Optional.of(label), Optional.empty(), Optional.empty());
+    }
+
+    public ReadOptions withFileOptions(FileOptions chosen) {
+        return new ReadOptions(label, text, task, ignored, categorical, decimal, imageSize, maxTokens, chosen);
+    }
+
+    /** See {@link FileOptions#legacy}. */
+    boolean legacy() {
+        return fileOptions.legacy();
+    }
+
+    public ReadOptions asLegacy() {
+        return withFileOptions(fileOptions.asLegacy());
+    }
+
+    ReadOptions ignoring(String column) {
+        List<String> more = Stream.concat(ignored.stream(), Stream.of(column)).toList();
+        return new ReadOptions(label, text, task, more, categorical, decimal, imageSize, maxTokens, fileOptions);
+    }
+
+    DataFile file(Path path, Consumer<String> notes) {
+        return file(path, ScratchFolder.nameOf(path), notes);
+    }
+
+    DataFile file(Path path, String name, Consumer<String> notes) {
+        return new DataFile(path, name, fileOptions, notes);
     }
 
     /** Every column that these options name. */

@@ -2,7 +2,6 @@ package computer.autonet.ml.data.dataset;
 
 import computer.autonet.ml.data.DataException;
 import computer.autonet.ml.data.DataException.Reason;
-import computer.autonet.ml.data.DataSets;
 import computer.autonet.ml.data.ScratchFolder;
 import computer.autonet.ml.data.dataset.Preprocessing.ClassTarget;
 import computer.autonet.ml.data.dataset.Preprocessing.ImageInput;
@@ -36,6 +35,7 @@ final class SourceOpener {
     private final ScratchFolder scratch;
     private final ReadOptions options;
     private final Consumer<String> progress;
+    private final Map<Path, DataPath> resolved = new HashMap<>();
 
     SourceOpener(ScratchFolder scratch, ReadOptions options, Consumer<String> progress) {
         this.scratch = scratch;
@@ -43,8 +43,13 @@ final class SourceOpener {
         this.progress = progress;
     }
 
+    /** Spools a pipe or unpacks an archive, once for each path. */
+    private DataPath resolve(Path path) {
+        return resolved.computeIfAbsent(path, key -> DataPath.of(options.file(path, progress), scratch));
+    }
+
     DataSummary inspect(Path path) {
-        DataPath data = DataPath.of(path, scratch);
+        DataPath data = resolve(path);
         if (options.task().equals(Optional.of(LearningTask.GENERATION))) {
             return new CorpusOpener(options, progress).inspect(data);
         }
@@ -71,7 +76,7 @@ final class SourceOpener {
                 options.task().equals(Optional.of(LearningTask.EMBEDDING)),
                 "only jepa learns embeddings",
                 "give images and --model jepa");
-        DataPath data = DataPath.of(path, scratch);
+        DataPath data = resolve(path);
         if (data.hasImages()) {
             return inferImages(data.file());
         }
@@ -102,11 +107,11 @@ final class SourceOpener {
     }
 
     boolean isCorpus(Path path) {
-        return options.label().isEmpty() && !Files.isDirectory(path) && !DataSets.isIdx(path);
+        return options.label().isEmpty() && Files.isRegularFile(resolve(path).file());
     }
 
     DataAnalysis inferCorpus(Path path, Supplier<PretrainedDecoder> pretrained) {
-        return new CorpusOpener(options, progress).infer(path, DataPath.of(path, scratch), pretrained);
+        return new CorpusOpener(options, progress).infer(path, resolve(path), pretrained);
     }
 
     private void refuseLanguageOptions() {
@@ -123,7 +128,7 @@ final class SourceOpener {
     private TableFile openTable(DataPath data) {
         refuseLanguageOptions();
         refuseIf(options.imageSize().isPresent(), data.name() + " is a table", "leave out --image-size");
-        return TableFile.open(data.file(), data.name(), options.columns());
+        return TableFile.open(options.file(data.file(), data.name(), progress), options.columns());
     }
 
     DataAnalysis inferUnlabelled(Path path) {
@@ -143,9 +148,9 @@ final class SourceOpener {
     }
 
     private Path requireImages(Path path) {
-        DataPath data = DataPath.of(path, scratch);
+        DataPath data = resolve(path);
         if (!data.hasImages()) {
-            throw mismatch(data.name() + " is not a folder of images", "PNG or JPEG images, or a folder of IDX files");
+            throw mismatch(data.name() + " is not a folder of images", "images, or a folder of IDX files");
         }
         return data.file();
     }
@@ -182,7 +187,7 @@ final class SourceOpener {
     }
 
     DataAnalysis open(Path path, Map<String, byte[]> files, Purpose purpose) {
-        DataPath data = DataPath.of(path, scratch);
+        DataPath data = resolve(path);
         Preprocessing.InputEncoding input = Preprocessing.from(files).input();
         if (input instanceof Preprocessing.CorpusInput) {
             return new CorpusOpener(options, progress).open(path, data, files, purpose);
@@ -190,7 +195,7 @@ final class SourceOpener {
         refuseLanguageOptions();
         if (input instanceof ImageInput image) {
             if (!data.hasImages()) {
-                throw mismatch(data.name() + " is not an image", "PNG or JPEG images, or a folder of IDX files");
+                throw mismatch(data.name() + " is not an image", "images, or a folder of IDX files");
             }
             ImageCollection images = purpose == Purpose.TRAINING
                     ? ImageCollection.training(data.file())

@@ -3,6 +3,7 @@ package computer.autonet.ml.data.image;
 import computer.autonet.ml.data.DataException;
 import computer.autonet.ml.data.DataException.Reason;
 import computer.autonet.ml.data.DataLimits;
+import computer.autonet.port.file.FileFormat;
 import java.awt.image.BufferedImage;
 import java.awt.image.Raster;
 import java.io.ByteArrayInputStream;
@@ -12,6 +13,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Set;
 import java.util.regex.Pattern;
 import javax.imageio.ImageIO;
 import javax.imageio.ImageReadParam;
@@ -29,6 +31,13 @@ public final class ImageDecoder {
 
     private interface Reading<T> {
         T from(ImageReader reader, int orientation) throws IOException;
+    }
+
+    /** Whether a file's content is that of an image. */
+    public static boolean recognizes(Path file) {
+        return FileFormat.of(file)
+                .filter(Set.of(FileFormat.PNG, FileFormat.JPEG)::contains)
+                .isPresent();
     }
 
     /** The longer side in pixels, without decoding the image. */

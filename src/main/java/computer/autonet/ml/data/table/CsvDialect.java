@@ -128,6 +128,11 @@ enum CsvDialect {
 
     /** Passes each row that is not empty to {@code more}, until it returns false. */
     void read(Reader text, String name, LongConsumer rowStarts, Predicate<TableRow> more) throws IOException {
+        read(text, name, rowStarts, line -> {}, more);
+    }
+
+    void read(Reader text, String name, LongConsumer rowStarts, LongConsumer empty, Predicate<TableRow> more)
+            throws IOException {
         CSVFormat format = CSVFormat.RFC4180
                 .builder()
                 .setDelimiter(delimiter)
@@ -140,7 +145,9 @@ enum CsvDialect {
                 String[] cells = this == SPACE ? SPACES.split(record.get(0), -1) : record.values();
                 Arrays.setAll(cells, i -> Cells.clean(cells[i]));
                 var row = new TableRow(line, Arrays.asList(cells));
-                if (row.usedWidth() > 0 && !more.test(row)) {
+                if (row.usedWidth() == 0) {
+                    empty.accept(line);
+                } else if (!more.test(row)) {
                     return;
                 }
                 line = parser.getCurrentLineNumber() + 1;

@@ -1,8 +1,8 @@
 package computer.autonet.ml.data.table;
 
 import computer.autonet.ml.data.DataException;
+import computer.autonet.ml.data.DataFile;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -21,13 +21,14 @@ final class CsvTable extends TableFile {
     /** Differs from the header's width if only the header, or only the data rows, end with a separator. */
     private final int rowWidth;
 
-    CsvTable(Path file, String name, String sample, Set<String> expected) throws IOException {
-        super(file, name);
+    CsvTable(DataFile file, String sample, Set<String> expected) throws IOException {
+        super(file);
+        String name = file.name();
         dialect = CsvDialect.detect(sample, expected);
         List<TableRow> rows = dialect.sample(sample);
         if (rows.isEmpty() || !sample.contains("\n")) {
             // Reports a misquoted or oversized first row.
-            try (TableText text = TableText.open(file, name)) {
+            try (TableText text = TableText.open(file)) {
                 dialect.read(text, name, text::startRow, row -> false);
             }
         }
@@ -82,15 +83,22 @@ final class CsvTable extends TableFile {
     }
 
     @Override
-    void read(TableText text, Consumer<TableRow> rows) throws IOException {
-        dialect.read(text, name(), text::startRow, row -> {
-            boolean repeatsHeader = columns.size() > 1 && row.cells().equals(header.cells());
-            if (row.line() > header.line() && !repeatsHeader) {
-                requireRegular(row);
-                rows.accept(row);
-            }
-            return true;
-        });
+    void read(Consumer<TableRow> rows) throws IOException {
+        try (TableText text = TableText.open(file)) {
+            dialect.read(text, name(), text::startRow, line -> skip(SkippedRows.Cause.EMPTY, line), row -> {
+                if (row.line() < header.line()) {
+                    skip(SkippedRows.Cause.ABOVE_HEADER, row.line());
+                } else if (row.line() > header.line()) {
+                    if (columns.size() > 1 && row.cells().equals(header.cells())) {
+                        skip(SkippedRows.Cause.REPEATED_HEADER, row.line());
+                    } else {
+                        requireRegular(row);
+                        rows.accept(row);
+                    }
+                }
+                return true;
+            });
+        }
     }
 
     private void requireRegular(TableRow row) {

@@ -6,16 +6,15 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.json.JsonReadFeature;
 import computer.autonet.ml.data.DataException;
+import computer.autonet.ml.data.DataFile;
 import computer.autonet.ml.data.DataLimits;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
-import java.util.stream.IntStream;
 
 /**
  * A table of JSON objects, one per line or in one array. An absent key is a missing value. Nested values become columns
@@ -32,8 +31,8 @@ final class JsonTable extends TableFile {
     private final Map<String, Integer> indexByKey = new HashMap<>();
 
     /** Reads the whole file, because any row can add a column. */
-    JsonTable(Path file, String name) {
-        super(file, name);
+    JsonTable(DataFile file) {
+        super(file);
         forEach(row -> {});
     }
 
@@ -53,8 +52,9 @@ final class JsonTable extends TableFile {
     }
 
     @Override
-    void read(TableText text, Consumer<TableRow> rows) throws IOException {
-        try (JsonParser json = JSON.createParser(text)) {
+    void read(Consumer<TableRow> rows) throws IOException {
+        try (TableText text = TableText.open(file);
+                JsonParser json = JSON.createParser(text)) {
             JsonToken token = json.nextToken();
             if (token == JsonToken.START_ARRAY) {
                 token = json.nextToken();
@@ -63,16 +63,9 @@ final class JsonTable extends TableFile {
                 long line = json.currentTokenLocation().getLineNr();
                 text.startRow(line);
                 if (token == JsonToken.START_OBJECT) {
-                    Map<Integer, String> cells = new HashMap<>();
+                    var cells = new RowBuilder();
                     flatten(json, "", cells);
-                    var row = new TableRow(
-                            line,
-                            IntStream.range(0, columns.size())
-                                    .mapToObj(i -> cells.getOrDefault(i, ""))
-                                    .toList());
-                    if (row.usedWidth() > 0) {
-                        rows.accept(row);
-                    }
+                    rows.accept(cells.build(line, columns.size()));
                 } else if (token != JsonToken.END_ARRAY) {
                     throw invalid(json, Cells.quote(json.getText()) + " does not start an object");
                 }
@@ -90,7 +83,7 @@ final class JsonTable extends TableFile {
         return DataException.malformed(name + place + ": invalid JSON: " + cause, remedy);
     }
 
-    private void flatten(JsonParser json, String path, Map<Integer, String> cells) throws IOException {
+    private void flatten(JsonParser json, String path, RowBuilder cells) throws IOException {
         if (path.length() > MAX_KEY_CHARS) {
             throw DataLimits.exceeded("a key in " + name(), MAX_KEY_CHARS, "characters", "shorten it");
         }
@@ -101,10 +94,17 @@ final class JsonTable extends TableFile {
             }
             return;
         }
-        String value = json.currentToken() == JsonToken.VALUE_NULL ? "" : json.getText();
-        if (cells.put(column(path), Cells.clean(value.replace("\r\n", "\n"))) != null) {
+        int column = column(path);
+        if (cells.has(column)) {
             throw invalid(json, "the key " + Cells.quote(path) + " occurs twice");
         }
+        CellType type = switch (json.currentToken()) {
+            case VALUE_NULL -> CellType.NULL;
+            case VALUE_NUMBER_INT, VALUE_NUMBER_FLOAT -> CellType.NUMBER;
+            case VALUE_TRUE, VALUE_FALSE -> CellType.BOOLEAN;
+            default -> CellType.STRING;
+        };
+        cells.set(column, type, json.getText());
     }
 
     private int column(String name) {

@@ -5,6 +5,8 @@ import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
 import computer.autonet.ml.data.DataException;
+import computer.autonet.ml.data.DataFile;
+import computer.autonet.ml.data.FileOptions;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -41,11 +43,16 @@ public final class NumberRows {
 
     /** Streams the rows of {@code file}, which messages call {@code name}. */
     public static void read(Path file, String name, Consumer<float[]> sink) {
+        read(new DataFile(file, name, FileOptions.DEFAULTS, note -> {}), sink);
+    }
+
+    public static void read(DataFile file, Consumer<float[]> sink) {
+        String name = file.name();
         var rows = new NumberRows(name, sink);
-        try (TableText text = TableText.open(file, name)) {
-            String sample = TableFile.sample(file, name);
+        try (TableText text = TableText.open(file)) {
+            String sample = TableFile.sample(file);
             if (TableFile.hasJsonObjects(sample)) {
-                var table = new JsonTable(file, name);
+                var table = new JsonTable(file);
                 rows.useHeader(table.columns());
                 table.forEach(rows::emit);
             } else if (sample.stripLeading().startsWith("[")) {

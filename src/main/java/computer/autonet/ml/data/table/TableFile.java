@@ -1,17 +1,24 @@
 package computer.autonet.ml.data.table;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import computer.autonet.ml.data.DataException;
 import computer.autonet.ml.data.DataException.Reason;
+import computer.autonet.ml.data.DataFile;
 import computer.autonet.ml.data.DataLimits;
+import computer.autonet.ml.data.FileOptions;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Collection;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.function.ObjLongConsumer;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -19,31 +26,40 @@ import java.util.stream.Collectors;
 public abstract sealed class TableFile permits CsvTable, JsonTable {
     private static final Pattern JSON_OBJECTS = Pattern.compile("\\s*+(\\[\\s*+)?\\{");
 
-    private final Path file;
+    final DataFile file;
     private final String name;
+    private final Map<SkippedRows.Cause, SkippedRows> skipped = new EnumMap<>(SkippedRows.Cause.class);
 
-    TableFile(Path file, String name) {
+    TableFile(DataFile file) {
         this.file = file;
-        this.name = name;
+        this.name = file.name();
+    }
+
+    public static TableFile open(Path file, String name, Collection<String> expected) {
+        return open(new DataFile(file, name, FileOptions.DEFAULTS, note -> {}), expected);
     }
 
     /**
      * Detects the format and reads the column names.
      *
-     * @param name what messages call the file
      * @param expected names of columns that the caller needs, which tell the header from a title above it
      */
-    public static TableFile open(Path file, String name, Collection<String> expected) {
+    public static TableFile open(DataFile file, Collection<String> expected) {
+        String name = file.name();
         try {
-            String sample = sample(file, name);
+            String sample = sample(file);
             if (sample.isBlank()) {
                 throw empty(name);
             }
             Set<String> keys = expected.stream().map(Cells::columnKey).collect(Collectors.toSet());
-            return hasJsonObjects(sample) ? new JsonTable(file, name) : new CsvTable(file, name, sample, keys);
+            return hasJsonObjects(sample) ? new JsonTable(file) : new CsvTable(file, sample, keys);
         } catch (IOException e) {
             throw DataException.unreadable(name, e);
         }
+    }
+
+    static String sample(DataFile file) throws IOException {
+        return sample(file.path(), file.name());
     }
 
     static String sample(Path file, String name) throws IOException {
@@ -77,24 +93,51 @@ public abstract sealed class TableFile permits CsvTable, JsonTable {
     /** The detected format, for people. */
     public abstract String format();
 
-    abstract void read(TableText text, Consumer<TableRow> rows) throws IOException;
+    abstract void read(Consumer<TableRow> rows) throws IOException;
 
     /** Streams the data rows, of which there is at least one. Each has a cell for every column. */
     public final void forEach(Consumer<TableRow> rows) {
         var count = new AtomicLong();
-        try (TableText text = TableText.open(file, name)) {
-            read(text, row -> {
+        var found = new AtomicLong();
+        skipped.clear();
+        try {
+            read(row -> {
                 if (count.incrementAndGet() > DataLimits.MAX_ROWS) {
                     throw DataLimits.exceeded(name, DataLimits.MAX_ROWS, "rows", "use a sample of them");
                 }
-                rows.accept(row);
+                if (row.usedWidth() == 0) {
+                    skip(SkippedRows.Cause.EMPTY, row.line());
+                } else {
+                    found.incrementAndGet();
+                    rows.accept(row);
+                }
             });
         } catch (IOException e) {
             throw DataException.unreadable(name, e);
         }
-        if (count.get() == 0) {
+        if (found.get() == 0) {
             throw empty(name);
         }
+    }
+
+    /** Streams the rows as objects, each with its line. Cells are strings, except in Parquet, which keeps types and nesting. */
+    public void forEachRecord(ObjLongConsumer<JsonNode> records) {
+        forEach(row -> {
+            ObjectNode record = JsonNodeFactory.instance.objectNode();
+            for (int i = 0; i < columns().size(); i++) {
+                record.put(columns().get(i), row.cell(i));
+            }
+            records.accept(record, row.line());
+        });
+    }
+
+    final void skip(SkippedRows.Cause cause, long line) {
+        skipped.merge(cause, new SkippedRows(cause, 1, List.of(line)), SkippedRows::plus);
+    }
+
+    /** The rows that the latest pass left out. */
+    public final List<SkippedRows> skipped() {
+        return List.copyOf(skipped.values());
     }
 
     abstract Map<String, Integer> indexByKey();
@@ -120,9 +163,14 @@ public abstract sealed class TableFile permits CsvTable, JsonTable {
         return columns().stream().map(DecimalMark.POINT::parse).anyMatch(Float::isFinite);
     }
 
+    /** The position of a row, for messages. */
+    public String locate(long line) {
+        return name + ", line " + line;
+    }
+
     /** The position of a cell, for messages. */
     public final String locate(long line, int column) {
-        return name + ", line " + line + ", column " + (column + 1) + " ("
+        return locate(line) + ", column " + (column + 1) + " ("
                 + Cells.quote(columns().get(column)) + ")";
     }
 }

@@ -1,5 +1,6 @@
 package computer.autonet.ml.data.table;
 
+import java.util.Collections;
 import java.util.List;
 
 /**
@@ -7,7 +8,16 @@ import java.util.List;
  *
  * @param line where the row starts in its file, from 1
  */
-public record TableRow(long line, List<String> cells) {
+public record TableRow(long line, List<String> cells, List<CellType> types) {
+    /** A row of untyped cells. */
+    public TableRow(long line, List<String> cells) {
+        this(line, cells, Collections.nCopies(cells.size(), CellType.UNTYPED));
+    }
+
+    public CellType type(int column) {
+        return types.get(column);
+    }
+
     public String cell(int column) {
         return cells.get(column);
     }

@@ -1,6 +1,7 @@
 package computer.autonet.ml.data.table;
 
 import computer.autonet.ml.data.DataException;
+import computer.autonet.ml.data.DataFile;
 import computer.autonet.ml.data.DataLimits;
 import computer.autonet.port.file.FileFormat;
 import java.io.BufferedInputStream;
@@ -56,6 +57,10 @@ final class TableText extends Reader {
         this.decoded = new InputStreamReader(
                 in,
                 charset.newDecoder().onMalformedInput(CodingErrorAction.REPLACE).replaceWith("" + UNDECODABLE));
+    }
+
+    static TableText open(DataFile file) throws IOException {
+        return open(file.path(), file.name());
     }
 
     static TableText open(Path file, String name) throws IOException {

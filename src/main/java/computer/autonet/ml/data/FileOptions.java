@@ -1,0 +1,61 @@
+package computer.autonet.ml.data;
+
+import computer.autonet.ml.data.DataException.Reason;
+import java.nio.charset.Charset;
+import java.util.Locale;
+import java.util.Optional;
+
+/**
+ * How to open a data file.
+ *
+ * @param encoding the name of a text file's character set; detected if absent
+ * @param sheet the name or number of a workbook's sheet
+ * @param maxBytes the limit on the file's size once unpacked
+ * @param legacy read as earlier releases did, to resume a training that one of them started
+ */
+public record FileOptions(Optional<String> encoding, Optional<String> sheet, long maxBytes, boolean legacy) {
+    public static final FileOptions DEFAULTS = of(Optional.empty(), Optional.empty());
+
+    public FileOptions {
+        encoding = encoding.map(FileOptions::canonicalName);
+    }
+
+    public static FileOptions of(Optional<String> encoding, Optional<String> sheet) {
+        return new FileOptions(encoding, sheet, DataLimits.MAX_BYTES, false);
+    }
+
+    /** With another size limit, such as a server's for a request. */
+    public FileOptions limitedTo(long bytes) {
+        return new FileOptions(encoding, sheet, bytes, legacy);
+    }
+
+    public FileOptions asLegacy() {
+        return new FileOptions(encoding, sheet, maxBytes, true);
+    }
+
+    /** Also accepts the names that Python and Windows use. */
+    private static String canonicalName(String encoding) {
+        String name = encoding.strip().toLowerCase(Locale.ROOT);
+        try {
+            return Charset.forName(
+                            switch (name.replaceAll("[-_ ]", "")) {
+                                case "utf8", "utf8sig" -> "UTF-8";
+                                case "utf16le" -> "UTF-16LE";
+                                case "utf16be" -> "UTF-16BE";
+                                case "latin1" -> "ISO-8859-1";
+                                case "ansi" -> "windows-1252";
+                                case "cp932" -> "windows-31j";
+                                case "cp949" -> "x-windows-949";
+                                case "macroman" -> "MacRoman";
+                                default -> name;
+                            })
+                    .name();
+        } catch (IllegalArgumentException e) {
+            throw new DataException(
+                    Reason.OPTIONS_INVALID,
+                    "--encoding " + encoding + " is not a known encoding",
+                    "give a name such as utf-8, windows-1252, windows-1251 or shift_jis",
+                    e);
+        }
+    }
+}

@@ -1,0 +1,37 @@
+package computer.autonet.ml.data.table;
+
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.List;
+
+/** Collects the typed cells of one row in any order. Cells that are not set are null. */
+final class RowBuilder {
+    private final List<String> cells = new ArrayList<>();
+    private final List<CellType> types = new ArrayList<>();
+    private final BitSet assigned = new BitSet();
+
+    boolean has(int column) {
+        return assigned.get(column);
+    }
+
+    void set(int column, CellType type, String text) {
+        pad(column + 1);
+        assigned.set(column);
+        if (type != CellType.NULL && !(type == CellType.NUMBER && text.equals("NaN"))) {
+            cells.set(column, Cells.clean(text.replace("\r\n", "\n")));
+            types.set(column, type);
+        }
+    }
+
+    TableRow build(long line, int minWidth) {
+        pad(minWidth);
+        return new TableRow(line, cells, types);
+    }
+
+    private void pad(int width) {
+        while (cells.size() < width) {
+            cells.add("");
+            types.add(CellType.NULL);
+        }
+    }
+}
