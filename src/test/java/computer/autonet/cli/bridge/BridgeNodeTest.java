@@ -17,6 +17,7 @@ import computer.autonet.protocol.bridge.BridgeState;
 import computer.autonet.protocol.bridge.SignerSet;
 import computer.autonet.terminal.Session;
 import computer.autonet.testkit.Forked;
+import computer.autonet.testkit.Patience;
 import java.math.BigInteger;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -24,6 +25,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -143,14 +145,27 @@ class BridgeNodeTest {
                             .total())
                     .isEqualTo(Amount.ofTokens(20_060));
         }
+        List<String> alerted = Pattern.compile("autonet_bridge_\\w+")
+                .matcher(Files.readString(Path.of("deploy/monitoring/alerts.yaml")))
+                .results()
+                .map(MatchResult::group)
+                .toList();
+        assertThat(alerted).hasSize(4);
+        // A restarted node reports NaN until it has read the chain.
+        long deadline = Patience.until(60);
+        for (String series : alerted) {
+            while (!Pattern.compile("\n" + series + " \\d")
+                    .matcher(scrapeMetrics())
+                    .find()) {
+                Patience.pauseBefore(deadline, series + " has no value");
+            }
+        }
+    }
+
+    private String scrapeMetrics() throws Exception {
         try (var scrape =
                 URI.create(host.node().await("metrics", 1).strip()).toURL().openStream()) {
-            String offered = new String(scrape.readAllBytes(), StandardCharsets.UTF_8);
-            assertThat(Pattern.compile("autonet_bridge_\\w+")
-                            .matcher(Files.readString(Path.of("deploy/monitoring/alerts.yaml")))
-                            .results())
-                    .hasSize(4)
-                    .allSatisfy(series -> assertThat(offered).containsPattern("\n" + series.group() + " \\d"));
+            return new String(scrape.readAllBytes(), StandardCharsets.UTF_8);
         }
     }
 
