@@ -1,5 +1,6 @@
 package computer.autonet.audit;
 
+import computer.autonet.app.bench.sim.Timekeeper;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Asset;
 import computer.autonet.base.BlobId;
@@ -34,7 +35,6 @@ import computer.autonet.protocol.process.Payload;
 import computer.autonet.protocol.process.ProcessState;
 import computer.autonet.protocol.process.Result;
 import computer.autonet.testkit.FirstGenesis;
-import computer.autonet.testkit.Timekeeper;
 import java.math.BigInteger;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

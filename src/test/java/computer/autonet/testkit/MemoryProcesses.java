@@ -1,5 +1,6 @@
 package computer.autonet.testkit;
 
+import computer.autonet.app.bench.sim.Timekeeper;
 import computer.autonet.base.BlobId;
 import computer.autonet.base.Bytes;
 import computer.autonet.base.ProcessId;

@@ -5,6 +5,7 @@ import static computer.autonet.protocol.sim.OwnerDataWorkshop.identity;
 import static computer.autonet.protocol.sim.Workshop.key;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import computer.autonet.app.bench.sim.SimulatedProcess.Stored;
 import computer.autonet.audit.AuditReport;
 import computer.autonet.audit.ExportFolder;
 import computer.autonet.audit.Exporter;
@@ -223,7 +224,7 @@ final class ChallengeCourt {
             public List<Bytes> entries(ProcessId process, long fromSlot) {
                 return world.host(process).journal.stream()
                         .skip(fromSlot)
-                        .map(Host.Stored::bytes)
+                        .map(Stored::bytes)
                         .toList();
             }
 

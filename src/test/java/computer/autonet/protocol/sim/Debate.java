@@ -2,6 +2,7 @@ package computer.autonet.protocol.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import computer.autonet.app.bench.sim.SimulatedProcess.Stored;
 import computer.autonet.audit.Recount;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Asset;
@@ -379,7 +380,7 @@ final class Debate {
                 p -> RollBook.of(
                         motion,
                         world.host(motion.dao()).journal.stream()
-                                .map(Host.Stored::draft)
+                                .map(Stored::draft)
                                 .toList()));
     }
 
@@ -462,7 +463,7 @@ final class Debate {
     }
 
     private static List<Draft> log(Host<?, ?, ?> host) {
-        return host.journal.stream().map(Host.Stored::draft).toList();
+        return host.journal.stream().map(Stored::draft).toList();
     }
 
     /** Nothing is under way, and what left the treasury was decided. */
@@ -476,7 +477,7 @@ final class Debate {
         }
         assertThat(dao.weight()).isEqualTo(weight);
         Amount spent = Amount.ZERO;
-        for (Host.Stored stored : host.journal) {
+        for (Stored stored : host.journal) {
             for (Event event : stored.draft().events()) {
                 if (event instanceof DaoEvent.Spent payment) {
                     spent = spent.plus(payment.amount());
@@ -485,7 +486,7 @@ final class Debate {
         }
         Amount paid = Amount.ZERO;
         ProcessId treasury = world.owned(Kind.ACCOUNT, host.id.hash());
-        for (Host.Stored stored : world.host(treasury).journal) {
+        for (Stored stored : world.host(treasury).journal) {
             for (Event event : stored.draft().events()) {
                 if (event instanceof AccountEvent.Paid payment) {
                     paid = paid.plus(payment.amount());

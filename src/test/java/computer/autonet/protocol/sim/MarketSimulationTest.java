@@ -317,7 +317,7 @@ class MarketSimulationTest {
                 .hasSizeGreaterThan(40)
                 .map(MarketEvent.Answered::request)
                 .doesNotHaveDuplicates();
-        assertThat(world.host(sim.market.id()).incarnation).isGreaterThan(5);
+        assertThat(world.host(sim.market.id()).incarnation()).isGreaterThan(5);
         assertThat(sim.profit(BUYER)).isEqualByComparingTo(BigDecimal.valueOf(-2L * answers.size(), 2));
         assertThat(sim.total(SimulatedMarket.BENEFICIARY))
                 .isEqualTo(Amount.parseTokens("0.004").share(answers.size(), 1));

@@ -1,5 +1,6 @@
 package computer.autonet.protocol.sim;
 
+import computer.autonet.app.bench.sim.SimulatedProcess.Stored;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Asset;
 import computer.autonet.base.BlobId;
@@ -335,7 +336,7 @@ final class Scenario {
     int underLaterLaws() {
         int count = 0;
         for (Host<?, ?, ?> host : world.all()) {
-            for (Host.Stored stored : host.journal) {
+            for (Stored stored : host.journal) {
                 for (Event event : stored.draft().events()) {
                     if (event instanceof ProjectEvent.RoundOpened opened
                             && !opened.law().equals(world.genesis.law())) {
@@ -374,7 +375,7 @@ final class Scenario {
         int returned = 0;
         int swept = 0;
         for (Host<?, ?, ?> host : world.all()) {
-            for (Host.Stored stored : host.journal) {
+            for (Stored stored : host.journal) {
                 Draft draft = stored.draft();
                 boolean other = draft.events().stream().anyMatch(Scenario::isOfAnotherAsset);
                 if (other && draft.input() instanceof Input.FromProcess from) {

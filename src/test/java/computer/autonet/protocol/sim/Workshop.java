@@ -2,6 +2,7 @@ package computer.autonet.protocol.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import computer.autonet.app.bench.sim.SimulatedProcess.Stored;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Asset;
 import computer.autonet.base.BlobId;
@@ -393,7 +394,7 @@ final class Workshop {
 
     private List<Identity> chargedByTheProject(List<Identity> cheaters) {
         List<Identity> charged = new ArrayList<>();
-        for (Host.Stored stored : world.host(Objects.requireNonNull(project)).journal) {
+        for (Stored stored : world.host(Objects.requireNonNull(project)).journal) {
             for (Event event : stored.draft().events()) {
                 if (event instanceof ProjectEvent.AttemptEnded ended) {
                     RoundSummary summary = ended.summary();
@@ -412,7 +413,7 @@ final class Workshop {
     /** A charge that follows an agreement in its entry is for a false objection (CERT-07), any other for silence (COMM-08). */
     private List<Identity> chargedByTheCommittee(List<Identity> cheaters) {
         List<Identity> charged = new ArrayList<>();
-        for (Host.Stored stored : world.host(world.committee()).journal) {
+        for (Stored stored : world.host(world.committee()).journal) {
             boolean agreed = false;
             for (Event event : stored.draft().events()) {
                 agreed |= event instanceof CommitteeEvent.Agreed;

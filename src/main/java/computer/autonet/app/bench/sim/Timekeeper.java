@@ -1,6 +1,4 @@
-package computer.autonet.testkit;
-
-import static org.assertj.core.api.Assertions.assertThat;
+package computer.autonet.app.bench.sim;
 
 import computer.autonet.audit.TimeMarks;
 import computer.autonet.base.Hash;
@@ -17,7 +15,7 @@ import computer.autonet.protocol.process.Kernel;
 import computer.autonet.protocol.process.ProcessState;
 import java.util.function.Consumer;
 
-/** What a node does about marks of time (PROC-30), for networks in memory, whose clocks jump by days. */
+/** Requests time marks as a node does (PROC-30), for in-memory networks, whose clocks can jump by days. */
 public final class Timekeeper {
     private static final SigningKey NODE =
             Ed25519Key.ofSeed(Hash.digest("timekeeper").toArray());
@@ -53,9 +51,9 @@ public final class Timekeeper {
 
     /** The entry as a host records it, where the committee always answers. */
     public Draft bound(ProcessState<?> before, Draft entry) {
-        assertThat(allows(before, entry))
-                .as("the committee has marked the time")
-                .isTrue();
+        if (!allows(before, entry)) {
+            throw new IllegalStateException("the committee has not marked the time");
+        }
         return marks.horizon().bound(before.id().kind(), entry, entry.law().orElse(before.law()));
     }
 
