@@ -5,7 +5,6 @@ import computer.autonet.port.training.TrainingPoint;
 
 /** Adam (Kingma and Ba, 2015) with gradient clipping and warm-up (KERNEL-05). */
 final class ClippedAdam implements Optimizer {
-    private static final float BETA_1 = 0.9f;
     private static final float BETA_2 = 0.99f;
     static final float EPSILON = 1e-8f;
 
@@ -18,19 +17,34 @@ final class ClippedAdam implements Optimizer {
     /** Adding and subtracting this rounds far smaller values to zero; subnormal ones are slow on some processors. */
     private static final float FLUSH = 0x1p-30f;
 
-    /** Computes the term that a step adds to the root of each second moment. */
-    interface Epsilon {
-        Epsilon FIXED = secondMoments -> EPSILON;
+    /** The coefficients in which variants of Adam differ. */
+    interface Variant {
+        /** The decay of the first moment. */
+        float beta1();
 
-        float of(float[] secondMoments);
+        /** The term that a step adds to the root of each second moment. */
+        float epsilon(float[] secondMoments);
+    }
+
+    /** The coefficients of the paper. */
+    record Standard() implements Variant {
+        @Override
+        public float beta1() {
+            return 0.9f;
+        }
+
+        @Override
+        public float epsilon(float[] secondMoments) {
+            return EPSILON;
+        }
     }
 
     private final TrainingPlan plan;
-    private final Epsilon epsilon;
+    private final Variant variant;
 
-    ClippedAdam(TrainingPlan plan, Epsilon epsilon) {
+    ClippedAdam(TrainingPlan plan, Variant variant) {
         this.plan = plan;
-        this.epsilon = epsilon;
+        this.variant = variant;
     }
 
     @Override
@@ -38,21 +52,22 @@ final class ClippedAdam implements Optimizer {
         int step = point.step() + 1;
         int warmUpSteps = Math.min(MAX_WARM_UP_STEPS, plan.steps() / 10 + 1);
         double rate = plan.learningRateMicros() / 1e6 * Math.min(step, warmUpSteps) / warmUpSteps;
-        float size = (float) (rate * Math.sqrt(1 - StrictMath.pow(BETA_2, step)) / (1 - StrictMath.pow(BETA_1, step)));
+        float beta1 = variant.beta1();
+        float size = (float) (rate * Math.sqrt(1 - StrictMath.pow(BETA_2, step)) / (1 - StrictMath.pow(beta1, step)));
         clip(gradient);
         float[] first = point.first();
         float[] second = point.second();
         float[] parameters = point.parameters();
         // Three short loops, which C2 vectorizes.
         for (int i = 0; i < first.length; i++) {
-            first[i] = BETA_1 * first[i] + (1 - BETA_1) * gradient[i] + FLUSH - FLUSH;
+            first[i] = beta1 * first[i] + (1 - beta1) * gradient[i] + FLUSH - FLUSH;
         }
         for (int i = 0; i < second.length; i++) {
             second[i] = BETA_2 * second[i] + (1 - BETA_2) * gradient[i] * gradient[i] + FLUSH * FLUSH;
         }
-        float damping = epsilon.of(second);
+        float epsilon = variant.epsilon(second);
         for (int i = 0; i < parameters.length; i++) {
-            parameters[i] -= size * first[i] / ((float) Math.sqrt(second[i]) + damping);
+            parameters[i] -= size * first[i] / ((float) Math.sqrt(second[i]) + epsilon);
         }
         return new TrainingPoint(step, parameters, first, second);
     }

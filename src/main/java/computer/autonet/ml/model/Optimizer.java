@@ -8,7 +8,7 @@ interface Optimizer {
     /** Selects the optimiser of a plan. The choice for an existing plan must never change, because its steps are replayed. */
     static Optimizer of(TrainingPlan plan) {
         int relative = plan.optimization().relativeEpsilonMicros();
-        return new ClippedAdam(plan, relative == 0 ? ClippedAdam.Epsilon.FIXED : new RelativeEpsilon(relative));
+        return new ClippedAdam(plan, relative == 0 ? new ClippedAdam.Standard() : new RelativeEpsilon(relative));
     }
 
     /** Takes the step after {@code point}, whose arrays it updates and reuses. May overwrite {@code gradient}. */

@@ -57,6 +57,11 @@ public interface ModelFamily {
     /** Chooses an architecture; throws RECIPE_INVALID, naming what is supported, if there is none. */
     Design design(Request request);
 
+    /** Other architectures and penalties for {@code train --search}. A family that has any joins every search on data that it supports. */
+    default List<Design> variants(Request request) {
+        return List.of();
+    }
+
     /** Defaults for plain averaging, with {@code exampleCount} examples divided among {@code solvers} solvers. */
     Hyperparameters defaults(ModelManifest manifest, long exampleCount, int solvers);
 

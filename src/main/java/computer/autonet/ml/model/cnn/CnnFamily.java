@@ -10,6 +10,7 @@ import computer.autonet.ml.model.RandomExamples;
 import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.ExampleSchema;
 import computer.autonet.port.training.ModelManifest;
+import java.util.List;
 import java.util.Map;
 
 /** The family {@code cnn}: a small convolutional network for grey or colour images, trained from scratch. */
@@ -26,8 +27,26 @@ public final class CnnFamily extends CpuFamily {
 
     @Override
     public Design design(Request request) {
+        return variant(request, 24, 96, 1);
+    }
+
+    @Override
+    public List<Design> variants(Request request) {
+        return List.of(
+                variant(request, 32, 96, 1),
+                variant(request, 24, 96, 0.1),
+                variant(request, 16, 96, 1),
+                variant(request, 24, 192, 1),
+                variant(request, 24, 96, 4));
+    }
+
+    private Design variant(Request request, int filters, int hidden, double penaltyFactor) {
         requireFromScratch(request);
-        return assemble(request, Map.of("filters", 24, "hidden", 96), penalty(request, 5, 0.01), Map.of());
+        return assemble(
+                request,
+                Map.of("filters", filters, "hidden", hidden),
+                penaltyFactor * penalty(request, 5, 0.01),
+                Map.of());
     }
 
     @Override

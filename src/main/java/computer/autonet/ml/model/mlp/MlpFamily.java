@@ -27,12 +27,28 @@ public final class MlpFamily extends CpuFamily {
 
     @Override
     public Design design(Request request) {
+        return variant(request, 2, 48, 1);
+    }
+
+    @Override
+    public List<Design> variants(Request request) {
+        return List.of(
+                variant(request, 2, 80, 1),
+                variant(request, 2, 48, 0.1),
+                variant(request, 1, 48, 1),
+                variant(request, 3, 48, 0.3),
+                variant(request, 2, 24, 1),
+                variant(request, 2, 48, 4));
+    }
+
+    private Design variant(Request request, int layers, int width, double penaltyFactor) {
         requireFromScratch(request);
         // A regression's penalty is later multiplied by its loss.
         double penalty = request.sample().schema().target() instanceof ExampleSchema.Regression
                 ? penalty(request, 120, 0.5)
                 : penalty(request, 6, 0.05);
-        return assemble(request, Map.of("layers", 2, "width", 48), penalty, Map.of());
+        return assemble(
+                request, Map.of("layers", layers, "width", width), Math.min(1, penaltyFactor * penalty), Map.of());
     }
 
     @Override
