@@ -40,14 +40,17 @@ final class ModeRules {
             "ChallengeTerms",
             Set.of("openData"),
             "OwnerData",
-            Set.of("reproducible", "membership"),
+            Set.of("reproducible", "membership", "scaling"),
+            "ScalingTerms",
+            Set.of("checkers", "quorum"),
             "ReplayScope",
             Set.of("isSampled"),
             FACTORY,
             Set.of("select"));
 
     /** Methods of the terms that only store or copy a mode. */
-    private static final Set<String> COPIES = Set.of("<init>", "with", "forTask", "safeguardsOrNone");
+    private static final Set<String> COPIES =
+            Set.of("<init>", "with", "forTask", "safeguardsOrNone", "scalingOrNone", "previous");
 
     /** The classes, or single methods, that may read a mode, by reason. */
     private static final Map<String, Set<String>> MODE_READERS = Map.of(
@@ -68,7 +71,7 @@ final class ModeRules {
             "fakes a vote without the engine",
             Set.of("LazyCoordinator"),
             "writes terms from flags",
-            Set.of("NewProjectOptions", "ProjectCommands", "SafeguardOptions"),
+            Set.of("NewProjectOptions", "ProjectCommands", "ProjectLauncher", "TrainingJob", "SafeguardOptions"),
             "describes terms to a user",
             Set.of("ProjectReport", "SafeguardReport", "TaskCommands", "TrainingResult", "TrainWorkflow"),
             "checks that a command or flag applies to a project",

@@ -46,7 +46,8 @@ record CharacterWorkload(ModelFamily.Design design, LocalRounds rounds, EncodedE
         TrainableModel model = family.open(design.manifest(), design.frozen(), 1);
         return new CharacterWorkload(
                 design,
-                new LocalRounds(design.manifest(), model, training, windows(text, place -> place == 0, VALIDATION_STRIDE)),
+                new LocalRounds(
+                        design.manifest(), model, training, windows(text, place -> place == 0, VALIDATION_STRIDE)),
                 windows(text, place -> place == 1, 1));
     }
 
@@ -67,7 +68,8 @@ record CharacterWorkload(ModelFamily.Design design, LocalRounds rounds, EncodedE
     }
 
     private static int[] text() {
-        try (var in = new GZIPInputStream(Objects.requireNonNull(CharacterWorkload.class.getResourceAsStream("/data/opticks.txt.gz")))) {
+        try (var in = new GZIPInputStream(
+                Objects.requireNonNull(CharacterWorkload.class.getResourceAsStream("/data/opticks.txt.gz")))) {
             return new String(in.readAllBytes(), StandardCharsets.UTF_8)
                     .toLowerCase(Locale.ROOT)
                     .replaceAll("\\s+", " ")
@@ -81,7 +83,8 @@ record CharacterWorkload(ModelFamily.Design design, LocalRounds rounds, EncodedE
 
     private static EncodedExamples windows(int[] text, IntPredicate placeInCycle, int stride) {
         var examples = EncodedExamples.builder(new ExampleSchema(
-                new ExampleSchema.Features(0, Collections.nCopies(CONTEXT, SYMBOLS)), new ExampleSchema.Classes(SYMBOLS)));
+                new ExampleSchema.Features(0, Collections.nCopies(CONTEXT, SYMBOLS)),
+                new ExampleSchema.Classes(SYMBOLS)));
         for (int at = 0; at < text.length; at += stride) {
             if (at % PASSAGE >= CONTEXT && placeInCycle.test(at / PASSAGE % CYCLE)) {
                 examples.addFeatures(new float[0], Arrays.copyOfRange(text, at - CONTEXT, at), text[at]);

@@ -31,7 +31,8 @@ record LocalRounds(ModelManifest manifest, TrainableModel model, EncodedExamples
     /** Deals the training examples out in turn. */
     List<EncodedExamples> shards(int solvers) {
         return IntStream.range(0, solvers)
-                .mapToObj(slot -> training.select(IntStream.iterate(slot, i -> i < training.count(), i -> i + solvers).toArray()))
+                .mapToObj(slot -> training.select(IntStream.iterate(slot, i -> i < training.count(), i -> i + solvers)
+                        .toArray()))
                 .toList();
     }
 
@@ -47,7 +48,8 @@ record LocalRounds(ModelManifest manifest, TrainableModel model, EncodedExamples
             var updates = new TreeMap<Identity, Parameters>();
             for (int slot = 0; slot < solvers; slot++) {
                 TrainingPlan plan = plan(recipe, round, recipe.steps(), seeds.nextLong());
-                TrainingPoint end = model.advance(plan, TrainingPoint.start(start.toArray()), shards.get(slot)).end();
+                TrainingPoint end = model.advance(plan, TrainingPoint.start(start.toArray()), shards.get(slot))
+                        .end();
                 byte[] sent = optimization.encodeUpdate(start, Parameters.of(end.parameters()));
                 updates.put(Identity.ofOwner(new byte[] {(byte) slot}), optimization.decodeUpdate(start, sent));
             }
@@ -61,14 +63,16 @@ record LocalRounds(ModelManifest manifest, TrainableModel model, EncodedExamples
     float[] uninterrupted(Hyperparameters recipe, long seed) {
         TrainingPoint point = TrainingPoint.start(model.initial(seed));
         for (int round = 0; round < recipe.rounds(); round++) {
-            point = model.advance(plan(recipe, round, recipe.rounds() * recipe.steps(), seed), point, training).end();
+            point = model.advance(plan(recipe, round, recipe.rounds() * recipe.steps(), seed), point, training)
+                    .end();
         }
         return point.parameters();
     }
 
     private TrainingPlan plan(Hyperparameters recipe, int round, int steps, long seed) {
         long rate = (long) recipe.learningRateMicros() * (recipe.rounds() - round) / recipe.rounds();
-        return new TrainingPlan(manifest, seed, steps, recipe.batch(), (int) Math.max(1, rate), recipe.steps(), recipe.optimization());
+        return new TrainingPlan(
+                manifest, seed, steps, recipe.batch(), (int) Math.max(1, rate), recipe.steps(), recipe.optimization());
     }
 
     /** As a committee does (OWNED-15): the average of all updates, else that of the harmless ones, else the base. */
@@ -84,6 +88,7 @@ record LocalRounds(ModelManifest manifest, TrainableModel model, EncodedExamples
     }
 
     private Validated validate(Parameters parameters) {
-        return new Validated(parameters, model.evaluate(parameters.toArray(), validation).losses());
+        return new Validated(
+                parameters, model.evaluate(parameters.toArray(), validation).losses());
     }
 }

@@ -6,9 +6,11 @@ import computer.autonet.base.Identity;
 import computer.autonet.base.ProcessId;
 import computer.autonet.base.Tables;
 import computer.autonet.protocol.project.Recipe;
+import computer.autonet.protocol.task.Quorum;
 import computer.autonet.protocol.task.Seat;
 import computer.autonet.protocol.task.Update;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 
 /**
@@ -36,13 +38,46 @@ public record AggregationTerms(
         List<Identity> aggregators,
         long sealMillis,
         long openMillis,
-        boolean challengeable) {
+        boolean challengeable,
+        Optional<Quorum> quorum) {
     public AggregationTerms {
         updates = List.copyOf(updates);
         certifiers = List.copyOf(certifiers);
         reserves = List.copyOf(reserves);
         weights = Tables.copyOf(weights);
         aggregators = List.copyOf(aggregators);
+    }
+
+    /** For a project without a quorum. */
+    public AggregationTerms(
+            ProcessId project,
+            ProcessId task,
+            Hash reference,
+            int round,
+            Recipe recipe,
+            List<Update> updates,
+            List<Seat> certifiers,
+            List<Identity> reserves,
+            SortedMap<Identity, Amount> weights,
+            List<Identity> aggregators,
+            long sealMillis,
+            long openMillis,
+            boolean challengeable) {
+        this(
+                project,
+                task,
+                reference,
+                round,
+                recipe,
+                updates,
+                certifiers,
+                reserves,
+                weights,
+                aggregators,
+                sealMillis,
+                openMillis,
+                challengeable,
+                Optional.empty());
     }
 
     /** For a project without challenge terms. */

@@ -80,4 +80,12 @@ public sealed interface AggregatorEvent extends Event {
             return new AggregatorState(state.project(), Optional.empty(), state.published(), state.last());
         }
     }
+
+    /** Most members have answered, so the phase ends earlier. */
+    record QuorumReached(long deadlineMillis) implements AggregatorEvent {
+        @Override
+        public AggregatorState evolve(AggregatorState state) {
+            return with(state, job(state).extended(deadlineMillis - job(state).deadlineMillis()));
+        }
+    }
 }

@@ -48,6 +48,10 @@ public final class AggregatorRules implements Rules<AggregatorState, AggregatorC
     public Decision.Accepted<AggregatorEvent> onDeadline(AggregatorState state, Context context) {
         Acts<AggregatorEvent> acts = Acts.in(context);
         AggregatorState.Job job = job(state);
+        if (job.hasQuorum()) {
+            acts.send(
+                    job.terms().project(), new ProjectCommand.Late(job.terms().reference(), members(job, job::awaits)));
+        }
         if (job.opening()) {
             conclude(acts, job, context);
         } else {
@@ -74,6 +78,17 @@ public final class AggregatorRules implements Rules<AggregatorState, AggregatorC
 
     private static AggregatorState.Job job(AggregatorState state) {
         return state.job().orElseThrow(() -> new IllegalStateException("nothing is being averaged in " + state));
+    }
+
+    /** QUORUM-03: after an answer that leaves the phase open. */
+    private static void awaitRest(
+            Acts<AggregatorEvent> acts, AggregatorState.Job before, AggregatorState.Job after, Context context) {
+        if (after.hasQuorum() && !before.hasQuorum()) {
+            AggregationTerms terms = after.terms();
+            long start = after.deadlineMillis() - (after.opening() ? terms.openMillis() : terms.sealMillis());
+            long length = terms.quorum().orElseThrow().phaseMillis(context.timestampMillis() - start);
+            acts.event(new AggregatorEvent.QuorumReached(Math.min(after.deadlineMillis(), start + length)));
+        }
     }
 
     /** AGG-02: what nobody has sealed, nobody can open. */
@@ -208,6 +223,8 @@ public final class AggregatorRules implements Rules<AggregatorState, AggregatorC
             AggregatorState.Job next = job.seals(signer, command.seal());
             if (next.seals().size() == next.members().size()) {
                 closeSeals(acts, next, context);
+            } else {
+                awaitRest(acts, job, next, context);
             }
             return acts.accept();
         }
@@ -245,6 +262,8 @@ public final class AggregatorRules implements Rules<AggregatorState, AggregatorC
             AggregatorState.Job next = job.opens(signer, command.model());
             if (next.models().keySet().containsAll(next.seals().keySet())) {
                 conclude(acts, next, context);
+            } else {
+                awaitRest(acts, job, next, context);
             }
             return acts.accept();
         }

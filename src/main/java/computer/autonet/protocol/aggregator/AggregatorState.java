@@ -6,6 +6,7 @@ import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
 import computer.autonet.base.ProcessId;
 import computer.autonet.base.Tables;
+import computer.autonet.protocol.task.Quorum;
 import computer.autonet.protocol.task.Seat;
 import java.util.List;
 import java.util.Optional;
@@ -84,6 +85,18 @@ public record AggregatorState(
             return opening
                     ? seals.containsKey(who) && !models.containsKey(who)
                     : members().contains(who) && !seals.containsKey(who);
+        }
+
+        /** QUORUM-03: seats know the average from their vote, so they alone must not close the phase on the aggregators. */
+        boolean hasQuorum() {
+            Set<Identity> answered = opening ? models.keySet() : seals.keySet();
+            int seats = (int) coordinators().stream().filter(answered::contains).count();
+            long aggregators =
+                    terms.aggregators().stream().filter(answered::contains).count();
+            return terms.quorum().isPresent()
+                    && !disputed
+                    && Quorum.isReached(seats, terms.certifiers().size())
+                    && 2 * aggregators >= terms.aggregators().size();
         }
 
         Job seals(Identity who, Hash seal) {

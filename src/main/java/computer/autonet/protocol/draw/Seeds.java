@@ -76,6 +76,22 @@ public final class Seeds {
                 .hash();
     }
 
+    /** CHECK-03: of the checker or panel for the update with this commitment. */
+    public static Hash checkers(Hash beacon, Hash commitment) {
+        return Commitment.tagged("autonet/checkers/1")
+                .with(beacon)
+                .with(commitment)
+                .hash();
+    }
+
+    /** CHECK-06: of the update that is checked a second time. */
+    public static Hash recheck(Hash beacon, ProcessId task) {
+        return Commitment.tagged("autonet/recheck/1")
+                .with(beacon)
+                .with(task.hash())
+                .hash();
+    }
+
     /** COURT-04: of a panel of jurors. */
     public static Hash jurors(Hash beacon, Hash trial, int round) {
         return Commitment.tagged("autonet/jurors/1")

@@ -9,6 +9,7 @@ import computer.autonet.base.Tables;
 import computer.autonet.protocol.account.AccountCommand;
 import computer.autonet.protocol.account.Payment;
 import computer.autonet.protocol.coordinator.CoordinatorCommand;
+import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.process.Context;
 import computer.autonet.protocol.rewards.Payout;
 import computer.autonet.protocol.role.Role;
@@ -61,7 +62,7 @@ final class AttemptFinisher {
             Optional<Identity> appellant) {
         Proposal proposal = running.proposal();
         dismiss(running, Optional.empty(), silent);
-        penalties.chargeSilence(proposal.law(), silent, compensated);
+        chargeSilent(proposal.law(), silent, compensated);
         penalties.slash(proposal.law(), wrong, appellant);
         List<Earning> earnings = new ArrayList<>();
         Amount price = RoundPolicies.pay(progress.state().terms()).compensation(reason, proposal.law());
@@ -80,7 +81,7 @@ final class AttemptFinisher {
         TaskResult result = averaging.result();
         List<MemberKey> silent = MemberKey.together(result.silent(), published.silent());
         dismiss(averaging.task(), Optional.of(result), silent);
-        penalties.chargeSilence(proposal.law(), silent, List.of());
+        chargeSilent(proposal.law(), silent, List.of());
         SettlementPolicy settlement = RoundPolicies.settlement(progress.state().terms());
         List<MemberKey> wrong = MemberKey.together(result.wrong(), settlement.slashedAtPublication(published));
         penalties.slash(proposal.law(), wrong, result.appellant());
@@ -112,8 +113,8 @@ final class AttemptFinisher {
                         total(earnings),
                         result.report()),
                 paid);
-        if (proposal.round() >= progress.state().terms().rounds()) {
-            progress.complete();
+        if (progress.state().countedRounds() >= progress.state().terms().rounds()) {
+            settlement.finish(progress);
         } else if (keepsDiverging()) {
             progress.pause("every training diverged in the last "
                     + progress.state().terms().attempts()
@@ -122,6 +123,14 @@ final class AttemptFinisher {
             progress.record(new ProjectEvent.TurnsDrawn(next));
             progress.openAttempt();
         }
+    }
+
+    /** QUORUM-02: late members are not charged, and may already have returned. */
+    private void chargeSilent(Law law, List<MemberKey> silent, List<Identity> compensated) {
+        var absent = new ArrayList<>(silent);
+        absent.removeAll(progress.state().scalingOrInitial().late());
+        penalties.chargeSilence(law, absent, compensated);
+        RoundPolicies.quorum(progress.state().terms()).ifPresent(quorum -> absent.forEach(progress::markAway));
     }
 
     /** OWNED-10. */
@@ -146,7 +155,7 @@ final class AttemptFinisher {
         progress.send(progress.escrow(), new AccountCommand.Pay(lock, payments));
     }
 
-    private static Amount total(List<Earning> earnings) {
+    static Amount total(List<Earning> earnings) {
         return earnings.stream().map(Earning::amount).reduce(Amount.ZERO, Amount::plus);
     }
 

@@ -66,7 +66,7 @@ public abstract sealed class DataPolicy permits OwnerDataPolicy, SolverDataPolic
     /** The hash of each solver's training data, where the committee may know it. */
     abstract SortedMap<Identity, Hash> trainingData(ProjectState.Founded state, int round, List<Identity> solvers);
 
-    abstract Optional<DataAssignment> assignment(Proposal proposal, Hash beacon);
+    abstract Optional<DataAssignment> assignment(ProjectState.Founded state, Proposal proposal, Hash beacon);
 
     /** The terms of an attempt's task, from which it derives the same policies as its project. */
     final TaskTerms taskTerms(
@@ -83,13 +83,13 @@ public abstract sealed class DataPolicy permits OwnerDataPolicy, SolverDataPolic
                 state.base(),
                 state.madeBase(),
                 solvers,
-                trainingData(state, proposal.round(), solvers),
+                trainingData(state, state.scheduledRound(), solvers),
                 terms.samples(),
                 weight(),
                 terms.coordinators(),
                 terms.phases(),
                 proposal.law(),
-                assignment(proposal, drawing.beacon()),
+                assignment(state, proposal, drawing.beacon()),
                 terms.safeguards().map(Safeguards::forTask));
     }
 }

@@ -69,7 +69,9 @@ final class Draws {
                 proposal.truths().keySet(),
                 MAX_CANDIDATES);
         progress.record(new ProjectEvent.SolversDrawn(
-                beacon, order, progress.state().terms().solvers()));
+                beacon,
+                new CheckDraws(progress).idleFirst(order),
+                progress.state().terms().solvers()));
         progress.bound();
         var invitation = ((Stage.Drawing) progress.state().stage()).invitation();
         for (Identity solver : invitation.candidates().subList(0, invitation.asked())) {

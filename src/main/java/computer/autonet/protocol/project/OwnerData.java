@@ -7,6 +7,7 @@ import computer.autonet.protocol.process.Code;
 import computer.autonet.protocol.process.Refusal;
 import computer.autonet.protocol.role.Role;
 import computer.autonet.protocol.task.DataAssignment;
+import computer.autonet.protocol.task.ScalingTerms;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -25,7 +26,8 @@ public record OwnerData(
         BlobId validation,
         Optional<NamedMembers> membership,
         boolean reproducible,
-        boolean decay) {
+        boolean decay,
+        Optional<ScalingTerms> scaling) {
     /** The first version of the rules that accepts these terms. */
     public static final int RULES_VERSION = 2;
 
@@ -35,8 +37,22 @@ public record OwnerData(
         shards = List.copyOf(shards);
     }
 
+    /** Without scaling terms. */
+    public OwnerData(
+            List<BlobId> shards,
+            BlobId validation,
+            Optional<NamedMembers> membership,
+            boolean reproducible,
+            boolean decay) {
+        this(shards, validation, membership, reproducible, decay, Optional.empty());
+    }
+
     public OwnerData withSchedule(boolean isReproducible, boolean decays) {
-        return new OwnerData(shards, validation, membership, isReproducible, decays);
+        return new OwnerData(shards, validation, membership, isReproducible, decays, scaling);
+    }
+
+    public OwnerData with(ScalingTerms terms) {
+        return new OwnerData(shards, validation, membership, reproducible, decay, Optional.of(terms));
     }
 
     /** The blob of the encrypted data key; empty if the data is public. */
@@ -57,12 +73,16 @@ public record OwnerData(
     }
 
     /** OWNED-03, OWNED-04. */
-    DataAssignment assignment(Proposal proposal, Hash beacon) {
+    DataAssignment assignment(ProjectState.Founded state, Proposal proposal, Hash beacon) {
         Commitment seed = Commitment.tagged("autonet/round-seed/1")
                 .with(Long.toString(proposal.recipe().seed()))
-                .with(proposal.round());
+                .with(state.scheduledRound());
         return new DataAssignment(
-                (reproducible ? seed : seed.with(beacon).with(proposal.reference())).hash(), validation, keys());
+                (reproducible ? seed : seed.with(beacon).with(proposal.reference())).hash(),
+                validation,
+                keys(),
+                scaling,
+                scaling.filter(terms -> terms.momentumMicros() > 0).flatMap(terms -> state.previousModel()));
     }
 
     /** The recipe of one round. */

@@ -63,7 +63,7 @@ final class OwnerDataPolicy extends DataPolicy {
                 Commitments.reference(progress.context().self(), round, attempt),
                 progress.state().owner(),
                 Tables.empty(),
-                data.recipe(terms.recipe(), round, terms.rounds()),
+                data.recipe(terms.recipe(), progress.state().scheduledRound(), terms.rounds()),
                 law)));
         progress.askReward();
     }
@@ -115,7 +115,7 @@ final class OwnerDataPolicy extends DataPolicy {
     }
 
     @Override
-    Optional<DataAssignment> assignment(Proposal proposal, Hash beacon) {
-        return Optional.of(data.assignment(proposal, beacon));
+    Optional<DataAssignment> assignment(ProjectState.Founded state, Proposal proposal, Hash beacon) {
+        return Optional.of(data.assignment(state, proposal, beacon));
     }
 }

@@ -32,13 +32,31 @@ sealed interface PayPolicy {
     record FixedPrice(ProjectTerms terms) implements PayPolicy {
         @Override
         public Payout payout(Law law, TaskResult result, int drawn, SortedMap<Identity, Long> dividends) {
-            return Payout.atFixedPrice(law, terms.reward(), terms.solvers(), accepted(result), dividends);
+            int parts = RoundPolicies.verification(terms).paidTrainings(terms.solvers());
+            return Payout.atFixedPrice(law, terms.reward(), parts, accepted(result), dividends);
         }
 
         /** OWNED-09: an owner that prevents the replay still pays for the revealed updates. */
         @Override
         public Amount compensation(VoidReason reason, Law law) {
             return reason == VoidReason.NO_DATA ? terms.updatePay(law) : Amount.ZERO;
+        }
+    }
+
+    /** SCALE-03: agreeing seats did the same work, so they also get a fixed price. */
+    record EqualSeats(FixedPrice prices) implements PayPolicy {
+        @Override
+        public Payout payout(Law law, TaskResult result, int drawn, SortedMap<Identity, Long> dividends) {
+            return prices.payout(
+                    law,
+                    result,
+                    drawn,
+                    equally(List.copyOf(dividends.keySet()), prices.terms().coordinators()));
+        }
+
+        @Override
+        public Amount compensation(VoidReason reason, Law law) {
+            return prices.compensation(reason, law);
         }
     }
 

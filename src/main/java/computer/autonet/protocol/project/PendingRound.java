@@ -2,12 +2,17 @@ package computer.autonet.protocol.project;
 
 import computer.autonet.base.ProcessId;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import java.util.stream.LongStream;
 
 /**
  * A published round whose pay is held until its window has closed and its trials are over (CHAL-02).
  *
  * @param lock the escrow's lock with its reward
  * @param openChallenges only a count, so that no limit is needed that a forger could fill with challenges of its own
+ * @param checks present if checkers settle the round; {@code closesMillis} is then their time limit, and {@code earnings} leaves out
+ *     solvers and checkers
  */
 public record PendingRound(
         int round,
@@ -17,13 +22,27 @@ public record PendingRound(
         long closesMillis,
         int openChallenges,
         List<Earning> earnings,
-        RoundLiability liability) {
+        RoundLiability liability,
+        Optional<RoundChecks> checks) {
     public PendingRound {
         earnings = List.copyOf(earnings);
     }
 
+    /** A round with a challenge window. */
+    public PendingRound(
+            int round,
+            ProcessId task,
+            long lock,
+            long publishedMillis,
+            long closesMillis,
+            int openChallenges,
+            List<Earning> earnings,
+            RoundLiability liability) {
+        this(round, task, lock, publishedMillis, closesMillis, openChallenges, earnings, liability, Optional.empty());
+    }
+
     PendingRound withWindow(long closes, int challenges) {
-        return new PendingRound(round, task, lock, publishedMillis, closes, challenges, earnings, liability);
+        return new PendingRound(round, task, lock, publishedMillis, closes, challenges, earnings, liability, checks);
     }
 
     PendingRound withoutPayOf(List<MemberKey> members) {
@@ -37,11 +56,55 @@ public record PendingRound(
                 earnings.stream()
                         .filter(earning -> !members.contains(earning.member()))
                         .toList(),
-                liability);
+                liability,
+                checks);
     }
 
     PendingRound without(ContestedWork work) {
         return new PendingRound(
-                round, task, lock, publishedMillis, closesMillis, openChallenges, earnings, liability.without(work));
+                round,
+                task,
+                lock,
+                publishedMillis,
+                closesMillis,
+                openChallenges,
+                earnings,
+                liability.without(work),
+                checks);
+    }
+
+    /** The checks of a round that is known to have them. */
+    RoundChecks checked() {
+        return checks.orElseThrow();
+    }
+
+    PendingRound withChecks(UnaryOperator<RoundChecks> change) {
+        return new PendingRound(
+                round,
+                task,
+                lock,
+                publishedMillis,
+                closesMillis,
+                openChallenges,
+                earnings,
+                liability,
+                checks.map(change));
+    }
+
+    PendingRound extended(long byMillis) {
+        return withWindow(closesMillis + byMillis, openChallenges).withChecks(all -> all.extended(byMillis));
+    }
+
+    boolean holds(MemberKey member) {
+        return liability.members().contains(member)
+                || checks.filter(all -> all.holds(member)).isPresent();
+    }
+
+    /** The deadlines of unfinished checks, with 0 for those that have none. */
+    LongStream checkDeadlines() {
+        return checks.stream()
+                .filter(all -> !all.isFinished())
+                .flatMapToLong(all -> LongStream.concat(
+                        LongStream.of(closesMillis), all.updates().stream().mapToLong(all::deadlineMillis)));
     }
 }

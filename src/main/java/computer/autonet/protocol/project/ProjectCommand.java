@@ -380,6 +380,26 @@ public sealed interface ProjectCommand extends Command {
         }
     }
 
+    /** Signed by a checker, a panel seat or a party to a dispute about this solver's update. */
+    record AnswerCheck(ProcessId task, Identity solver, CheckAnswer answer) implements ProjectCommand, Act {
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.on(this);
+        }
+    }
+
+    /** From the task or the aggregator: a phase closed on its quorum without these members. */
+    record Late(Hash reference, List<MemberKey> members) implements ProjectCommand {
+        public Late {
+            members = List.copyOf(members);
+        }
+
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.on(this);
+        }
+    }
+
     /** An answer to each command. */
     interface Visitor<R> {
         R on(Found command);
@@ -419,5 +439,9 @@ public sealed interface ProjectCommand extends Command {
         R on(ChallengeWork command);
 
         R on(Adjudge command);
+
+        R on(AnswerCheck command);
+
+        R on(Late command);
     }
 }

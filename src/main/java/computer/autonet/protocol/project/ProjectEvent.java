@@ -535,4 +535,96 @@ public sealed interface ProjectEvent extends Event {
             return founded(state, this).with(new Stage.Complete());
         }
     }
+
+    /** An update's check has advanced. */
+    record CheckChanged(ProcessId task, UpdateCheck check) implements ProjectEvent {
+        @Override
+        public ProjectState evolve(ProjectState state) {
+            return founded(state, this).withChecks(task, checks -> checks.with(check));
+        }
+    }
+
+    /** A quorum of a round's checkers has answered, which limits the time of the others. */
+    record CheckPaced(ProcessId task, long paceMillis) implements ProjectEvent {
+        @Override
+        public ProjectState evolve(ProjectState state) {
+            return founded(state, this).withChecks(task, checks -> checks.withPace(paceMillis));
+        }
+    }
+
+    /** A round's recheck awaits a beacon from this log slot on; 0 if it awaits none. */
+    record RecheckPlanned(ProcessId task, long slot) implements ProjectEvent {
+        @Override
+        public ProjectState evolve(ProjectState state) {
+            return founded(state, this).withChecks(task, checks -> checks.withRecheck(slot));
+        }
+    }
+
+    /** Waiting checks will be drawn by this beacon. */
+    record CheckBeaconAsked(Hash reference, long slot) implements ProjectEvent {
+        @Override
+        public ProjectState evolve(ProjectState state) {
+            return founded(state, this).withScaling(scaling -> scaling.withBeacon(reference, slot));
+        }
+    }
+
+    /** No beacon is awaited for checks, and none is requested before this time. */
+    record CheckBeaconCleared(long askMillis) implements ProjectEvent {
+        @Override
+        public ProjectState evolve(ProjectState state) {
+            return founded(state, this).withScaling(scaling -> scaling.withoutBeacon(askMillis));
+        }
+    }
+
+    /** A dispute has its final verdict; explains the fines that follow. */
+    record CheckRuled(int round, Identity solver, Identity accuser, boolean forged) implements ProjectEvent {
+        @Override
+        public ProjectState evolve(ProjectState state) {
+            return state;
+        }
+    }
+
+    /** A forger's stake will pay for this withdrawn round. */
+    record DamagesAssigned(ProcessId task, MemberKey forger) implements ProjectEvent {
+        @Override
+        public ProjectState evolve(ProjectState state) {
+            return founded(state, this).withChecks(task, checks -> checks.paidBy(forger));
+        }
+    }
+
+    /** The running task's model will be withdrawn when it is published. */
+    record BaseWithdrawn(Rollback cause) implements ProjectEvent {
+        @Override
+        public ProjectState evolve(ProjectState state) {
+            return founded(state, this).withScaling(scaling -> scaling.withRollback(cause));
+        }
+    }
+
+    /** What a checked round has cost the escrow. */
+    record RewardSpent(ProcessId task, Amount amount) implements ProjectEvent {
+        @Override
+        public ProjectState evolve(ProjectState state) {
+            return founded(state, this).withEarned(task, amount);
+        }
+    }
+
+    /** These members missed a quorum, and are not charged for silence in this attempt. */
+    record Excused(List<MemberKey> members) implements ProjectEvent {
+        public Excused {
+            members = List.copyOf(members);
+        }
+
+        @Override
+        public ProjectState evolve(ProjectState state) {
+            return founded(state, this).withScaling(scaling -> scaling.withLate(members));
+        }
+    }
+
+    /** The project completes as soon as its pending rounds are settled. */
+    record CloseRequested() implements ProjectEvent {
+        @Override
+        public ProjectState evolve(ProjectState state) {
+            return founded(state, this).withScaling(ScalingState::closed);
+        }
+    }
 }

@@ -203,7 +203,7 @@ record ProjectHandler(ProjectState.Founded state, Context context)
         if (state.stage() instanceof Stage.Complete) {
             progress.sweep();
         } else if (state.stage() instanceof Stage.Gathering || state.stage() instanceof Stage.Paused) {
-            progress.complete();
+            RoundPolicies.settlement(state.terms()).close(progress);
         } else {
             return wrongPhase();
         }
@@ -325,13 +325,25 @@ record ProjectHandler(ProjectState.Founded state, Context context)
     /** PROJ-07, PROJ-08, PROJ-09, PROJ-30. */
     @Override
     public Decision<ProjectEvent> on(ProjectCommand.Seed command) {
+        boolean forAttempt = state.stage().seeded().equals(Optional.of(command.reference()));
+        boolean forChecks = state.scalingOrInitial().beacon().equals(Optional.of(command.reference()));
         if (!context.sentBy(ProcessId.committee(context.genesis().networkId()))
                 || command.beacon().isEmpty()
-                || state.stage().seeded().filter(command.reference()::equals).isEmpty()) {
+                || !(forAttempt || forChecks)) {
             return wrongPhase();
         }
         Hash beacon = command.beacon().get().value();
         var progress = progress();
+        if (forAttempt) {
+            drawAttempt(progress, beacon);
+        }
+        if (forChecks) {
+            new CheckDraws(progress).draw(beacon, state.scalingOrInitial().beaconSlot());
+        }
+        return progress.accepted();
+    }
+
+    private void drawAttempt(ProjectTransition progress, Hash beacon) {
         if (state.stage() instanceof Stage.Running running) {
             new Draws(progress).drawCommittee(running, running.vacancy().orElseThrow(), beacon);
         } else if (state.stage() instanceof Stage.Gathering) {
@@ -340,7 +352,6 @@ record ProjectHandler(ProjectState.Founded state, Context context)
         } else {
             new Draws(progress).drawSolvers(((Stage.Seeding) state.stage()).proposal(), beacon);
         }
-        return progress.accepted();
     }
 
     @Override
@@ -387,7 +398,8 @@ record ProjectHandler(ProjectState.Founded state, Context context)
                         running.get().aggregators(),
                         state.terms().phases().aggregateMillis(),
                         state.terms().phases().openMillis(),
-                        RoundPolicies.settlement(state.terms()).keepsEvidence())));
+                        RoundPolicies.settlement(state.terms()).keepsEvidence(),
+                        RoundPolicies.quorum(state.terms()))));
         return progress.accepted();
     }
 
@@ -462,5 +474,22 @@ record ProjectHandler(ProjectState.Founded state, Context context)
     @Override
     public Decision<ProjectEvent> on(ProjectCommand.Adjudge command) {
         return new RoundChallenges(progress()).enforce(command);
+    }
+
+    @Override
+    public Decision<ProjectEvent> on(ProjectCommand.AnswerCheck command) {
+        return CheckHandler.answer(progress(), command);
+    }
+
+    /** QUORUM-02. */
+    @Override
+    public Decision<ProjectEvent> on(ProjectCommand.Late command) {
+        if (runningTask().isEmpty() && averaging(command.reference()).isEmpty()) {
+            return wrongPhase();
+        }
+        var progress = progress();
+        progress.record(new ProjectEvent.Excused(command.members()));
+        command.members().forEach(progress::markAway);
+        return progress.accepted();
     }
 }

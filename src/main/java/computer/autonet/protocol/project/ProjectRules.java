@@ -92,6 +92,7 @@ public final class ProjectRules implements Rules<ProjectState, ProjectCommand, P
             onAttemptDeadline(progress, context);
         }
         new RoundChallenges(progress).settleDue();
+        CheckHandler.onDeadline(progress);
         return progress.accepted();
     }
 
@@ -155,6 +156,9 @@ public final class ProjectRules implements Rules<ProjectState, ProjectCommand, P
         var progress = new ProjectTransition((ProjectState.Founded) state, context);
         var draws = new Draws(progress);
         Stage stage = progress.state().stage();
+        if (ours instanceof CommitteeCommand.Await request && request.answer() instanceof ProjectCommand.Seed refused) {
+            new CheckDraws(progress).postpone(refused.reference());
+        }
         Optional<MemberKey> unbacked = progress.charged(ours);
         if (unbacked.isPresent()) {
             // PROJ-31

@@ -19,6 +19,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import java.util.stream.LongStream;
 
 /** Where a project stands. */
@@ -37,7 +38,7 @@ public sealed interface ProjectState {
      * @param summaries of attempts, the newest last, at most {@link #MAX_SUMMARIES}
      * @param models published so far, in the order of rounds
      * @param truths revealed so far, in that order, at most {@link #MAX_TRUTHS}
-     * @param finality present from the first round that can be challenged
+     * @param finality present from the first round that can be challenged or is checked
      */
     record Founded(
             Identity owner,
@@ -53,7 +54,8 @@ public sealed interface ProjectState {
             List<RoundSummary> summaries,
             List<BlobId> models,
             List<BlobId> truths,
-            Optional<RoundFinality> finality)
+            Optional<RoundFinality> finality,
+            Optional<ScalingState> scaling)
             implements ProjectState {
         /** PROJ-03: what is kept of the past here; the log has all of it. One has up to 4.5 KB, and a state is sent whole. */
         public static final int MAX_SUMMARIES = 100;
@@ -68,6 +70,40 @@ public sealed interface ProjectState {
             summaries = List.copyOf(summaries);
             models = List.copyOf(models);
             truths = List.copyOf(truths);
+        }
+
+        /** A project without scaling terms. */
+        public Founded(
+                Identity owner,
+                ProjectTerms terms,
+                Escrow escrow,
+                SortedMap<MemberKey, Member> roster,
+                SortedMap<MemberKey, Member> frozen,
+                List<Identity> turns,
+                int round,
+                int attempt,
+                long lapsesMillis,
+                Stage stage,
+                List<RoundSummary> summaries,
+                List<BlobId> models,
+                List<BlobId> truths,
+                Optional<RoundFinality> finality) {
+            this(
+                    owner,
+                    terms,
+                    escrow,
+                    roster,
+                    frozen,
+                    turns,
+                    round,
+                    attempt,
+                    lapsesMillis,
+                    stage,
+                    summaries,
+                    models,
+                    truths,
+                    finality,
+                    Optional.empty());
         }
 
         /** A project whose rounds are all final. */
@@ -134,6 +170,85 @@ public sealed interface ProjectState {
         /** Whether the round's model is published and can never be withdrawn. */
         public boolean isFinal(int number) {
             return number >= 1 && number <= models.size() && !isPending(number) && !isWithdrawn(number);
+        }
+
+        /** The newest round whose model is final; 0 if there is none. */
+        public int settledRound() {
+            int settled = models.size();
+            while (settled > 0 && !isFinal(settled)) {
+                settled--;
+            }
+            return settled;
+        }
+
+        public Optional<BlobId> settledModel() {
+            int settled = settledRound();
+            return settled == 0 ? Optional.empty() : Optional.of(models.get(settled - 1));
+        }
+
+        /** CHECK-12: the round whose model consumers get by default; 0 if there is none. */
+        public int servedRound() {
+            return RoundPolicies.settlement(terms).servedRound(this);
+        }
+
+        /** The number of published rounds that count towards the terms' rounds. */
+        public int countedRounds() {
+            return scheduledRound() - 1;
+        }
+
+        /** CHECK-07: the current round's position in the schedule of shards, seeds and learning rates. */
+        int scheduledRound() {
+            return round - RoundPolicies.settlement(terms).repeatedRounds(this);
+        }
+
+        /** SCALE-02: the model from which the base was trained; empty at the start and after a rollback. */
+        Optional<BlobId> previousModel() {
+            if (models.isEmpty() || isWithdrawn(models.size())) {
+                return Optional.empty();
+            }
+            int previous = models.size() - 1;
+            while (isWithdrawn(previous)) {
+                previous--;
+            }
+            return Optional.of(previous == 0 ? terms.initialModel() : models.get(previous - 1));
+        }
+
+        /** Whether the project is idle because checks are unfinished, and not for lack of members. */
+        public boolean awaitsChecks() {
+            return stage instanceof Stage.Gathering
+                    && RoundPolicies.settlement(terms).awaitsChecks(this);
+        }
+
+        /** What checks expect from a member, oldest round first. */
+        public List<CheckJob> checkJobs(MemberKey member) {
+            return checkedRounds().stream()
+                    .flatMap(held -> held.checked().updates().stream()
+                            .flatMap(check -> CheckJob.of(held, check, member).stream()))
+                    .toList();
+        }
+
+        List<PendingRound> checkedRounds() {
+            return nonFinal().pending().stream()
+                    .filter(held -> held.checks().isPresent())
+                    .toList();
+        }
+
+        ScalingState scalingOrInitial() {
+            return scaling.orElse(ScalingState.INITIAL);
+        }
+
+        Founded withScaling(UnaryOperator<ScalingState> change) {
+            return copy(next -> next.scaling = Optional.of(change.apply(scalingOrInitial())));
+        }
+
+        Founded withChecks(ProcessId task, UnaryOperator<RoundChecks> change) {
+            return with(nonFinal().update(task, held -> held.withChecks(change)));
+        }
+
+        Founded withEarned(ProcessId task, Amount amount) {
+            return copy(next -> next.summaries = summaries.stream()
+                    .map(summary -> summary.task().equals(Optional.of(task)) ? summary.withEarned(amount) : summary)
+                    .toList());
         }
 
         Founded with(RoundFinality value) {
@@ -234,7 +349,12 @@ public sealed interface ProjectState {
 
         /** When something happens by itself; 0: never. */
         long dueMillis() {
-            return LongStream.of(attemptDueMillis(), nonFinal().dueMillis())
+            return LongStream.concat(
+                            LongStream.of(
+                                    attemptDueMillis(),
+                                    nonFinal().dueMillis(),
+                                    scalingOrInitial().askMillis()),
+                            nonFinal().pending().stream().flatMapToLong(PendingRound::checkDeadlines))
                     .filter(due -> due > 0)
                     .min()
                     .orElse(0);
@@ -247,10 +367,10 @@ public sealed interface ProjectState {
         }
 
         Founded extended(long byMillis) {
-            Founded later = lapsing(lapsesMillis + byMillis);
+            Founded later = lapsing(lapsesMillis + byMillis)
+                    .copy(next -> next.scaling = scaling.map(now -> now.extended(byMillis)));
             if (finality.isPresent()) {
-                later = later.with(nonFinal()
-                        .updateAll(held -> held.withWindow(held.closesMillis() + byMillis, held.openChallenges())));
+                later = later.with(nonFinal().updateAll(held -> held.extended(byMillis)));
             }
             return stage.deadlineMillis() > 0 ? later.with(stage.extended(byMillis)) : later;
         }
@@ -319,6 +439,7 @@ public sealed interface ProjectState {
             summary.model().ifPresent(published::add);
             return copy(next -> {
                 next.frozen = Tables.empty();
+                next.scaling = scaling.map(ScalingState::afterAttempt);
                 next.summaries = all;
                 next.models = published;
                 if (summary.model().isPresent()) {

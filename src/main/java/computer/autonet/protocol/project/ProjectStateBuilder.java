@@ -21,6 +21,7 @@ final class ProjectStateBuilder {
     List<BlobId> models;
     List<BlobId> truths;
     Optional<RoundFinality> finality;
+    Optional<ScalingState> scaling;
 
     ProjectStateBuilder(ProjectState.Founded from) {
         this.from = from;
@@ -36,6 +37,7 @@ final class ProjectStateBuilder {
         models = from.models();
         truths = from.truths();
         finality = from.finality();
+        scaling = from.scaling();
     }
 
     ProjectState.Founded build() {
@@ -53,6 +55,7 @@ final class ProjectStateBuilder {
                 summaries,
                 models,
                 truths,
-                finality);
+                finality,
+                scaling);
     }
 }

@@ -13,6 +13,7 @@ import computer.autonet.protocol.process.Refusal;
 import computer.autonet.protocol.rewards.Payout;
 import computer.autonet.protocol.role.Role;
 import computer.autonet.protocol.task.Safeguards;
+import computer.autonet.protocol.task.ScalingTerms;
 import java.util.List;
 import java.util.Optional;
 
@@ -237,6 +238,10 @@ public record ProjectTerms(
         return safeguards.orElse(Safeguards.NONE);
     }
 
+    public ScalingTerms scalingOrNone() {
+        return ownerData.flatMap(OwnerData::scaling).orElse(ScalingTerms.NONE);
+    }
+
     public AggregationRule aggregationRule() {
         return safeguardsOrNone().aggregation().rule(weight());
     }
@@ -261,7 +266,7 @@ public record ProjectTerms(
 
     /** STAKE-03, CHAL-02: how long a stake must remain locked to serve another attempt. */
     public long stakeReserveMillis(Law law) {
-        return 2 * phases.attemptMillis(law) + RoundPolicies.settlement(this).liabilityMillis();
+        return 2 * phases.attemptMillis(law) + RoundPolicies.settlement(this).liabilityMillis(phases, law);
     }
 
     /** The refusal for a participant that {@link #admits} excludes. */
@@ -271,7 +276,7 @@ public record ProjectTerms(
 
     /** OWNED-08: what one update on owner-supplied data earns. */
     public Amount updatePay(Law law) {
-        return Payout.perUpdate(law, reward, solvers);
+        return Payout.perUpdate(law, reward, RoundPolicies.verification(this).paidTrainings(solvers));
     }
 
     /** OWNED-02, OWNED-11, REWARD-07: whether the terms let this identity join in this role. */
@@ -316,7 +321,7 @@ public record ProjectTerms(
         Amount least = law.minimumStake(role);
         Amount bond = switch (role) {
             case PROPOSER -> truthBond(law);
-            case SOLVER -> new SamplingBond(this, law).stake();
+            case SOLVER -> RoundPolicies.settlement(this).solverStake(this, law);
             case COORDINATOR -> seatBond(law).share(Law.WHOLE, law.get(Parameter.STAKE_LEFT));
             case AGGREGATOR -> Amount.ZERO;
         };
@@ -330,7 +335,7 @@ public record ProjectTerms(
 
     /** How many steps a seat trains again in one round, if all solvers reveal an update (TASK-16, TASK-18). */
     public long repeatedSteps() {
-        return solvers * RoundPolicies.verification(this).maxReplayedSteps();
+        return RoundPolicies.verification(this).replayedStepsPerRound(solvers);
     }
 
     static Optional<Refusal> no(String detail, String remedy) {

@@ -8,9 +8,12 @@ import computer.autonet.protocol.challenge.ChallengeTerms;
 import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.law.Parameter;
 import computer.autonet.protocol.law.Unit;
+import computer.autonet.protocol.learning.Optimization;
 import computer.autonet.protocol.process.Refusal;
 import computer.autonet.protocol.process.RulesFeature;
+import computer.autonet.protocol.task.Quorum;
 import computer.autonet.protocol.task.Safeguards;
+import computer.autonet.protocol.task.ScalingTerms;
 import java.util.Optional;
 import java.util.TreeSet;
 
@@ -68,7 +71,57 @@ public record ProjectTermsValidator(ProjectTerms terms, Law law) {
             return no("segments to repeat of a training on private data", "make data public, or ask for no samples");
         }
         return unfair().or(new SamplingBond(terms, law)::unfit)
-                .or(() -> terms.safeguards().flatMap(this::unfitSafeguards));
+                .or(() -> terms.safeguards().flatMap(this::unfitSafeguards))
+                .or(() -> terms.ownerData().flatMap(OwnerData::scaling).flatMap(this::unfitScaling));
+    }
+
+    /** SCALE-01. */
+    private Optional<Refusal> unfitScaling(ScalingTerms scaling) {
+        return RulesFeature.SCALING
+                .unlessEnacted(law)
+                .or(() -> unfitOptimization(scaling.optimization()))
+                .or(() -> scaling.quorum().flatMap(this::unfitQuorum))
+                .or(() -> scaling.checkers() ? unfitCheckers() : Optional.empty());
+    }
+
+    private Optional<Refusal> unfitOptimization(Optimization chosen) {
+        if (!chosen.isValid()) {
+            return no(
+                    "the outer momentum or the relative epsilon is out of range",
+                    "give a momentum of 0 to " + Optimization.MAX_MOMENTUM_MICROS + " and an epsilon of 0 to "
+                            + Optimization.MAX_RELATIVE_EPSILON_MICROS + " millionths");
+        }
+        return chosen.relativeEpsilonMicros() > 0 && terms.recipe().manifest().isEmpty()
+                ? no("the built-in networks have no relative epsilon", "use a model manifest, or an epsilon of 0")
+                : Optional.empty();
+    }
+
+    private Optional<Refusal> unfitQuorum(Quorum quorum) {
+        long shortest = law.get(Parameter.SHORTEST_PHASE);
+        long longest = law.get(Parameter.LONGEST_PHASE);
+        if (quorum.graceMillis() < shortest || quorum.graceMillis() > longest) {
+            return no(
+                    "the wait after a quorum is " + quorum.graceMillis() + " ms",
+                    "give " + Unit.TIME.write(shortest) + " to " + Unit.TIME.write(longest));
+        }
+        return quorum.trainingMillis() < 0
+                        || quorum.trainingMillis() > terms.phases().commitMillis()
+                ? no(
+                        "the expected training time is " + quorum.trainingMillis() + " ms",
+                        "give 0 to " + terms.phases().commitMillis() + " ms, the time to commit")
+                : Optional.empty();
+    }
+
+    private Optional<Refusal> unfitCheckers() {
+        if (terms.samples() > 0 || terms.challenges().isPresent()) {
+            return no("checkers are combined with samples or a court", "choose one way to verify updates");
+        }
+        Amount largest = new CheckBond(terms, law).largestReward();
+        return largest.covers(terms.reward())
+                ? Optional.empty()
+                : no(
+                        "no solver's bond could cover a dispute at a reward of " + terms.reward() + " ATN",
+                        "lower the reward to " + largest + " ATN, or let the committee replay every update");
     }
 
     /** PROJ-32: what solvers do not earn returns to the owner, who has their updates all the same. */

@@ -70,6 +70,7 @@ final class ProjectTransition {
     }
 
     Decision.Accepted<ProjectEvent> accepted() {
+        RoundPolicies.settlement(state.terms()).advance(this);
         return (Decision.Accepted<ProjectEvent>) acts.accept();
     }
 
@@ -87,6 +88,9 @@ final class ProjectTransition {
         int round = state.round();
         int attempt = state.attempt() + 1;
         releaseLeaving();
+        if (!RoundPolicies.settlement(state.terms()).admitAttempt(this)) {
+            return;
+        }
         Law law = context.law();
         if (state.truths().size() + state.terms().truths() > ProjectState.Founded.MAX_TRUTHS) {
             pause("it has seen " + state.truths().size() + " held-out sets; found another on its last model");
@@ -175,6 +179,10 @@ final class ProjectTransition {
     /** PROJ-12: silence in its turn has its price, and its owner has to say that it is back. */
     void absent(MemberKey member, Law law) {
         new StakePenalties(this).chargeSilence(law, List.of(member), List.of());
+        markAway(member);
+    }
+
+    void markAway(MemberKey member) {
         if (!Tables.at(state.roster(), member).away()) {
             record(new ProjectEvent.Attending(member, false));
         }
@@ -201,6 +209,7 @@ final class ProjectTransition {
 
     /** PROJ-07, PROJ-08: a draw's seed must not be known before it is asked for. */
     void askBeacon(Hash reference) {
+        new CheckDraws(this).share(reference);
         send(
                 ProcessId.committee(context.genesis().networkId()),
                 new CommitteeCommand.Await(new ProjectCommand.Seed(reference)));

@@ -30,15 +30,17 @@ public record RoundFinality(List<PendingRound> pending, List<WithdrawnModel> wit
                 .findFirst();
     }
 
-    /** When the oldest round is settled; 0 while there is none or it is being tried. Later rounds depend on it, and wait. */
+    /** When the oldest challenge window closes; 0 while there is none or it is being tried. Later rounds depend on it, and wait. */
     long dueMillis() {
-        return pending.isEmpty() || pending.get(0).openChallenges() > 0
+        return pending.isEmpty()
+                        || pending.get(0).checks().isPresent()
+                        || pending.get(0).openChallenges() > 0
                 ? 0
                 : pending.get(0).closesMillis();
     }
 
     boolean holds(MemberKey member) {
-        return pending.stream().anyMatch(round -> round.liability().members().contains(member));
+        return pending.stream().anyMatch(round -> round.holds(member));
     }
 
     RoundFinality with(PendingRound round) {

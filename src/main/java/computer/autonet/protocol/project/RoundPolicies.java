@@ -1,13 +1,17 @@
 package computer.autonet.protocol.project;
 
+import computer.autonet.protocol.task.DeferredVerification;
 import computer.autonet.protocol.task.HoldoutVerification;
 import computer.autonet.protocol.task.PledgedVerification;
+import computer.autonet.protocol.task.Quorum;
 import computer.autonet.protocol.task.ReplayScope;
 import computer.autonet.protocol.task.Safeguards;
+import computer.autonet.protocol.task.ScalingTerms;
 import computer.autonet.protocol.task.ShardVerification;
 import computer.autonet.protocol.task.TaskTerms;
 import computer.autonet.protocol.task.VerificationPolicy;
 import computer.autonet.protocol.task.WitnessPolicy;
+import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
@@ -28,34 +32,51 @@ public final class RoundPolicies {
     static PayPolicy pay(ProjectTerms terms) {
         return select(
                 terms,
-                () -> new PayPolicy.FixedPrice(terms),
+                () -> terms.ownerData().flatMap(OwnerData::scaling).isPresent()
+                        ? new PayPolicy.EqualSeats(new PayPolicy.FixedPrice(terms))
+                        : new PayPolicy.FixedPrice(terms),
                 () -> new PayPolicy.WorkAndUsefulness(terms),
                 () -> terms.isConsortium() ? new PayPolicy.EqualShares(terms) : new PayPolicy.UsefulnessOnly(terms));
     }
 
     public static VerificationPolicy verification(ProjectTerms terms) {
-        var choices = new Verifications(terms.recipe(), terms.samples(), terms.safeguardsOrNone());
+        var choices =
+                new Verifications(terms.recipe(), terms.samples(), terms.safeguardsOrNone(), terms.scalingOrNone());
         return select(terms, choices::shards, choices::pledged, choices::holdoutOnly);
     }
 
     public static VerificationPolicy verification(TaskTerms terms) {
-        var choices = new Verifications(terms.recipe(), terms.samples(), terms.safeguardsOrNone());
+        var choices =
+                new Verifications(terms.recipe(), terms.samples(), terms.safeguardsOrNone(), terms.scalingOrNone());
         return select(terms, choices::shards, choices::pledged, choices::holdoutOnly);
     }
 
     public static SettlementPolicy settlement(ProjectTerms terms) {
-        return settlement(terms.safeguardsOrNone());
+        return settlement(terms.safeguardsOrNone(), terms.scalingOrNone());
     }
 
     public static SettlementPolicy settlement(TaskTerms terms) {
-        return settlement(terms.safeguardsOrNone());
+        return settlement(terms.safeguardsOrNone(), terms.scalingOrNone());
     }
 
-    private static SettlementPolicy settlement(Safeguards safeguards) {
+    private static SettlementPolicy settlement(Safeguards safeguards, ScalingTerms scaling) {
+        if (scaling.checkers()) {
+            return new CheckedSettlement();
+        }
         return safeguards
                 .challenges()
                 .<SettlementPolicy>map(SettlementPolicy.AfterWindow::new)
                 .orElseGet(SettlementPolicy.Immediate::new);
+    }
+
+    /** The rule that closes phases early; empty if they wait for every member. */
+    static Optional<Quorum> quorum(ProjectTerms terms) {
+        return terms.scalingOrNone().quorum();
+    }
+
+    /** The same rule for a task of that project. */
+    public static Optional<Quorum> quorum(TaskTerms terms) {
+        return terms.scalingOrNone().quorum();
     }
 
     /** Chooses by the source of data. Public only for the engines' policy, which this layer cannot name. */
@@ -71,9 +92,11 @@ public final class RoundPolicies {
     }
 
     /** Builds verification policies from the terms that a project and its tasks have in common. */
-    private record Verifications(Recipe recipe, int samples, Safeguards safeguards) {
+    private record Verifications(Recipe recipe, int samples, Safeguards safeguards, ScalingTerms scaling) {
         VerificationPolicy shards() {
-            return new ShardVerification(new ReplayScope(recipe, samples), witnesses());
+            return scaling.checkers()
+                    ? new DeferredVerification(recipe)
+                    : new ShardVerification(new ReplayScope(recipe, samples), witnesses());
         }
 
         VerificationPolicy pledged() {

@@ -79,4 +79,21 @@ public record RoundSummary(
                 && report.filter(found -> found.diverged().containsAll(accepted))
                         .isPresent();
     }
+
+    RoundSummary withEarned(Amount amount) {
+        return new RoundSummary(
+                round,
+                attempt,
+                reference,
+                task,
+                voided,
+                model,
+                accepted,
+                unaveraged,
+                rejected,
+                silent,
+                wrong,
+                amount,
+                report);
+    }
 }

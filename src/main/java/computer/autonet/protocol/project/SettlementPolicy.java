@@ -1,12 +1,15 @@
 package computer.autonet.protocol.project;
 
+import computer.autonet.base.Amount;
 import computer.autonet.base.ProcessId;
 import computer.autonet.protocol.challenge.ChallengeTerms;
+import computer.autonet.protocol.law.Law;
 import java.util.List;
 import java.util.Optional;
 
 /** Decides when a published round is paid and becomes final. */
-public abstract sealed class SettlementPolicy {
+public abstract sealed class SettlementPolicy
+        permits SettlementPolicy.Immediate, SettlementPolicy.AfterWindow, CheckedSettlement {
     /** The court that can overturn a published round and slash its members. */
     public abstract Optional<ProcessId> court();
 
@@ -14,7 +17,7 @@ public abstract sealed class SettlementPolicy {
     public abstract boolean keepsEvidence();
 
     /** How long after a round a stake can be slashed for it. */
-    abstract long liabilityMillis();
+    abstract long liabilityMillis(PhaseTimes phases, Law law);
 
     /** The bond that a seat needs, as a multiple of its pay. */
     abstract int seatBondInPays();
@@ -29,6 +32,49 @@ public abstract sealed class SettlementPolicy {
             ProjectCommand.Published published,
             List<Earning> earnings);
 
+    /** The stake that covers a solver's bond. */
+    Amount solverStake(ProjectTerms terms, Law law) {
+        return new SamplingBond(terms, law).stake();
+    }
+
+    /** The funds that an escrow needs beyond its rewards to repeat withdrawn rounds. */
+    Amount rollbackReserve(ProjectTerms terms, Law law) {
+        return Amount.ZERO;
+    }
+
+    /** The number of published rounds that do not count towards the terms' rounds. */
+    int repeatedRounds(ProjectState.Founded state) {
+        return 0;
+    }
+
+    /** The round whose model consumers get by default. */
+    int servedRound(ProjectState.Founded state) {
+        return state.latestRound();
+    }
+
+    /** Whether unfinished checks keep the next attempt from opening. */
+    boolean awaitsChecks(ProjectState.Founded state) {
+        return false;
+    }
+
+    /** Returns whether another attempt may open; if not, records what the project does instead. */
+    boolean admitAttempt(ProjectTransition progress) {
+        return true;
+    }
+
+    /** Acts on the publication of the last round. */
+    void finish(ProjectTransition progress) {
+        progress.complete();
+    }
+
+    /** Acts on the owner's request to end early. */
+    void close(ProjectTransition progress) {
+        progress.complete();
+    }
+
+    /** Adds the consequences for pending rounds at the end of every transition. */
+    void advance(ProjectTransition progress) {}
+
     /** PROJ-10: a round is final when it is published. */
     static final class Immediate extends SettlementPolicy {
         @Override
@@ -42,7 +88,7 @@ public abstract sealed class SettlementPolicy {
         }
 
         @Override
-        long liabilityMillis() {
+        long liabilityMillis(PhaseTimes phases, Law law) {
             return 0;
         }
 
@@ -88,7 +134,7 @@ public abstract sealed class SettlementPolicy {
         }
 
         @Override
-        long liabilityMillis() {
+        long liabilityMillis(PhaseTimes phases, Law law) {
             return terms.liabilityMillis();
         }
 

@@ -99,7 +99,7 @@ abstract sealed class SolverDataPolicy extends DataPolicy permits PledgedDataPol
     }
 
     @Override
-    Optional<DataAssignment> assignment(Proposal proposal, Hash beacon) {
+    Optional<DataAssignment> assignment(ProjectState.Founded state, Proposal proposal, Hash beacon) {
         return Optional.empty();
     }
 }

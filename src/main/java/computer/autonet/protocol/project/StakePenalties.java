@@ -55,6 +55,39 @@ final class StakePenalties {
         return amount;
     }
 
+    /** CHECK-10: takes a fine, which pays the awards in order as far as it reaches. The treasury gets the rest. */
+    void fine(MemberKey key, Amount amount, List<Earning> awards) {
+        if (amount.isZero()) {
+            return;
+        }
+        List<Payment> payments = new ArrayList<>();
+        Amount rest = amount;
+        for (Earning award : awards) {
+            Amount part = award.amount().min(rest);
+            payments.add(new Payment(award.member().identity().address(), part));
+            rest = rest.minus(part);
+        }
+        payments.add(new Payment(context.genesis().treasury().address(), rest));
+        progress.record(new ProjectEvent.Charged(key, amount));
+        awaitConfirmation(
+                key,
+                new AccountCommand.Pay(Tables.at(progress.state().roster(), key).lock(), payments));
+    }
+
+    /** CHECK-10: pays earnings from a forger's stake, and returns what the stake does not cover. */
+    List<Earning> payFromStake(MemberKey forger, List<Earning> earnings) {
+        Amount left = Tables.at(progress.state().roster(), forger).stake().min(AttemptFinisher.total(earnings));
+        fine(forger, left, earnings);
+        List<Earning> unpaid = new ArrayList<>();
+        for (Earning earning : earnings) {
+            if (!left.covers(earning.amount())) {
+                unpaid.add(new Earning(earning.member(), earning.amount().minus(left)));
+            }
+            left = left.minus(earning.amount().min(left));
+        }
+        return unpaid;
+    }
+
     /** PROJ-31: an account takes messages in order, so it confirms the last one for all. */
     private void awaitConfirmation(MemberKey member, AccountCommand.Pay slash) {
         int before = Tables.at(progress.state().roster(), member).unconfirmed();

@@ -11,8 +11,20 @@ import java.util.Optional;
  *
  * @param seed of the round
  * @param keys blob of the encrypted data key; empty if the data is public
+ * @param previous the model from which the base was trained, if outer momentum applies (SCALE-02)
  */
-public record DataAssignment(Hash seed, BlobId validation, Optional<BlobId> keys) {
+public record DataAssignment(
+        Hash seed,
+        BlobId validation,
+        Optional<BlobId> keys,
+        Optional<ScalingTerms> scaling,
+        Optional<BlobId> previous) {
+
+    /** Without scaling terms. */
+    public DataAssignment(Hash seed, BlobId validation, Optional<BlobId> keys) {
+        this(seed, validation, keys, Optional.empty(), Optional.empty());
+    }
+
     /** The seed of the data order in one slot. It does not depend on which solver has the slot. */
     public long seedOf(int slot) {
         return ByteBuffer.wrap(Commitment.tagged("autonet/slot-seed/1")

@@ -6,7 +6,7 @@ import java.util.Comparator;
 import java.util.List;
 
 /** The committee replays each update on its shard of the owner's data, and the replay alone decides. */
-public final class ShardVerification extends VerificationPolicy {
+public sealed class ShardVerification extends VerificationPolicy permits DeferredVerification {
     public ShardVerification(ReplayScope scope, WitnessPolicy witnesses) {
         super(scope, witnesses);
     }

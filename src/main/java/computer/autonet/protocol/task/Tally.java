@@ -215,9 +215,11 @@ sealed interface Tally {
                 .filter(proposer -> !agreed.unreadableTruths().contains(proposer)
                         && !agreed.oddTruths().contains(proposer))
                 .toList();
+        VerificationPolicy verification = evidence.terms().verification();
+        List<Update> ordered = verification.averagingOrder(evidence.terms(), accepted);
         return new Decided(new TaskResult(
                 truths,
-                evidence.terms().verification().averagingOrder(evidence.terms(), accepted),
+                ordered,
                 agreed.unaveraged(),
                 agreed.rejected(),
                 MemberKey.together(silent, opening.silentCoordinators()),
@@ -230,6 +232,7 @@ sealed interface Tally {
                 opening.seats(),
                 Optional.empty(),
                 agreed.report(),
-                RoundPolicies.settlement(evidence.terms()).keepsEvidence() ? evidence.beacon() : Optional.empty()));
+                RoundPolicies.settlement(evidence.terms()).keepsEvidence() ? evidence.beacon() : Optional.empty(),
+                verification.deferredCommitments(evidence, ordered)));
     }
 }

@@ -329,4 +329,12 @@ public sealed interface TaskEvent extends Event {
             throw impossible(state, this);
         }
     }
+
+    /** Most members have answered, so the phase ends earlier. */
+    record QuorumReached(long deadlineMillis) implements TaskEvent {
+        @Override
+        public TaskState evolve(TaskState state) {
+            return state.extended(deadlineMillis - state.deadline().orElseThrow());
+        }
+    }
 }

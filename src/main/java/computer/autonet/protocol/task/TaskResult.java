@@ -24,6 +24,7 @@ import java.util.SortedMap;
  * @param appellant a solver that asked for a second committee, which found the same: it is slashed twice (TASK-19)
  * @param report the committee's measurement of the average (OWNED-07)
  * @param sampleBeacon chose the sampled segments; present only if the round can be challenged (CHAL-05)
+ * @param commitments to the accepted updates, in their order; empty without checkers
  */
 public record TaskResult(
         List<Identity> truths,
@@ -40,7 +41,8 @@ public record TaskResult(
         List<Seat> certifiers,
         Optional<Identity> appellant,
         Optional<RoundReport> report,
-        Optional<Hash> sampleBeacon) {
+        Optional<Hash> sampleBeacon,
+        List<Hash> commitments) {
     public TaskResult {
         truths = List.copyOf(truths);
         accepted = List.copyOf(accepted);
@@ -54,6 +56,43 @@ public record TaskResult(
         dividends = Tables.copyOf(dividends);
         bonds = List.copyOf(bonds);
         certifiers = List.copyOf(certifiers);
+        commitments = List.copyOf(commitments);
+    }
+
+    /** A result that needs no checkers. */
+    public TaskResult(
+            List<Identity> truths,
+            List<Update> accepted,
+            List<Identity> unaveraged,
+            List<Identity> rejected,
+            List<MemberKey> silent,
+            List<MemberKey> wrong,
+            List<Identity> poorCoordinators,
+            SortedMap<Identity, Long> incentives,
+            SortedMap<Identity, Long> copied,
+            SortedMap<Identity, Long> dividends,
+            List<Seat> bonds,
+            List<Seat> certifiers,
+            Optional<Identity> appellant,
+            Optional<RoundReport> report,
+            Optional<Hash> sampleBeacon) {
+        this(
+                truths,
+                accepted,
+                unaveraged,
+                rejected,
+                silent,
+                wrong,
+                poorCoordinators,
+                incentives,
+                copied,
+                dividends,
+                bonds,
+                certifiers,
+                appellant,
+                report,
+                sampleBeacon,
+                List.of());
     }
 
     /** A result without a sample that a challenge could refer to. */
@@ -145,6 +184,7 @@ public record TaskResult(
                 certifiers,
                 inVain,
                 report,
-                sampleBeacon);
+                sampleBeacon,
+                commitments);
     }
 }

@@ -43,6 +43,7 @@ public final class TaskRules implements Rules<TaskState, TaskCommand, TaskEvent>
     @Override
     public Decision.Accepted<TaskEvent> onDeadline(TaskState state, Context context) {
         var transition = new TaskTransition(context);
+        transition.reportLate(state);
         if (state instanceof TaskState.Committing s) {
             transition.commits(s);
         } else if (state instanceof TaskState.AwaitingTruth s) {
@@ -156,6 +157,8 @@ public final class TaskRules implements Rules<TaskState, TaskCommand, TaskEvent>
             TaskState.Committing next = s.with(solver, command.commitment());
             if (next.complete()) {
                 transition.commits(next);
+            } else {
+                transition.awaitRest(s, next);
             }
             return transition.accepted();
         }
@@ -218,6 +221,8 @@ public final class TaskRules implements Rules<TaskState, TaskCommand, TaskEvent>
             TaskState.Evidence next = s.evidence().with(update);
             if (next.complete()) {
                 transition.solutions(next);
+            } else {
+                transition.awaitRest(s, new TaskState.AwaitingSolutions(next, s.deadlineMillis()));
             }
             return transition.accepted();
         }
@@ -277,6 +282,8 @@ public final class TaskRules implements Rules<TaskState, TaskCommand, TaskEvent>
             TaskState.Sharing next = s.with(solver, command.share());
             if (next.complete()) {
                 transition.shares(next);
+            } else {
+                transition.awaitRest(s, next);
             }
             return transition.accepted();
         }
@@ -299,6 +306,8 @@ public final class TaskRules implements Rules<TaskState, TaskCommand, TaskEvent>
             TaskState.Sealing next = s.with(coordinator, command.seal());
             if (next.complete()) {
                 transition.seals(next);
+            } else {
+                transition.awaitRest(s, next);
             }
             return transition.accepted();
         }
@@ -341,6 +350,8 @@ public final class TaskRules implements Rules<TaskState, TaskCommand, TaskEvent>
             TaskState.Opening next = s.with(coordinator, command.vote());
             if (next.complete()) {
                 transition.votes(next);
+            } else {
+                transition.awaitRest(s, next);
             }
             return transition.accepted();
         }

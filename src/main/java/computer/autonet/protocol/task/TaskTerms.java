@@ -176,4 +176,13 @@ public record TaskTerms(
     public AggregationRule aggregationRule() {
         return safeguardsOrNone().aggregation().rule(weight());
     }
+
+    public ScalingTerms scalingOrNone() {
+        return assignment.flatMap(DataAssignment::scaling).orElse(ScalingTerms.NONE);
+    }
+
+    /** SCALE-02: the model before the base; empty in the first round, after a rollback and without outer momentum. */
+    public Optional<BlobId> previous() {
+        return assignment.flatMap(DataAssignment::previous);
+    }
 }

@@ -40,6 +40,22 @@ final class TaskTransition {
         return (Decision.Accepted<TaskEvent>) acts.accept();
     }
 
+    /** QUORUM-01: after an answer that leaves the phase open. */
+    void awaitRest(TaskState before, TaskState after) {
+        PhaseAttendance.ifQuorate(after)
+                .filter(phase -> PhaseAttendance.ifQuorate(before).isEmpty())
+                .ifPresent(phase -> event(new TaskEvent.QuorumReached(
+                        phase.shortened(after.deadline().orElseThrow(), context.timestampMillis()))));
+    }
+
+    /** QUORUM-02: at a deadline, before the project hears of the phase's result. */
+    void reportLate(TaskState state) {
+        PhaseAttendance.ifQuorate(state)
+                .ifPresent(phase -> tell(
+                        phase.terms().project(),
+                        new ProjectCommand.Late(phase.terms().reference(), phase.awaited())));
+    }
+
     void commits(TaskState.Committing s) {
         if (s.commitments().isEmpty()) {
             voided(

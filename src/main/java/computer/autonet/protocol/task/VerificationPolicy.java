@@ -1,6 +1,8 @@
 package computer.autonet.protocol.task;
 
 import computer.autonet.base.Hash;
+import computer.autonet.base.Identity;
+import computer.autonet.base.ProcessId;
 import computer.autonet.base.Tables;
 import computer.autonet.protocol.process.Refusal;
 import computer.autonet.protocol.project.PhaseTimes;
@@ -33,6 +35,11 @@ public abstract sealed class VerificationPolicy permits HoldoutVerification, Ple
         return scope.replayedSteps();
     }
 
+    /** PROJ-29: the steps that a coordinator must be able to replay within one phase. */
+    public long replayedStepsPerRound(int solvers) {
+        return solvers * maxReplayedSteps();
+    }
+
     /** OWNED-12: the probability that one forged segment is not replayed. */
     public double escapeProbability() {
         return scope.escapeProbability();
@@ -56,6 +63,26 @@ public abstract sealed class VerificationPolicy permits HoldoutVerification, Ple
     /** Whether an undecided task may still need a solver that has revealed, to share its data or to appeal. */
     public boolean needsSolverAfterReveal() {
         return true;
+    }
+
+    /** Whether the round's committee verifies trainings itself, and does not leave them to checkers. */
+    public boolean seatsReplay() {
+        return true;
+    }
+
+    /** The value that a solver commits to and reveals as its trace. */
+    public Hash committedTrace(ProcessId task, Identity solver, Hash traceRoot) {
+        return traceRoot;
+    }
+
+    /** OWNED-08: the number of equal parts into which the solvers' pay is divided. */
+    public int paidTrainings(int slots) {
+        return slots;
+    }
+
+    /** The commitments that the project needs to verify these updates later. */
+    List<Hash> deferredCommitments(TaskState.Evidence evidence, List<Update> accepted) {
+        return List.of();
     }
 
     /** The events that end the commit phase. */

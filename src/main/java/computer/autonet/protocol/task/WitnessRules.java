@@ -50,6 +50,8 @@ final class WitnessRules {
         TaskState.Witnessing next = state.with(solver, caught);
         if (next.awaited().isEmpty()) {
             transition.witnesses(next);
+        } else {
+            transition.awaitRest(state, next);
         }
         return transition.accepted();
     }

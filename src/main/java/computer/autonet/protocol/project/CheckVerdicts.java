@@ -1,0 +1,127 @@
+package computer.autonet.protocol.project;
+
+import computer.autonet.base.Amount;
+import computer.autonet.base.Identity;
+import computer.autonet.base.Tables;
+import computer.autonet.protocol.law.Law;
+import computer.autonet.protocol.law.Parameter;
+import computer.autonet.protocol.role.Role;
+import computer.autonet.protocol.task.VoidReason;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+
+/** Enforces the end of a disputed or abandoned check: fines the loser and withdraws models (CHECK-07, CHECK-10). */
+record CheckVerdicts(ProjectTransition progress) {
+    /** CHECK-05: a confirmed panel is paid, and an overruled one is slashed. */
+    void enforceAppeal(PendingRound round, UpdateCheck check, PanelVerdict second) {
+        PanelVerdict first = check.verdict().orElseThrow();
+        List<Identity> paid = new ArrayList<>(second.majority());
+        if (first.forged() == second.forged()) {
+            paid.addAll(first.majority());
+        } else {
+            new StakePenalties(progress)
+                    .slash(round.checked().law(), MemberKey.all(Role.COORDINATOR, first.majority()), Optional.empty());
+        }
+        enforce(round, check, second.forged(), paid);
+    }
+
+    /** @param seats those that voted for this verdict */
+    void enforce(PendingRound round, UpdateCheck check, boolean forged, List<Identity> seats) {
+        MemberKey accuser = check.accuser().orElseThrow();
+        Law law = round.checked().law();
+        progress.record(
+                new ProjectEvent.CheckRuled(round.round(), check.update().solver(), accuser.identity(), forged));
+        if (!forged) {
+            progress.record(new ProjectEvent.CheckChanged(round.task(), check.approved()));
+            fine(law, accuser, check.solver(), seats);
+            return;
+        }
+        var cause = new Rollback(round.task(), Optional.of(check.solver()));
+        close(round, check, CheckOutcome.FORGED, List.of(accuser));
+        withdrawFrom(round, cause);
+        dropOpenChecks(check.solver(), cause);
+        fine(law, check.solver(), accuser, seats);
+        check.approvers().forEach(approver -> fine(law, approver, accuser, List.of()));
+    }
+
+    /** CHECK-08: nothing is proved, so nobody is fined. */
+    void abandon(PendingRound round, UpdateCheck check) {
+        close(round, check, CheckOutcome.UNVERIFIED, List.of());
+        withdrawFrom(round, new Rollback(round.task(), Optional.empty()));
+    }
+
+    /** Withdraws the round that was running when its base was withdrawn. */
+    void withdrawOnPublication(Rollback cause) {
+        List<PendingRound> pending = progress.state().checkedRounds();
+        withdraw(List.of(pending.get(pending.size() - 1)), cause);
+        cause.forger().ifPresent(forger -> dropOpenChecks(forger, cause));
+    }
+
+    /** One bond funds one dispute, so a forger's other unsettled updates are dropped, and their checkers paid. */
+    private void dropOpenChecks(MemberKey forger, Rollback cause) {
+        for (PendingRound round : progress.state().checkedRounds()) {
+            round.checked()
+                    .find(forger.identity())
+                    .filter(check -> !check.isClosed())
+                    .ifPresent(check -> {
+                        List<MemberKey> checker = check.accuser().map(List::of).orElseGet(check.step()::replaying);
+                        close(round, check, CheckOutcome.UNVERIFIED, MemberKey.together(check.approvers(), checker));
+                        withdrawFrom(round, cause);
+                    });
+        }
+    }
+
+    private void close(PendingRound round, UpdateCheck check, CheckOutcome outcome, List<MemberKey> earners) {
+        progress.record(new ProjectEvent.CheckChanged(round.task(), check.at(new CheckStep.Closed(outcome, earners))));
+    }
+
+    private void withdrawFrom(PendingRound first, Rollback cause) {
+        ProjectState.Founded state = progress.state();
+        if (state.isWithdrawn(first.round())) {
+            return;
+        }
+        withdraw(
+                state.checkedRounds().stream()
+                        .filter(round -> round.round() >= first.round() && !state.isWithdrawn(round.round()))
+                        .toList(),
+                cause);
+        Stage stage = state.stage();
+        if (stage instanceof Stage.Running || stage instanceof Stage.Averaging) {
+            // Its solvers are already working, so the task finishes and is paid.
+            if (state.scalingOrInitial().rollback().isEmpty()) {
+                progress.record(new ProjectEvent.BaseWithdrawn(cause));
+            }
+            return;
+        }
+        if (stage.lapses()) {
+            new AttemptFinisher(progress).abandon(VoidReason.CHALLENGE_UPHELD);
+        }
+        progress.awaitMembers();
+    }
+
+    private void withdraw(List<PendingRound> rounds, Rollback cause) {
+        progress.record(new ProjectEvent.ModelsWithdrawn(
+                rounds.stream().map(PendingRound::round).toList(), cause.task()));
+        cause.forger()
+                .ifPresent(forger -> rounds.forEach(
+                        round -> progress.record(new ProjectEvent.DamagesAssigned(round.task(), forger))));
+    }
+
+    /** The fine leaves enough of a forger's stake to pay for the withdrawn rounds. */
+    private void fine(Law law, MemberKey loser, MemberKey winner, List<Identity> seats) {
+        ProjectTerms terms = progress.state().terms();
+        var bond = new CheckBond(terms, law);
+        Amount stake = Tables.at(progress.state().roster(), loser).stake();
+        boolean owesDamages = progress.state().checkedRounds().stream()
+                .anyMatch(round -> round.checked().forger().equals(Optional.of(loser)));
+        Amount available = owesDamages ? stake.minus(bond.damages().min(stake)) : stake;
+        Amount amount = Collections.max(List.of(bond.fine(seats.size()), law.share(Parameter.FORGERY_SLASH, stake)))
+                .min(available);
+        List<Earning> awards = new ArrayList<>();
+        MemberKey.all(Role.COORDINATOR, seats).forEach(seat -> awards.add(new Earning(seat, terms.updatePay(law))));
+        awards.add(new Earning(winner, amount.share(1, 2)));
+        new StakePenalties(progress).fine(loser, amount, awards);
+    }
+}

@@ -1,0 +1,57 @@
+package computer.autonet.protocol.project;
+
+import computer.autonet.base.Hash;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The state of checkers and quorums that belongs to no single pending round.
+ *
+ * @param late members that a quorum left behind in the running attempt
+ * @param rollback present if the running task trains from a withdrawn model
+ * @param beacon the reference of the beacon that checks are waiting for
+ * @param beaconSlot the log slot in which that beacon was requested
+ * @param askMillis when a refused request is repeated; 0 if none was refused
+ * @param closing whether the owner has asked to end the project
+ */
+public record ScalingState(
+        List<MemberKey> late,
+        Optional<Rollback> rollback,
+        Optional<Hash> beacon,
+        long beaconSlot,
+        long askMillis,
+        boolean closing) {
+    static final ScalingState INITIAL = new ScalingState(List.of(), Optional.empty(), Optional.empty(), 0, 0, false);
+
+    public ScalingState {
+        late = List.copyOf(late);
+    }
+
+    ScalingState withLate(List<MemberKey> members) {
+        return new ScalingState(MemberKey.together(late, members), rollback, beacon, beaconSlot, askMillis, closing);
+    }
+
+    ScalingState withRollback(Rollback cause) {
+        return new ScalingState(late, Optional.of(cause), beacon, beaconSlot, askMillis, closing);
+    }
+
+    ScalingState withBeacon(Hash reference, long slot) {
+        return new ScalingState(late, rollback, Optional.of(reference), slot, 0, closing);
+    }
+
+    ScalingState withoutBeacon(long nextAskMillis) {
+        return new ScalingState(late, rollback, Optional.empty(), 0, nextAskMillis, closing);
+    }
+
+    ScalingState closed() {
+        return new ScalingState(late, rollback, beacon, beaconSlot, askMillis, true);
+    }
+
+    ScalingState afterAttempt() {
+        return new ScalingState(List.of(), Optional.empty(), beacon, beaconSlot, askMillis, closing);
+    }
+
+    ScalingState extended(long byMillis) {
+        return askMillis == 0 ? this : withoutBeacon(askMillis + byMillis);
+    }
+}

@@ -1,0 +1,98 @@
+package computer.autonet.protocol.task;
+
+import computer.autonet.base.Identity;
+import computer.autonet.protocol.project.MemberKey;
+import computer.autonet.protocol.project.PhaseTimes;
+import computer.autonet.protocol.project.RoundPolicies;
+import computer.autonet.protocol.role.Role;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+
+/**
+ * The answers in a task's phase, as its quorum counts them (QUORUM-01).
+ *
+ * @param members the number from which the quorum is taken; abstaining solvers count neither here nor as answered
+ * @param lengthMillis the phase's full length
+ * @param trains whether an answer can take a training
+ */
+record PhaseAttendance(
+        TaskTerms terms, int members, int answered, List<MemberKey> awaited, long lengthMillis, boolean trains) {
+    /** The attendance of a phase that has reached its quorum; otherwise empty. */
+    static Optional<PhaseAttendance> ifQuorate(TaskState state) {
+        return of(state)
+                .filter(phase -> RoundPolicies.quorum(phase.terms).isPresent()
+                        && Quorum.isReached(phase.answered, phase.members));
+    }
+
+    /** The deadline for a quorum that is reached now. */
+    long shortened(long deadlineMillis, long nowMillis) {
+        Quorum quorum = RoundPolicies.quorum(terms).orElseThrow();
+        long start = deadlineMillis - lengthMillis;
+        long elapsed = nowMillis - start;
+        return Math.min(
+                deadlineMillis, start + (trains ? quorum.trainingPhaseMillis(elapsed) : quorum.phaseMillis(elapsed)));
+    }
+
+    private static Optional<PhaseAttendance> of(TaskState state) {
+        if (state instanceof TaskState.Committing s) {
+            int committed = (int) s.commitments().values().stream()
+                    .filter(commitment -> !s.terms().isAbstention(commitment))
+                    .count();
+            return solvers(
+                    s.terms(),
+                    committed,
+                    TaskState.missing(s.terms().solvers(), s.commitments()),
+                    s.terms().phases().commitMillis(),
+                    true);
+        }
+        return TaskState.evidenceOf(state).flatMap(evidence -> afterCommits(state, evidence));
+    }
+
+    /** Pleas and appeals have no quorum, because a missing answer there lets a conviction stand. */
+    private static Optional<PhaseAttendance> afterCommits(TaskState state, TaskState.Evidence evidence) {
+        TaskTerms terms = evidence.terms();
+        PhaseTimes times = terms.phases();
+        if (state instanceof TaskState.AwaitingSolutions) {
+            var awaited =
+                    new ArrayList<>(TaskState.missing(evidence.commitments().keySet(), evidence.solutions()));
+            awaited.removeAll(evidence.abstained());
+            return solvers(terms, evidence.solutions().size(), awaited, times.revealMillis(), false);
+        }
+        if (state instanceof TaskState.Sharing s && s.seating().contested().isEmpty()) {
+            List<Identity> awaited = TaskState.missing(evidence.solutions().keySet(), evidence.data());
+            return solvers(terms, evidence.data().size(), awaited, times.revealMillis(), true);
+        }
+        if (state instanceof TaskState.Sealing s && s.seating().contested().isEmpty()) {
+            List<Identity> seated = s.seats().stream().map(Seat::coordinator).toList();
+            return seats(terms, s.seats(), seated, s.seals(), times.sealMillis());
+        }
+        if (state instanceof TaskState.Opening s && s.seating().contested().isEmpty()) {
+            return seats(terms, s.seats(), s.seals().keySet(), s.votes(), times.openMillis());
+        }
+        if (state instanceof TaskState.Witnessing s
+                && s.votes().seating().contested().isEmpty()) {
+            int opened = WitnessRules.witnessed(s.votes()).size() - s.awaited().size();
+            return solvers(terms, opened, s.awaited(), times.openMillis(), false);
+        }
+        return Optional.empty();
+    }
+
+    private static Optional<PhaseAttendance> solvers(
+            TaskTerms terms, int answered, List<Identity> awaited, long lengthMillis, boolean trains) {
+        return Optional.of(new PhaseAttendance(
+                terms, answered + awaited.size(), answered, MemberKey.all(Role.SOLVER, awaited), lengthMillis, trains));
+    }
+
+    private static Optional<PhaseAttendance> seats(
+            TaskTerms terms,
+            List<Seat> seats,
+            Collection<Identity> expected,
+            SortedMap<Identity, ?> answers,
+            long lengthMillis) {
+        List<MemberKey> awaited = MemberKey.all(Role.COORDINATOR, TaskState.missing(expected, answers));
+        return Optional.of(new PhaseAttendance(terms, seats.size(), answers.size(), awaited, lengthMillis, false));
+    }
+}
