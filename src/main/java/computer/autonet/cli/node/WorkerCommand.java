@@ -173,7 +173,7 @@ public final class WorkerCommand implements Callable<Integer> {
         Identity me = key.identity();
         var trainer = compute.trainer(trainingThreads);
         ExecutorService threads = Executors.newFixedThreadPool(2, DaemonThreads.named("autonet-work"));
-        var console = new Console(output);
+        var console = new Console(output, true);
         var doings = new WorkReporter(console, true);
         var ending = new Ending(console, new AtomicBoolean(), new CompletableFuture<>());
         var seen = new KnownCertificate(workDir);
@@ -414,6 +414,11 @@ public final class WorkerCommand implements Callable<Integer> {
         @Override
         public void resumed(ProcessId project) {
             console.resumed(project);
+        }
+
+        @Override
+        public void withdrawn(ProcessId project, List<Integer> rounds) {
+            console.withdrawn(project, rounds);
         }
 
         @Override

@@ -108,7 +108,7 @@ public final class InferenceProvider implements AutoCloseable {
 
     private MarketOffer offer() {
         ProjectState.Founded project = market.project();
-        int round = listing.round() == 0 ? project.latestRound() : listing.round();
+        int round = listing.round() == 0 ? project.servedRound() : listing.round();
         if (!MarketClient.isUsable(project, round)) {
             throw new RefusedException(
                     "NO_SUCH_MODEL",

@@ -34,6 +34,8 @@ import computer.autonet.protocol.coordinator.CoordinatorRules;
 import computer.autonet.protocol.crypto.Sealing;
 import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.law.Parameter;
+import computer.autonet.protocol.learning.Aggregation;
+import computer.autonet.protocol.learning.Parameters;
 import computer.autonet.protocol.process.Code;
 import computer.autonet.protocol.process.Refusal;
 import computer.autonet.protocol.project.Member;
@@ -300,7 +302,7 @@ final class Enrolment {
     /** WORK-21: whoever stakes is charged for what it cannot do, so it has the model first that the next round starts from. */
     private CompletionStage<Void> able(ProjectState.Founded project) {
         ProjectTerms terms = project.terms();
-        requireMemory(Recipes.model(terms.recipe()));
+        requireMemory(terms);
         objection.apply(terms).ifPresent(refusal -> {
             throw refusal;
         });
@@ -331,14 +333,18 @@ final class Enrolment {
     }
 
     /** SEAM-05: checks the declared sizes before anything is fetched. Opening the model checks its activations. */
-    private void requireMemory(ModelDefinition model) {
+    private void requireMemory(ProjectTerms terms) {
+        ModelDefinition model = Recipes.model(terms.recipe());
         boolean runsModel = context.role() == Role.SOLVER || context.role() == Role.COORDINATOR;
         long frozen = runsModel && model instanceof ModelManifest manifest
                 ? manifest.frozen().values().stream().mapToLong(BlobRef::size).sum()
                 : 0;
-        MemoryAllowance.require(
-                "the project's model",
-                MemoryAllowance.forWeights(context.trainer().parameterCount(model), frozen));
+        int parameters = context.trainer().parameterCount(model);
+        // Robust rules compare the updates, so they hold all of them.
+        boolean holdsAll = (context.role() == Role.COORDINATOR || context.role() == Role.AGGREGATOR)
+                && terms.safeguardsOrNone().aggregation() != Aggregation.FEDAVG;
+        long updates = holdsAll ? terms.solvers() * Parameters.size(parameters) : 0;
+        MemoryAllowance.require("the project's model", MemoryAllowance.forWeights(parameters, frozen) + updates);
     }
 
     /** WORK-25: the law refuses only terms that no machine meets. */

@@ -5,6 +5,7 @@ import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
 import computer.autonet.client.Replica;
 import computer.autonet.engine.stake.StakeRenewal;
+import computer.autonet.engine.work.training.CheckerDuty;
 import computer.autonet.engine.work.training.Duty;
 import computer.autonet.engine.work.training.OwnerDataset;
 import computer.autonet.engine.work.training.ParticipantContext;
@@ -37,6 +38,9 @@ public final class Participant implements AutoCloseable {
     private final FollowedLog task;
     private final FollowedLog aggregator;
     private final Routine routine;
+    private final PhaseWatch phase;
+    private final CheckRunner checks;
+    private volatile @Nullable Replica latest;
     private final StakeRenewal renewal;
 
     private final CheckpointLiveness pulse;
@@ -53,6 +57,8 @@ public final class Participant implements AutoCloseable {
             ParticipantContext context,
             Enrolment enrolment,
             Duty duty,
+            CheckerDuty checker,
+            PhaseWatch phase,
             SharedLogs logs,
             BooleanSupplier fresh,
             AtomicBoolean open) {
@@ -60,6 +66,7 @@ public final class Participant implements AutoCloseable {
         this.enrolment = enrolment;
         this.duty = duty;
         this.open = open;
+        this.phase = phase;
         this.routine = new Routine(
                 context.role().label() + " " + context.me().brief(),
                 context.network().timer(),
@@ -69,7 +76,8 @@ public final class Participant implements AutoCloseable {
                 this::step,
                 what -> context.tell(new WorkEvent.Troubled(what)));
         this.renewal = RenewalEvents.renewal(context, context.role().label(), routine::wake);
-        this.project = new FollowedLog(logs, routine::wake, routine::wakeLater);
+        this.project = new FollowedLog(logs, this::wake, routine::wakeLater);
+        this.checks = new CheckRunner(context, checker, project, fresh);
         this.task = new FollowedLog(logs, routine::wake, routine::wakeLater);
         this.aggregator = new FollowedLog(logs, routine::wake, routine::wakeLater);
         this.pulse = new CheckpointLiveness(
@@ -91,7 +99,7 @@ public final class Participant implements AutoCloseable {
 
     /** Nothing is being done, and nothing will be before a log grows. */
     boolean idle() {
-        return routine.idle() && enrolment.idle();
+        return routine.idle() && enrolment.idle() && checks.idle();
     }
 
     /** Takes no further step; one that is under way may still reach the network. */
@@ -140,6 +148,10 @@ public final class Participant implements AutoCloseable {
 
     void wake() {
         routine.wake();
+        Replica seen = latest;
+        if (seen != null) {
+            checks.wake(seen);
+        }
     }
 
     private CompletionStage<Void> step() {
@@ -147,19 +159,22 @@ public final class Participant implements AutoCloseable {
     }
 
     private CompletionStage<Void> step(Replica seen) {
+        latest = seen;
+        checks.wake(seen);
         if (!(seen.state() instanceof ProjectState.Founded founded)) {
             // A log without entries does not tell whether anybody will found the project; a node refuses the question.
             return Duty.done(context.network().project(context.project()));
         }
         if (founded.stage() instanceof Stage.Complete) {
             if (!finished) {
-                new OwnerDataset(context).discard(founded.terms());
+                new OwnerDataset(context).discard(founded);
                 finished = true;
                 context.tell(new WorkEvent.Finished());
                 finish.complete(null);
             }
             return Duty.NOTHING;
         }
+        OwnerDataset.retain(context, founded.terms());
         CompletableFuture<Void> owing = leaving;
         if (owing != null) {
             return enrolment
@@ -173,8 +188,13 @@ public final class Participant implements AutoCloseable {
                                 situation -> enrolment
                                         .perform(situation, certified)
                                         .thenCompose(enrolled -> enrolment.renew(renewal, founded))
-                                        .thenComposeAsync(enrolled -> duty.perform(situation), context.executor()),
+                                        .thenComposeAsync(enrolled -> perform(situation), context.executor()),
                                 context.executor()));
+    }
+
+    private CompletionStage<Void> perform(ProjectView situation) {
+        return context.unlessOvertaken(
+                duty.perform(situation), situation.project().round(), phase::isCurrent);
     }
 
     /** The project's log tells when it has joined, but not when a stake that was refused is back. */
@@ -188,20 +208,23 @@ public final class Participant implements AutoCloseable {
         return situation(founded)
                 .thenComposeAsync(
                         situation -> {
-                            Optional<String> left = duty.owed(situation);
-                            left.ifPresent(duties -> owed = duties + " in round " + founded.round());
+                            Optional<String> left = duty.owed(situation)
+                                    .map(duties -> duties + " in round " + founded.round())
+                                    .or(() -> checks.owed(founded));
+                            left.ifPresent(duties -> owed = duties);
                             boolean away = enrolment.away(founded);
                             if (away && left.isEmpty()) {
                                 owing.complete(null);
                             }
                             // Its log tells when that is recorded, and then it looks again.
                             CompletionStage<Void> told = away ? Duty.NOTHING : enrolment.withdraw();
-                            return left.isEmpty() ? told : told.thenCompose(done -> duty.perform(situation));
+                            return left.isEmpty() ? told : told.thenCompose(done -> perform(situation));
                         },
                         context.executor());
     }
 
     private CompletionStage<ProjectView> situation(ProjectState.Founded founded) {
+        phase.clear();
         if (founded.stage() instanceof Stage.Running running) {
             return running(running.task())
                     .thenApply(
@@ -215,7 +238,11 @@ public final class Participant implements AutoCloseable {
     }
 
     private CompletionStage<ProjectView.Running> running(ProcessId id) {
-        return task.follow(id).thenApply(seen -> new ProjectView.Running(id, (TaskState) seen.state()));
+        return task.follow(id).thenApply(seen -> {
+            TaskState state = phase.watch(seen);
+            context.outcomes().remember(id, state);
+            return new ProjectView.Running(id, state);
+        });
     }
 
     private CompletionStage<Optional<AggregatorState.Job>> job(Stage.Averaging averaging) {

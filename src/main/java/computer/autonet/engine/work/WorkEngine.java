@@ -169,7 +169,8 @@ public final class WorkEngine implements AutoCloseable {
             Function<ParticipantContext, Duty> maker) {
         var open = new AtomicBoolean(true);
         ParticipantContext context = context(key, role, project, open::get);
-        Duty duty = maker.apply(context);
+        var phase = new PhaseWatch();
+        Duty duty = maker.apply(context(key, role, project, () -> open.get() && phase.isCurrent()));
         var enrolment = new Enrolment(
                 context,
                 duty,
@@ -178,7 +179,7 @@ public final class WorkEngine implements AutoCloseable {
                 declarations,
                 this::courtObjection,
                 role == Role.COORDINATOR ? Optional.of(seat(context, duties.makesBeacons())) : Optional.empty());
-        var participant = new Participant(context, enrolment, duty, logs, fresh, open);
+        var participant = new Participant(context, enrolment, duty, duties.checker(context), phase, logs, fresh, open);
         participants.add(participant);
         // After the end of its project it has no duties: it releases logs, data and updates.
         participant.finished().thenRun(() -> {

@@ -17,6 +17,7 @@ import computer.autonet.port.keys.Keys;
 import computer.autonet.protocol.account.AccountCommand;
 import computer.autonet.protocol.account.AccountState;
 import computer.autonet.protocol.account.KeyUse;
+import computer.autonet.protocol.coordinator.CoordinatorCommand;
 import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.project.Member;
@@ -24,6 +25,8 @@ import computer.autonet.protocol.project.MemberKey;
 import computer.autonet.protocol.project.ProjectCommand;
 import computer.autonet.protocol.project.ProjectState;
 import computer.autonet.protocol.project.Stage;
+import computer.autonet.protocol.role.Role;
+import computer.autonet.protocol.solver.SolverCommand;
 import computer.autonet.support.DaemonThreads;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -156,11 +159,28 @@ public final class AutoJoiner implements AutoCloseable {
                             network.owned(Kind.ACCOUNT, member.identity().address()),
                             AccountCommand.RegisterKey.derived(KeyUse.ENCRYPTION, key, network.id(), 0)));
                 }
+                if (!account.balance().isZero()) {
+                    announce(network, member, keys.signer(job.identity()));
+                }
             });
             work.resumeValidators(candidates.values());
             budget = new StakeBudget(policy, ProcessId.committee(network.id()));
         }
         return budget;
+    }
+
+    /** Declares a solver or coordinator without a project, so that owners can count the network's workers before they pay. */
+    private void announce(NetworkInfo network, MemberKey member, SigningKey key) {
+        Identity me = member.identity();
+        if (member.role() == Role.SOLVER
+                && await(client.solver(me)).state().owner().isEmpty()) {
+            await(client.submit(
+                    key, network.owned(Kind.SOLVER, me.address()), new SolverCommand.Declare(0, List.of())));
+        } else if (member.role() == Role.COORDINATOR
+                && await(client.coordinator(me)).state().owner().isEmpty()) {
+            await(client.submit(
+                    key, network.owned(Kind.COORDINATOR, me.address()), new CoordinatorCommand.Enlist(List.of())));
+        }
     }
 
     private void review(ProcessId id, StakeBudget stakes, long nowMillis) {
@@ -181,7 +201,7 @@ public final class AutoJoiner implements AutoCloseable {
         List<MemberKey> members = candidates.keySet().stream()
                 .filter(member -> project.roster().containsKey(member))
                 .toList();
-        boolean running = !(project.stage() instanceof Stage.Gathering || project.stage() instanceof Stage.Paused);
+        boolean running = JoinPolicy.isRunning(project) || project.awaitsChecks();
         if (part.started.isEmpty() || (!members.isEmpty() && (running || part.round != project.round()))) {
             part.activeMillis = nowMillis;
         }
@@ -258,7 +278,9 @@ public final class AutoJoiner implements AutoCloseable {
         for (MemberKey member : waiting) {
             ParticipantConfig job = Tables.at(candidates, member);
             Amount minimum = project.terms().minimumStake(member.role(), law);
-            Stream.of(job.stake().of(minimum), minimum)
+            // One aggregator serves every trial of a search, and its minimum is the largest.
+            boolean frugal = member.role() == Role.AGGREGATOR && job.stake().equals(Stake.USUAL);
+            Stream.of(frugal ? minimum : job.stake().of(minimum), minimum)
                     .filter(stake -> stakes.grant(id, member, stake, accounts, law))
                     .findFirst()
                     .ifPresentOrElse(

@@ -13,12 +13,21 @@ import java.time.LocalTime;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.time.temporal.ChronoUnit;
+import java.util.List;
 import java.util.Locale;
 import java.util.function.UnaryOperator;
 
-/** Prints the events of a node or worker, each as one line of text or one JSON object. */
-public record Console(OutputOptions output) implements ProjectWork.Listener {
+/**
+ * Prints the events of a node or worker, each as one line of text or one JSON object.
+ *
+ * @param showsPay whether each payment is printed; a node has too many participants for that
+ */
+public record Console(OutputOptions output, boolean showsPay) implements ProjectWork.Listener {
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("HH:mm:ss", Locale.ROOT);
+
+    public Console(OutputOptions output) {
+        this(output, false);
+    }
 
     @Override
     public void joined(ProcessId project, String name) {
@@ -114,10 +123,27 @@ public record Console(OutputOptions output) implements ProjectWork.Listener {
         return String.format("%-10s %s", word, text);
     }
 
-    /** Only a charge needs anybody's attention; the rest stands in the metrics and in the account. */
+    @Override
+    public void withdrawn(ProcessId project, List<Integer> rounds) {
+        say(
+                "withdrawn",
+                project.hash().brief() + ": the models of rounds " + rounds
+                        + " failed verification or built on one that did",
+                event -> event.with("project", project).with("rounds", rounds));
+    }
+
     @Override
     public void moved(ProcessId holder, MemberKey member, ProjectWork.Flow flow, Amount amount) {
-        if (flow == ProjectWork.Flow.CHARGED) {
+        if (flow == ProjectWork.Flow.EARNED && showsPay) {
+            say(
+                    "earned",
+                    amount.toTokens(4) + " ATN as " + member.role().label() + " in "
+                            + holder.hash().brief(),
+                    event -> event.with("project", holder)
+                            .with("role", member.role().label())
+                            .with("who", member.identity())
+                            .with("amount", amount));
+        } else if (flow == ProjectWork.Flow.CHARGED) {
             String who = member.role().label() + " " + member.identity().brief();
             say(
                     "charged",

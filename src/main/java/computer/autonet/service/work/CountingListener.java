@@ -6,6 +6,7 @@ import computer.autonet.base.ProcessId;
 import computer.autonet.protocol.project.MemberKey;
 import computer.autonet.protocol.project.RoundSummary;
 import java.math.BigDecimal;
+import java.util.List;
 import java.util.Locale;
 
 /** Counts rounds and projects for metrics, and forwards events to another listener. */
@@ -31,6 +32,11 @@ public record CountingListener(Metrics metrics, ProjectWork.Listener next) imple
     @Override
     public void resumed(ProcessId project) {
         next.resumed(project);
+    }
+
+    @Override
+    public void withdrawn(ProcessId project, List<Integer> rounds) {
+        next.withdrawn(project, rounds);
     }
 
     @Override

@@ -104,9 +104,15 @@ public record JoinPolicy(Amount minPay, Optional<Amount> maxStake, Optional<Proc
             return Optional.of(
                     "it pays " + terms.updatePay(law).toTokens(4) + " ATN per update, and --min-pay is " + minPay);
         }
-        return escrow.covers(terms.reward())
+        // A search funds its trials a few rounds at a time.
+        boolean continues = isRunning(project) && project.countedRounds() + 1 < terms.rounds();
+        return escrow.covers(terms.reward()) || continues
                 ? Optional.empty()
                 : Optional.of("its escrow does not cover another round");
+    }
+
+    static boolean isRunning(ProjectState.Founded project) {
+        return !(project.stage() instanceof Stage.Gathering || project.stage() instanceof Stage.Paused);
     }
 
     /** Whether this total stake is within the limit. */

@@ -71,6 +71,9 @@ public final class ProjectWork implements AutoCloseable {
 
         void failed(ProcessId project, Throwable cause);
 
+        /** The published models of these rounds no longer count. */
+        default void withdrawn(ProcessId project, List<Integer> rounds) {}
+
         /** It cannot be worked for yet; called when the reason changes. */
         void waiting(ProcessId project, String why);
 
@@ -391,6 +394,8 @@ public final class ProjectWork implements AutoCloseable {
         for (Event event : entry.draft().events()) {
             if (event instanceof ProjectEvent.AttemptEnded attempt) {
                 listener.ended(project, attempt.summary());
+            } else if (event instanceof ProjectEvent.ModelsWithdrawn withdrawn) {
+                listener.withdrawn(project, withdrawn.rounds());
             } else if (event instanceof ProjectEvent.Completed) {
                 listener.stopped(project, "");
                 complete(project);

@@ -78,6 +78,20 @@ public final class WorkReporter implements WorkListener {
             act(e.round(), "proposed, and committed to a held-out set");
         } else if (event instanceof WorkEvent.Committed e) {
             act(e.round(), "trained and committed");
+        } else if (event instanceof WorkEvent.Checking e && acts) {
+            console.say(
+                    "checks",
+                    "round " + e.round() + ": the update of " + e.solver().brief(),
+                    report -> report.with("round", e.round()).with("solver", e.solver()));
+        } else if (event instanceof WorkEvent.Checked e) {
+            act(
+                    e.round(),
+                    "checked the update of " + e.solver().brief() + (e.replays() ? ": it replays" : ": it is forged"));
+        } else if (event instanceof WorkEvent.Abandoned e) {
+            console.say(
+                    "late",
+                    name + " stopped its work for round " + e.round() + ", which went on without it",
+                    report -> report.with("who", name).with("round", e.round()));
         } else if (event instanceof WorkEvent.Opened e) {
             act(e.round(), "measured and voted");
         } else if (event instanceof WorkEvent.Averaged e) {

@@ -23,7 +23,7 @@ import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** A trainer in plain Java: softmax regression by gradient descent, the same bits everywhere. */
-public final class SoftmaxTrainer implements Trainer {
+public class SoftmaxTrainer implements Trainer {
     /** What this machine gets wrong at each point; zero on one of the class that everybody else has. */
     private final float error;
 

@@ -120,11 +120,13 @@ class HostileOwnerTest {
     }
 
     @Test
-    void owned13NobodyStakesIfAShardIsTooLargeForTheDeadlines() {
+    void owned13NoCoordinatorStakesIfTheValidationShardIsTooLargeForTheDeadlines() {
         workshop.phases = PhaseTimes.each(500);
-        workshop.shards.add(Town.stripes(4, 60_000));
-        workshop.start();
-        assertNobodyWorks("more than half of the 500 ms");
+        workshop.validation = Town.stripes(4, 60_000);
+        workshop.start().pass(30_000);
+
+        assertThat(workshop.state().roster().keySet()).noneMatch(member -> member.role() == Role.COORDINATOR);
+        assertThat(workshop.troubles()).anyMatch(trouble -> trouble.contains("more than half of the 500 ms"));
     }
 
     @Test

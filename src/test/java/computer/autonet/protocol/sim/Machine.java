@@ -20,6 +20,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /** A machine on which participants' engines run, with a clock of its own. A crash leaves its work folder, and nothing else. */
 final class Machine {
@@ -32,7 +33,7 @@ final class Machine {
     final Town.Folder folder = new Town.Folder();
     private final MemorySnapshot snapshot = new MemorySnapshot();
     private final long skewMillis;
-    private final long trainingMillis;
+    private final Function<Timer, SoftmaxTrainer> trainers;
     private final List<Consumer<WorkEngine>> staff = new ArrayList<>();
     private Run run;
 
@@ -50,7 +51,12 @@ final class Machine {
      * @param trainingMillis how long it trains or measures a model
      */
     Machine(World world, Map<Hash, byte[]> blobs, long trainingMillis, WorkListener listener) {
-        this.trainingMillis = trainingMillis;
+        this(world, blobs, timer -> new SoftmaxTrainer(timer.after(trainingMillis)), listener);
+    }
+
+    /** @param trainers makes the trainer at each start */
+    Machine(World world, Map<Hash, byte[]> blobs, Function<Timer, SoftmaxTrainer> trainers, WorkListener listener) {
+        this.trainers = trainers;
         this.world = world;
         this.blobs = blobs;
         this.listener = listener;
@@ -85,7 +91,7 @@ final class Machine {
     /** From one start to the next crash: whatever was to happen after that does not. */
     final class Run implements Timer {
         private final NetworkClient client = new NetworkClient(Doorway.of(world, blobs, this), Witness.NONE, this);
-        private final SoftmaxTrainer trainer = new SoftmaxTrainer(after(trainingMillis));
+        private final SoftmaxTrainer trainer = trainers.apply(this);
         private final WorkEngine engine =
                 new WorkEngine(client, otherTrainer.orElse(trainer), folder, after(0), () -> true, listener);
         private final Certifier certifier = new Certifier(client, engine::members, () -> true, snapshot);

@@ -36,12 +36,14 @@ import computer.autonet.protocol.project.ProjectTerms;
 import computer.autonet.protocol.project.RoundSummary;
 import computer.autonet.protocol.project.Stage;
 import computer.autonet.protocol.task.Safeguards;
+import computer.autonet.protocol.task.ScalingTerms;
 import computer.autonet.protocol.task.TaskState;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -50,7 +52,7 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** A {@link Workshop} for owner-supplied data: the real engines on virtual time. Tests set the fields, then call {@link #start}. */
-final class OwnerDataWorkshop {
+class OwnerDataWorkshop {
     static final int OWNER = 0;
     static final List<Integer> SOLVERS = List.of(1, 2, 3);
     static final List<Integer> COORDINATORS = List.of(4, 5, 6);
@@ -74,7 +76,17 @@ final class OwnerDataWorkshop {
     private static final long PATIENCE_MILLIS = 3_600_000;
 
     final World world;
-    final Map<Hash, byte[]> blobs = new HashMap<>();
+
+    /** The gateway looks a small blob up twice per download: for its only chunk, and for the end. */
+    final Map<Hash, Integer> lookups = new HashMap<>();
+
+    final Map<Hash, byte[]> blobs = new HashMap<>() {
+        @Override
+        public byte @Nullable [] get(Object id) {
+            lookups.merge((Hash) id, 1, Integer::sum);
+            return super.get(id);
+        }
+    };
     final List<Machine> machines = new ArrayList<>();
     final List<WorkEvent> events = new ArrayList<>();
     final Map<Integer, Duties> duties = new HashMap<>();
@@ -88,6 +100,10 @@ final class OwnerDataWorkshop {
     int rounds = 1;
     int samples;
     boolean reproducible;
+    int slots = SOLVERS.size();
+    List<Integer> solvers = SOLVERS;
+    List<Integer> workers = WORKERS;
+    Optional<ScalingTerms> scaling = Optional.empty();
     List<Integer> members = List.of();
     Safeguards safeguards = Safeguards.NONE;
     final List<ProcessId> acceptedCourts = new ArrayList<>();
@@ -169,12 +185,12 @@ final class OwnerDataWorkshop {
                 initial,
                 rounds,
                 reward,
-                SOLVERS.size(),
+                slots,
                 COORDINATORS.size(),
                 ATTEMPTS,
                 phases,
                 samples,
-                data.withSchedule(reproducible, false));
+                scaling.map(data::with).orElse(data).withSchedule(reproducible, false));
         var create = new AccountCommand.Create(
                 new ProjectCommand.Found(identity(OWNER), (solverData ? onSolverData(terms) : terms).with(safeguards)),
                 Amount.ofTokens(5_000),
@@ -186,7 +202,7 @@ final class OwnerDataWorkshop {
         if (solverData) {
             employ(OWNER);
         }
-        WORKERS.forEach(this::employ);
+        workers.forEach(this::employ);
         return this;
     }
 
@@ -226,7 +242,7 @@ final class OwnerDataWorkshop {
                 engine.proposer(key(person), project(), Stake.USUAL, Town::truth, own);
             } else if (solverData && SOLVERS.contains(person)) {
                 engine.solver(key(person), project(), solverStake, shards.get(person - 1), own);
-            } else if (SOLVERS.contains(person)) {
+            } else if (solvers.contains(person)) {
                 engine.solver(key(person), project(), solverStake, own);
             } else if (person == AGGREGATOR) {
                 engine.aggregator(key(person), project(), Stake.USUAL, own);
@@ -330,7 +346,7 @@ final class OwnerDataWorkshop {
     }
 
     void assertChargedOnly(Integer... people) {
-        assertThat(WORKERS)
+        assertThat(workers)
                 .as("seed %s: who was charged", seed)
                 .filteredOn(person -> !member(person).charged().isZero())
                 .containsExactly(people);

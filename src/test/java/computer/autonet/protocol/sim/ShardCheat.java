@@ -89,8 +89,16 @@ enum ShardCheat implements Duties {
             super(context);
         }
 
+        /** The index of the skipped segment; -1 to train honestly. */
+        int skipped(TaskTerms terms) {
+            return 1;
+        }
+
         @Override
         protected CompletionStage<Trainer.Trained> train(ProcessId task, TaskTerms terms, Parameters base) {
+            if (skipped(terms) < 0) {
+                return super.train(task, terms, base);
+            }
             return OpenedTrace.of(
                             TrainingPoint.start(base.toArray()),
                             terms.recipe().segments(),
@@ -103,9 +111,9 @@ enum ShardCheat implements Duties {
         @Override
         protected CompletionStage<TrainingPoint> advance(TaskTerms terms, TrainingPoint from) {
             int length = terms.recipe().segmentSteps();
-            return from.step() == length
+            return from.step() == skipped(terms) * length
                     ? CompletableFuture.completedFuture(
-                            new TrainingPoint(2 * length, from.parameters(), from.first(), from.second()))
+                            new TrainingPoint(from.step() + length, from.parameters(), from.first(), from.second()))
                     : super.advance(terms, from);
         }
     }

@@ -2,10 +2,14 @@ package computer.autonet.service.work;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import computer.autonet.base.Amount;
 import computer.autonet.base.BlobId;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
+import computer.autonet.base.Kind;
+import computer.autonet.base.ProcessId;
 import computer.autonet.engine.work.training.WorkEvent;
+import computer.autonet.protocol.project.MemberKey;
 import computer.autonet.protocol.role.Role;
 import computer.autonet.terminal.OutputOptions;
 import java.io.PrintWriter;
@@ -50,6 +54,25 @@ class WorkReporterTest {
                 .on(WHO, Role.COORDINATOR, new WorkEvent.Unfetched(blob, "asked in vain: b"));
         assertThat(text.toString())
                 .contains("coordinator " + WHO.brief(), blob.hash().brief(), "unreadable: asked in vain: b");
+    }
+
+    @Test
+    void work30AWorkerSaysWhatItChecksAndEarns() {
+        new CommandLine(printing).setOut(new PrintWriter(text)).parseArgs();
+        var console = new Console(printing.output, true);
+        var reporter = new WorkReporter(console, true);
+
+        reporter.on(WHO, Role.SOLVER, new WorkEvent.Checked(3, WHO, false));
+        console.moved(
+                new ProcessId(Kind.PROJECT, Hash.digest("project")),
+                new MemberKey(Role.SOLVER, WHO),
+                ProjectWork.Flow.EARNED,
+                Amount.ofTokens(2));
+
+        assertThat(text.toString())
+                .contains("round 3: checked the update of " + WHO.brief() + ": it is forged")
+                .containsPattern("earned .* 2[.0]* ATN as solver");
+        assertThat(reporter.rounds()).isOne();
     }
 
     @Test

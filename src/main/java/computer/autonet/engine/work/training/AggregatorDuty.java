@@ -9,14 +9,17 @@ import java.util.concurrent.CompletionStage;
 final class AggregatorDuty implements Duty {
     private final Identity me;
     private final Averages averages;
+    private final WorkAhead ahead;
 
     AggregatorDuty(ParticipantContext context) {
         this.me = context.me();
         this.averages = new Averages(context);
+        this.ahead = new WorkAhead(context);
     }
 
     @Override
     public CompletionStage<Void> perform(ProjectView situation) {
+        ahead.start(situation);
         return averages.perform(situation);
     }
 

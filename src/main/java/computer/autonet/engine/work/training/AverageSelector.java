@@ -3,57 +3,60 @@ package computer.autonet.engine.work.training;
 import computer.autonet.base.Identity;
 import computer.autonet.port.training.Trainer;
 import computer.autonet.protocol.law.Law;
-import computer.autonet.protocol.learning.AggregationRule;
-import computer.autonet.protocol.learning.Parameters;
 import computer.autonet.protocol.scoring.Gains;
+import computer.autonet.protocol.task.VerificationPolicy;
 import java.util.List;
-import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 
 /**
- * Chooses which replayed updates are averaged, by their effect on the validation shard (OWNED-15).
+ * Chooses which updates are averaged, by their effect on the validation shard (OWNED-15).
  *
- * @param validate measures a model on the validation shard
+ * @param validate measures the average of these solvers' updates on the validation shard; for no solvers, the base
  */
-record AverageSelector(
-        Law law,
-        AggregationRule rule,
-        Parameters base,
-        SortedMap<Identity, Parameters> updates,
-        Function<Parameters, CompletionStage<Trainer.Measured>> validate) {
+record AverageSelector(Law law, Function<List<Identity>, CompletionStage<Trainer.Measured>> validate) {
+    /** Keeps a seat's cost independent of the number of solvers where it replays nothing. */
+    private static final int MAX_GROUPS = 4;
+
     /** The averaged solvers, and the measurements of the base and of their average. */
     record Selection(List<Identity> averaged, Trainer.Measured before, Trainer.Measured after) {}
 
+    /** Into how many groups the updates are split if their average does harm. */
+    static int groups(VerificationPolicy verification, int updates) {
+        return verification.seatsReplay() ? updates : Math.min(MAX_GROUPS, updates);
+    }
+
     /** @param slots the solvers of all updates, in the order of their slots */
-    CompletionStage<Selection> select(List<Identity> slots) {
-        return validate.apply(base)
-                .thenCompose(before -> average(slots, before)
-                        .thenCompose(all -> isHarmless(all)
-                                ? CompletableFuture.completedFuture(all)
-                                : withoutHarmful(slots, before)));
+    CompletionStage<Selection> select(List<Identity> slots, int groups) {
+        return selectAll(slots)
+                .thenCompose(all -> isHarmless(all)
+                        ? CompletableFuture.completedFuture(all)
+                        : withoutHarmful(slots, groups, all.before()));
     }
 
     /** JEPA-07: averages all updates, for a model whose targets move and whose loss may rise while it improves. */
     CompletionStage<Selection> selectAll(List<Identity> slots) {
-        return validate.apply(base).thenCompose(before -> average(slots, before));
+        return validate.apply(List.of()).thenCompose(before -> average(slots, before));
     }
 
-    private CompletionStage<Selection> withoutHarmful(List<Identity> slots, Trainer.Measured before) {
-        return Sequentially.each(slots, solver -> average(List.of(solver), before))
-                .thenCompose(singles -> average(
-                        singles.stream()
+    private CompletionStage<Selection> withoutHarmful(List<Identity> slots, int groups, Trainer.Measured before) {
+        List<List<Identity>> parts = IntStream.range(0, groups)
+                .mapToObj(i -> slots.subList(i * slots.size() / groups, (i + 1) * slots.size() / groups))
+                .toList();
+        return Sequentially.each(parts, part -> average(part, before))
+                .thenCompose(measured -> average(
+                        measured.stream()
                                 .filter(this::isHarmless)
-                                .flatMap(single -> single.averaged().stream())
+                                .flatMap(part -> part.averaged().stream())
                                 .toList(),
                         before))
                 .thenApply(rest -> isHarmless(rest) ? rest : new Selection(List.of(), before, before));
     }
 
     private CompletionStage<Selection> average(List<Identity> solvers, Trainer.Measured before) {
-        return validate.apply(rule.aggregate(base, updates, solvers))
-                .thenApply(after -> new Selection(solvers, before, after));
+        return validate.apply(solvers).thenApply(after -> new Selection(solvers, before, after));
     }
 
     private boolean isHarmless(Selection selection) {

@@ -5,27 +5,21 @@ import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
-import computer.autonet.port.training.ModelDefinition;
 import computer.autonet.protocol.aggregator.AggregationTerms;
 import computer.autonet.protocol.aggregator.AggregatorCommand;
 import computer.autonet.protocol.aggregator.AggregatorState;
-import computer.autonet.protocol.learning.AggregationRule;
 import computer.autonet.protocol.learning.Parameters;
 import computer.autonet.protocol.process.Receipt;
 import computer.autonet.protocol.project.Stage;
 import computer.autonet.protocol.task.Commitments;
-import computer.autonet.protocol.task.Update;
-import java.util.List;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** Computes a round's average, identically for aggregators and for the coordinators that check it (WORK-10). */
 class Averages {
-    private static final long SPREAD_WAIT_SECONDS = 10;
+    private static final long SPREAD_WAIT_MILLIS = 10_000;
 
     /** A model and the attempt that it belongs to. */
     private record Computed(Hash reference, byte[] model) {}
@@ -66,15 +60,16 @@ class Averages {
 
     /** DURABLE-01. It follows the act and is awaited only briefly, so that slow storage nodes cost nobody a deadline. */
     private CompletionStage<Void> spread(ProjectView situation, byte[] model) {
-        return context.network()
+        CompletableFuture<Void> spread = context.network()
                 .dispersal()
                 .spreadLike(
                         situation.project().terms().initialModel(),
                         context.key(),
                         model,
                         warning -> context.tell(new WorkEvent.Troubled(warning)))
-                .toCompletableFuture()
-                .completeOnTimeout(null, SPREAD_WAIT_SECONDS, TimeUnit.SECONDS);
+                .toCompletableFuture();
+        context.network().timer().after(SPREAD_WAIT_MILLIS).execute(() -> spread.complete(null));
+        return spread;
     }
 
     Optional<String> owed(ProjectView situation) {
@@ -110,32 +105,13 @@ class Averages {
         if (!(situation.project().stage() instanceof Stage.Averaging)) {
             throw new IllegalStateException("round " + terms.round() + " is not being averaged");
         }
-        AggregationRule rule = situation.project().terms().aggregationRule();
-        ModelDefinition spec = Recipes.model(terms.recipe());
-        int count = context.trainer().parameterCount(spec);
-        List<Update> updates = terms.updates();
-        return context.model(situation.project().base(), terms.recipe())
-                .thenCompose(base -> Sequentially.each(updates, update -> context.update(update, count))
-                        .thenApplyAsync(
-                                read -> {
-                                    var accepted = new TreeMap<Identity, Parameters>();
-                                    for (int i = 0; i < updates.size(); i++) {
-                                        Identity solver = updates.get(i).solver();
-                                        accepted.put(
-                                                solver,
-                                                read.get(i)
-                                                        .orElseThrow(() -> new IllegalStateException(
-                                                                "the accepted update of " + solver.brief()
-                                                                        + " cannot be read now; it is tried again")));
-                                    }
-                                    return rule.aggregate(
-                                                    base,
-                                                    accepted,
-                                                    updates.stream()
-                                                            .map(Update::solver)
-                                                            .toList())
-                                            .encode();
-                                },
-                                context.executor()));
+        return TrainingSource.of(situation.project().terms())
+                .average(context, situation.project(), terms)
+                .thenApply(Parameters::encode);
+    }
+
+    static IllegalStateException unreadable(Identity solver) {
+        return new IllegalStateException(
+                "the accepted update of " + solver.brief() + " cannot be read now; it is tried again");
     }
 }

@@ -25,6 +25,7 @@ public class CoordinatorDuty implements Duty {
 
     protected final ParticipantContext context;
     private final Averages averages;
+    private final WorkAhead ahead;
     private volatile @Nullable Measured measured;
 
     /** Created for the first vote; all tasks of a project have the same source. */
@@ -36,10 +37,12 @@ public class CoordinatorDuty implements Duty {
     public CoordinatorDuty(ParticipantContext context) {
         this.context = context;
         this.averages = new Averages(context);
+        this.ahead = new WorkAhead(context);
     }
 
     @Override
     public CompletionStage<Void> perform(ProjectView situation) {
+        ahead.start(situation);
         if (situation.task().isPresent()) {
             ProcessId task = situation.task().get().id();
             if (situation.task().get().state() instanceof TaskState.Sealing s

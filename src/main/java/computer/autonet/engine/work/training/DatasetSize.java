@@ -7,7 +7,10 @@ import computer.autonet.port.training.ModelDefinition;
 import computer.autonet.port.training.ModelFamily;
 import computer.autonet.port.training.ModelManifest;
 import computer.autonet.protocol.project.ProjectTerms;
+import computer.autonet.protocol.project.Recipe;
+import computer.autonet.protocol.project.RoundPolicies;
 import computer.autonet.protocol.role.Role;
+import computer.autonet.protocol.task.VerificationPolicy;
 import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.function.IntToLongFunction;
@@ -55,11 +58,20 @@ public record DatasetSize(double shard, double validation, double stepFactor) {
     }
 
     /**
-     * The time for a round's forward passes. A frozen encoder makes one over each shard, which timed steps do not show. A seat may
-     * also validate the base, each update and two averages (OWNED-15).
+     * The time for a round's forward passes. A frozen encoder makes one over the examples that a training draws, which timed steps do
+     * not show. A seat may also validate the base, each group of updates and two averages (OWNED-15).
      */
     public long forwardMillis(ProjectTerms terms, Role role) {
-        double examples = role == Role.SOLVER ? shard : terms.solvers() * shard + (terms.solvers() + 3) * validation;
+        Recipe recipe = terms.recipe();
+        boolean encodes = Recipes.model(recipe) instanceof ModelManifest manifest
+                && !manifest.frozen().isEmpty()
+                && !(manifest.schema().target() instanceof ExampleSchema.NextToken);
+        double encoded = encodes ? Math.min(shard, stepFactor * recipe.steps() * recipe.batch()) : 0;
+        VerificationPolicy verification = RoundPolicies.verification(terms);
+        int replays = verification.seatsReplay() ? terms.solvers() : 1;
+        double examples = role == Role.SOLVER
+                ? encoded
+                : replays * encoded + (AverageSelector.groups(verification, terms.solvers()) + 3) * validation;
 
         return (long) (examples * terms.recipe().forwardCost() / FORWARD_SPEED);
     }

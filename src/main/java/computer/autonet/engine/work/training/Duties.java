@@ -28,6 +28,11 @@ public interface Duties {
         return new CoordinatorDuty(context);
     }
 
+    /** The checks that a solver or coordinator runs beside its role. */
+    default CheckerDuty checker(ParticipantContext context) {
+        return new CheckerDuty(context);
+    }
+
     default Duty aggregator(ParticipantContext context) {
         return new AggregatorDuty(context);
     }

@@ -95,31 +95,37 @@ public final class IndependentReplay {
 
     private CompletionStage<Result> replay(RevealedWork work, Examples data, Trainer.Watcher watcher) {
         TaskTerms terms = work.terms();
-        return base(terms)
+        return RoundStart.load(terms, id -> model(terms, id))
+                .thenApply(RoundStart::start)
                 .thenCompose(base -> trainer.warmUp(Recipes.model(terms.recipe()))
                         .thenComposeAsync(
                                 ready -> TrainingReplay.whole(
                                         trainer, terms, work.update().solver(), base, data, watcher),
-                                executor))
-                .thenApplyAsync(trained -> result(work, trained), executor);
+                                executor)
+                        .thenApplyAsync(
+                                trained -> result(work, trained.map(made -> TrainingDigest.of(terms, base, made))),
+                                executor));
     }
 
-    private CompletionStage<Parameters> base(TaskTerms terms) {
-        return ParticipantContext.model(network, trainer, executor, terms.base(), terms.recipe())
+    private CompletionStage<Parameters> model(TaskTerms terms, BlobId id) {
+        return ParticipantContext.model(network, trainer, executor, id, terms.recipe())
                 .exceptionallyCompose(failure -> CompletableFuture.failedFuture(
                         Causes.of(failure) instanceof RefusedException refused
                                         && refused.code().equals("NO_SUCH_BLOB")
                                 ? new RefusedException(
                                         "BASE_GONE",
-                                        "the training's base model " + terms.base() + " is missing",
+                                        "the training's base model " + id + " is missing",
                                         "ask another node with --gateway, or store a copy of it with blob put")
                                 : failure));
     }
 
-    private static Result result(RevealedWork work, Optional<Trainer.Trained> trained) {
+    private static Result result(RevealedWork work, Optional<TrainingDigest> trained) {
+        var claim = new TrainingReplay.Claim(work.task(), work.update(), work.commitment());
         return new Result(
                 trained.map(made -> new Made(
-                        Parameters.of(made.parameters()).id(), made.trace().root())),
-                new TrainingReplay.Claim(work.task(), work.update(), work.commitment()).isOf(trained));
+                        made.update(),
+                        made.committedTrace(
+                                work.task(), work.terms(), work.update().solver()))),
+                trained.filter(made -> claim.isOf(work.terms(), made)).isPresent());
     }
 }

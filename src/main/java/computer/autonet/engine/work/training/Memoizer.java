@@ -59,6 +59,11 @@ final class Memoizer<K, V> {
         }
     }
 
+    /** Adds a result, unless the key is known. */
+    void put(K key, V result) {
+        var unused = get(key, () -> CompletableFuture.completedFuture(result));
+    }
+
     void forget(K key) {
         synchronized (results) {
             results.remove(key);

@@ -3,17 +3,22 @@ package computer.autonet.engine.work.training;
 import computer.autonet.base.BlobId;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
+import computer.autonet.base.ProcessId;
 import computer.autonet.base.Tables;
 import computer.autonet.engine.challenge.Examination;
 import computer.autonet.port.training.Examples;
 import computer.autonet.port.training.Trainer;
+import computer.autonet.protocol.aggregator.AggregationTerms;
 import computer.autonet.protocol.crypto.Sealing;
 import computer.autonet.protocol.learning.Parameters;
 import computer.autonet.protocol.project.ProjectState;
+import computer.autonet.protocol.project.RoundPolicies;
+import computer.autonet.protocol.role.Role;
 import computer.autonet.protocol.task.DataShare;
 import computer.autonet.protocol.task.TaskState;
 import computer.autonet.protocol.task.TaskTerms;
 import computer.autonet.protocol.task.Update;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -30,7 +35,7 @@ final class OwnerDataSource extends TrainingSource {
 
     @Override
     CompletionStage<Parameters> base(SolverInputs inputs, TaskTerms terms) {
-        return inputs.dataset().base(terms);
+        return inputs.dataset().open(terms).thenApply(RoundStart::start);
     }
 
     @Override
@@ -55,8 +60,47 @@ final class OwnerDataSource extends TrainingSource {
     }
 
     @Override
-    boolean claimsDivergence(TrainingReplay.Claim claim, Parameters base) {
-        return claim.isOf(base.toArray(), Divergence.TRACE);
+    boolean claimsDivergence(TrainingReplay.Claim claim, TaskTerms terms, Parameters start) {
+        // The trace is compared first, which spares encoding a model.
+        return claim.isOf(terms, new TrainingDigest(claim.update().plaintext(), Divergence.TRACE.root(), new float[0]))
+                && claim.isOf(terms, start, Optional.of(Divergence.from(start)));
+    }
+
+    @Override
+    void remember(
+            ParticipantContext context, TaskTerms terms, Parameters start, Examples examples, Trainer.Trained trained) {
+        new ShardTraining(context, terms, context.me(), start, examples).remember(trained);
+    }
+
+    /** WORK-29. Where seats replay, the replay dwarfs what could be saved. */
+    @Override
+    CompletionStage<Void> workAhead(ParticipantContext context, ProjectView.Running task) {
+        if (task.state() instanceof TaskState.Committing committing
+                && !RoundPolicies.verification(committing.terms()).seatsReplay()) {
+            return Duty.done(
+                    context.role() == Role.COORDINATOR
+                            ? new OwnerDataVoter(context).validateBase(committing.terms())
+                            : new OwnerDataset(context).start(committing.terms()));
+        }
+        return TaskState.evidenceOf(task.state())
+                .filter(evidence ->
+                        !RoundPolicies.verification(evidence.terms()).seatsReplay())
+                .map(evidence ->
+                        Duty.done(average(context, task.id(), evidence.terms(), OwnerDataVoter.revealed(evidence))))
+                .orElse(Duty.NOTHING);
+    }
+
+    @Override
+    CompletionStage<Parameters> average(
+            ParticipantContext context, ProjectState.Founded project, AggregationTerms job) {
+        return context.terms(job.task()).thenCompose(terms -> average(context, job.task(), terms, job.updates()));
+    }
+
+    private static CompletionStage<Parameters> average(
+            ParticipantContext context, ProcessId task, TaskTerms terms, List<Update> updates) {
+        return new OwnerDataset(context)
+                .start(terms)
+                .thenCompose(round -> new RoundUpdates(context, task, round).average(updates));
     }
 
     /** OWNED-05, OWNED-10: a training that diverged has no points to show. */

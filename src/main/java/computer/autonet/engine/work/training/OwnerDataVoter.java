@@ -10,18 +10,22 @@ import computer.autonet.engine.work.training.ShardReplay.Verdict;
 import computer.autonet.port.training.Trainer;
 import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.learning.Parameters;
+import computer.autonet.protocol.project.RoundPolicies;
 import computer.autonet.protocol.task.RoundReport;
 import computer.autonet.protocol.task.TaskState;
 import computer.autonet.protocol.task.TaskTerms;
+import computer.autonet.protocol.task.Update;
 import computer.autonet.protocol.task.Vote;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Computes a seat's vote on owner-supplied data: replays each update, then validates the average (OWNED-14, OWNED-15). */
+/** Computes a seat's vote on owner-supplied data: examines each update, then validates the average (OWNED-14, OWNED-15). */
 final class OwnerDataVoter {
     private final ParticipantContext context;
     private final OwnerDataset dataset;
@@ -32,39 +36,69 @@ final class OwnerDataVoter {
     }
 
     CompletionStage<Vote> vote(ProcessId task, TaskState.Evidence evidence, boolean onAppeal) {
-        TaskTerms terms = evidence.terms();
-        List<Identity> revealed = terms.solvers().stream()
-                .filter(solver -> evidence.solutions().containsKey(solver))
-                .toList();
-        CompletionStage<Vote> vote = dataset.base(terms).thenCompose(base -> {
-            var replay = new ShardReplay(context, dataset, task, evidence, base, onAppeal);
-            return Sequentially.each(revealed, solver -> {
-                        context.tell(
-                                new WorkEvent.Measuring(terms.round(), revealed.indexOf(solver) + 1, revealed.size()));
-                        return replay.check(solver);
-                    })
-                    .thenCompose(checked -> select(terms, base, checked)
-                            .thenApply(selection -> LossDigest.witnessed(
-                                    assemble(terms, checked, selection),
-                                    evidence,
-                                    context.me(),
-                                    checked.stream().collect(Collectors.toMap(Checked::solver, Checked::witness)))));
+
+        CompletionStage<Vote> vote = dataset.open(evidence.terms()).thenCompose(round -> {
+            var updates = new RoundUpdates(context, task, round);
+            var replay = new ShardReplay(context, dataset, task, evidence, round.start(), onAppeal);
+            return updates.fetch(revealed(evidence))
+                    .thenCompose(readable -> check(replay, readable.keySet())
+                            .thenCompose(checked -> select(evidence, updates, averageable(checked, readable))
+                                    .thenApply(selection -> LossDigest.witnessed(
+                                            assemble(evidence.terms(), checked, selection),
+                                            evidence,
+                                            context.me(),
+                                            checked.stream()
+                                                    .collect(Collectors.toMap(Checked::solver, Checked::witness))))));
         });
         return dataset.orAbstain(vote, () -> CompletableFuture.completedFuture(Vote.noData()));
     }
 
-    private CompletionStage<AverageSelector.Selection> select(TaskTerms terms, Parameters base, List<Checked> checked) {
-        var updates = new TreeMap<Identity, Parameters>();
-        // WORK-21: no published model may be too large to train from.
-        checked.forEach(one ->
-                one.update().filter(Parameters::isTrainable).ifPresent(update -> updates.put(one.solver(), update)));
+    /** In the order of their slots. */
+    static List<Update> revealed(TaskState.Evidence evidence) {
+        return updatesOf(
+                evidence,
+                evidence.terms().solvers().stream()
+                        .filter(solver -> evidence.solutions().containsKey(solver))
+                        .toList());
+    }
+
+    private static List<Update> updatesOf(TaskState.Evidence evidence, List<Identity> solvers) {
+        return solvers.stream()
+                .map(solver -> Tables.at(evidence.solutions(), solver))
+                .toList();
+    }
+
+    private CompletionStage<List<Checked>> check(ShardReplay replay, Set<Identity> readable) {
+        List<Update> revealed = revealed(replay.evidence());
+        return Sequentially.each(revealed, update -> {
+            context.tell(new WorkEvent.Measuring(
+                    replay.evidence().terms().round(), revealed.indexOf(update) + 1, revealed.size()));
+            return replay.check(update.solver(), readable.contains(update.solver()));
+        });
+    }
+
+    /** WORK-21: no published model may be too large to train from. */
+    private static List<Identity> averageable(List<Checked> checked, Map<Identity, RoundUpdates.Fetched> readable) {
+        return checked.stream()
+                .filter(one -> one.verdict() == Verdict.REPLAYS)
+                .map(Checked::solver)
+                .filter(solver -> Tables.at(readable, solver).trainable())
+                .toList();
+    }
+
+    private CompletionStage<AverageSelector.Selection> select(
+            TaskState.Evidence evidence, RoundUpdates updates, List<Identity> slots) {
+        TaskTerms terms = evidence.terms();
         var selector = new AverageSelector(
-                terms.law(), terms.aggregationRule(), base, updates, model -> validate(terms, model));
-        List<Identity> slots =
-                terms.solvers().stream().filter(updates::containsKey).toList();
+                terms.law(),
+                solvers -> updates.average(updatesOf(evidence, solvers)).thenCompose(model -> validate(terms, model)));
         return Recipes.model(terms.recipe()).schema().learnsEmbeddings()
                 ? selector.selectAll(slots)
-                : selector.select(slots);
+                : selector.select(slots, AverageSelector.groups(RoundPolicies.verification(terms), slots.size()));
+    }
+
+    CompletionStage<Trainer.Measured> validateBase(TaskTerms terms) {
+        return dataset.open(terms).thenCompose(round -> validate(terms, round.base()));
     }
 
     private CompletionStage<Trainer.Measured> validate(TaskTerms terms, Parameters model) {

@@ -3,6 +3,7 @@ package computer.autonet.engine.work.training;
 import computer.autonet.base.BlobId;
 import computer.autonet.base.Causes;
 import computer.autonet.base.Identity;
+import computer.autonet.base.ProcessId;
 import computer.autonet.base.Tables;
 import computer.autonet.client.RefusedException;
 import computer.autonet.port.training.BlobRef;
@@ -20,8 +21,11 @@ import computer.autonet.protocol.role.Role;
 import computer.autonet.protocol.task.TaskState;
 import computer.autonet.protocol.task.TaskTerms;
 import java.util.DoubleSummaryStatistics;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
@@ -80,19 +84,40 @@ public final class OwnerDataset {
         return Duty.done(Sequentially.each(frozen, weights -> Duty.done(blob(weights.id(), weights.size()))));
     }
 
+    /** Protects the copies of a project's data from the end of another project that has the same data. */
+    public static void retain(ParticipantContext context, ProjectTerms terms) {
+        terms.ownerData().ifPresent(data -> context.outcomes().datasetsInUse.put(context.project(), data));
+    }
+
+    /** Also removes the copies of the project's published models. */
+    public void discard(ProjectState.Founded project) {
+        discard(project.terms());
+        project.models().forEach(copies::remove);
+    }
+
     /** Removes the copies of the project's data, and a solver's trace. Frozen weights stay for other projects (DURABLE-02). */
     public void discard(ProjectTerms terms) {
         terms.ownerData().ifPresent(data -> {
             context.outcomes().checkedDatasets.forget(context.project());
-            data.blobs().forEach(copies::remove);
+            Map<ProcessId, OwnerData> inUse = context.outcomes().datasetsInUse;
+            inUse.remove(context.project());
+            Set<BlobId> unused = new HashSet<>(data.blobs());
+            inUse.values().forEach(other -> other.blobs().forEach(unused::remove));
+            unused.forEach(copies::remove);
+            RoundUpdates.clear(context, terms.solvers());
         });
         terms.recipe().manifest().ifPresent(model -> model.blobs().forEach(copies::removeIfDiskIsLow));
         new TraceStore(context.store(), context.project(), context.me()).clear();
     }
 
-    /** The parameters that a task starts from, once the trainer has the frozen weights too. */
-    CompletionStage<Parameters> base(TaskTerms terms) {
-        return open(terms.recipe()).thenCompose(opened -> parameters(terms.base(), terms.recipe()));
+    /** The models that a task starts from, once the trainer has the frozen weights too. */
+    CompletionStage<RoundStart> open(TaskTerms terms) {
+        return open(terms.recipe()).thenCompose(opened -> start(terms));
+    }
+
+    /** The same for averaging, which needs no trainer. */
+    CompletionStage<RoundStart> start(TaskTerms terms) {
+        return RoundStart.load(terms, id -> parameters(id, terms.recipe()));
     }
 
     /** A training shard or the validation shard of a task. */
@@ -177,10 +202,14 @@ public final class OwnerDataset {
         return CompletableFuture.supplyAsync(() -> copies.load(id), context.executor())
                 .thenCompose(copy -> copy.isPresent()
                         ? CompletableFuture.completedFuture(copy)
-                        : context.fetch(id, maxBytes, bytes -> {
-                            copies.save(id, bytes);
-                            return Optional.of(bytes);
-                        }))
+                        : context.outcomes()
+                                .downloads
+                                .get(
+                                        new SharedResults.Download(id, maxBytes),
+                                        () -> context.fetch(id, maxBytes, bytes -> {
+                                            copies.save(id, bytes);
+                                            return Optional.of(bytes);
+                                        })))
                 .thenApply(found -> found.orElseThrow(() -> missing(id)));
     }
 

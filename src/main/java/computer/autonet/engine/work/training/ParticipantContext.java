@@ -43,7 +43,7 @@ import java.util.stream.Stream;
  * @param outcomes which it shares with the other participants of its engine
  * @param misses its own
  * @param executor where it computes; never the trainer's thread or the network's
- * @param working false once it is closed, and training then stops
+ * @param working false once it is closed or its work is too late; training then stops
  * @param recorded called with each recorded act, so that the next reading includes it
  */
 public record ParticipantContext(
@@ -132,6 +132,29 @@ public record ParticipantContext(
         });
     }
 
+    /** The terms of a task whose updates are revealed. */
+    CompletionStage<TaskTerms> terms(ProcessId task) {
+        return outcomes.terms.get(
+                task,
+                () -> state(task)
+                        .thenApply(state -> TaskState.evidenceOf((TaskState) state)
+                                .orElseThrow()
+                                .terms()));
+    }
+
+    /** WORK-31: the same work, whose cancellation is no failure if the work is no longer due. */
+    public CompletionStage<Void> unlessOvertaken(CompletionStage<Void> work, int round, BooleanSupplier due) {
+        return work.exceptionallyCompose(failure -> {
+            if (Causes.of(failure) instanceof TrainingException stopped
+                    && stopped.reason() == TrainingException.Reason.CANCELLED
+                    && !due.getAsBoolean()) {
+                tell(new WorkEvent.Abandoned(round));
+                return Duty.NOTHING;
+            }
+            return CompletableFuture.failedFuture(failure);
+        });
+    }
+
     /** What was public when a round's updates were made: the base of the task before, and the updates that it revealed (SCORE-09). */
     public CompletionStage<List<Parameters>> known(TaskTerms terms, int parameters) {
         if (terms.before().isEmpty()) {
@@ -186,7 +209,7 @@ public record ParticipantContext(
         return fetch(
                 update.ciphertext(),
                 Parameters.size(parameters),
-                ciphertext -> open(ciphertext, update.salt().toArray(), update.plaintext())
+                ciphertext -> open(update, ciphertext)
                         .flatMap(ParticipantContext::parameters)
                         .filter(read -> read.count() == parameters));
     }
@@ -221,6 +244,11 @@ public record ParticipantContext(
         } catch (TrainingException e) {
             return Optional.empty();
         }
+    }
+
+    /** Empty unless the ciphertext holds the bytes that the solver revealed. */
+    static Optional<byte[]> open(Update update, byte[] ciphertext) {
+        return open(ciphertext, update.salt().toArray(), update.plaintext());
     }
 
     private static Optional<byte[]> open(byte[] ciphertext, byte[] salt, BlobId expected) {

@@ -4,13 +4,13 @@ import computer.autonet.base.BlobId;
 import computer.autonet.base.Causes;
 import computer.autonet.base.Identity;
 import computer.autonet.base.ProcessId;
+import computer.autonet.base.Tables;
 import computer.autonet.client.NetworkClient;
 import computer.autonet.client.RefusedException;
 import computer.autonet.engine.challenge.Examination;
 import computer.autonet.port.training.ModelDefinition;
 import computer.autonet.port.training.Trainer;
 import computer.autonet.protocol.challenge.ChallengeOutcome;
-import computer.autonet.protocol.crypto.Salt;
 import computer.autonet.protocol.crypto.Sealing;
 import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.learning.Parameters;
@@ -22,6 +22,7 @@ import computer.autonet.protocol.task.Update;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 
@@ -56,25 +57,21 @@ record PublishedRound(
         }
     }
 
-    Parameters base() {
-        return blob(terms().base(), Parameters.size(parameterCount()))
+    RoundStart start() {
+        return await(RoundStart.load(terms(), id -> CompletableFuture.completedFuture(published(id))));
+    }
+
+    private Parameters published(BlobId id) {
+        return blob(id, Parameters.size(parameterCount()))
                 .flatMap(ParticipantContext::parameters)
                 .orElseThrow(() -> new RefusedException(
                         "BASE_GONE",
-                        "the round's base model " + terms().base() + " is missing or malformed",
+                        "the round's base model " + id + " is missing or malformed",
                         "challenge the average of the round before"));
     }
 
     Optional<byte[]> ciphertext(Update update) {
-        return blob(update.ciphertext(), Parameters.size(parameterCount()));
-    }
-
-    /** Empty unless the ciphertext holds the model that the solver revealed. */
-    Optional<Parameters> open(Update update, byte[] ciphertext) {
-        return ShardCodec.decrypt(Salt.of(update.salt().toArray()), ciphertext)
-                .filter(bytes -> BlobId.of(bytes).equals(update.plaintext()))
-                .flatMap(ParticipantContext::parameters)
-                .filter(read -> read.count() == parameterCount());
+        return blob(update.ciphertext(), Recipes.optimization(terms()).updateSize(parameterCount()));
     }
 
     /** The key in a blob of shares, if the reader holds one of them. */
@@ -85,10 +82,13 @@ record PublishedRound(
 
     /** An unreadable update is its solver's fault, so it convicts none of the average's signers. */
     Examination examineAverage() {
-        var updates = new TreeMap<Identity, Parameters>();
+        RoundStart round = start();
+        var updates = new TreeMap<Identity, byte[]>();
         List<Update> averaged = decided.result().averaged();
         for (Update update : averaged) {
-            Optional<Parameters> read = ciphertext(update).flatMap(bytes -> open(update, bytes));
+            Optional<byte[]> read = ciphertext(update)
+                    .flatMap(bytes -> ParticipantContext.open(update, bytes))
+                    .filter(bytes -> round.decode(bytes).isPresent());
             if (read.isEmpty()) {
                 return Examination.missing(
                         ChallengeOutcome.UNDECIDED,
@@ -96,9 +96,9 @@ record PublishedRound(
             }
             updates.put(update.solver(), read.get());
         }
-        BlobId computed = terms().aggregationRule()
-                .aggregate(
-                        base(), updates, averaged.stream().map(Update::solver).toList())
+        BlobId computed = round.average(
+                        averaged.stream().map(Update::solver).toList(),
+                        solver -> round.decode(Tables.at(updates, solver)).orElseThrow())
                 .id();
         BlobId published = await(client.state(terms().project(), ProjectState.Founded.class))
                 .orElseThrow()

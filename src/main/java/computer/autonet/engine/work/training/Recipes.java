@@ -3,6 +3,7 @@ package computer.autonet.engine.work.training;
 import computer.autonet.base.Identity;
 import computer.autonet.port.training.ModelDefinition;
 import computer.autonet.port.training.TrainingPlan;
+import computer.autonet.protocol.learning.Optimization;
 import computer.autonet.protocol.project.Recipe;
 import computer.autonet.protocol.task.TaskTerms;
 
@@ -26,7 +27,13 @@ public final class Recipes {
 
     /** WORK-06: what a solver does in a task, and whoever repeats it. */
     static TrainingPlan toTrainer(TaskTerms terms, Identity solver) {
-        return toTrainer(terms.recipe()).withSeed(TrainingSource.of(terms).seed(terms, solver));
+        return toTrainer(terms.recipe())
+                .withOptimization(optimization(terms))
+                .withSeed(TrainingSource.of(terms).seed(terms, solver));
+    }
+
+    static Optimization optimization(TaskTerms terms) {
+        return terms.scalingOrNone().optimization();
     }
 
     /** The same recipe for a project. */

@@ -8,6 +8,7 @@ import computer.autonet.base.Tables;
 import computer.autonet.port.training.Examples;
 import computer.autonet.port.training.TrainingPlan;
 import computer.autonet.protocol.learning.Parameters;
+import computer.autonet.protocol.project.RoundPolicies;
 import computer.autonet.protocol.task.Sample;
 import computer.autonet.protocol.task.TaskState;
 import java.util.List;
@@ -37,31 +38,35 @@ record ShardReplay(
     /**
      * The result for one solver.
      *
-     * @param update present if it replays
      * @param witness digest of the loss of each replayed step; the solver does not publish these losses
      */
-    record Checked(Identity solver, Verdict verdict, Optional<Parameters> update, Hash witness) {}
+    record Checked(Identity solver, Verdict verdict, Hash witness) {}
 
     private record Replayed(Verdict verdict, Hash witness) {
         static final Replayed FORGED = new Replayed(Verdict.FORGED, LossDigest.of(List.of()));
         static final Replayed UNREADABLE = new Replayed(Verdict.UNREADABLE, LossDigest.of(List.of()));
     }
 
-    CompletionStage<Checked> check(Identity solver) {
+    CompletionStage<Checked> check(Identity solver, boolean readable) {
         var claim = new TrainingReplay.Claim(
                 task, Tables.at(evidence.solutions(), solver), Tables.at(evidence.commitments(), solver));
-        return context.update(claim.update(), base.count())
-                .thenCompose(update -> (update.isEmpty() ? unreadable(claim) : replay(claim))
-                        .thenApply(found -> found.verdict() == Verdict.FORGED
-                                        || found.verdict() == Verdict.UNREADABLE
-                                        || LossDigest.fitsChecks(evidence, solver, found.witness())
-                                ? found
-                                : Replayed.UNREADABLE)
-                        .thenApply(found -> new Checked(
-                                solver,
-                                found.verdict(),
-                                update.filter(any -> found.verdict() == Verdict.REPLAYS),
-                                found.witness())));
+        if (!RoundPolicies.verification(evidence.terms()).seatsReplay()) {
+            // The claim stands until its checker refutes it.
+            Verdict claimed = claimsDivergence(claim) ? Verdict.DIVERGES : Verdict.REPLAYS;
+            return CompletableFuture.completedFuture(
+                    new Checked(solver, readable ? claimed : Verdict.UNREADABLE, LossDigest.of(List.of())));
+        }
+        return (readable ? replay(claim) : unreadable(claim))
+                .thenApply(found -> found.verdict() == Verdict.FORGED
+                                || found.verdict() == Verdict.UNREADABLE
+                                || LossDigest.fitsChecks(evidence, solver, found.witness())
+                        ? found
+                        : Replayed.UNREADABLE)
+                .thenApply(found -> new Checked(solver, found.verdict(), found.witness()));
+    }
+
+    private boolean claimsDivergence(TrainingReplay.Claim claim) {
+        return TrainingSource.of(evidence.terms()).claimsDivergence(claim, evidence.terms(), base);
     }
 
     private CompletionStage<Replayed> replay(TrainingReplay.Claim claim) {
@@ -69,7 +74,7 @@ record ShardReplay(
         Optional<Sample> sample = evidence.sample(solver);
         return dataset.shard(evidence.terms(), evidence.terms().shardOf(solver))
                 .thenComposeAsync(
-                        shard -> sample.isEmpty() || claim.isOf(base.toArray(), Divergence.TRACE)
+                        shard -> sample.isEmpty() || claimsDivergence(claim)
                                 ? whole(claim, shard)
                                 : sampled(claim, shard, sample.get().segments()),
                         context.executor());
@@ -88,20 +93,14 @@ record ShardReplay(
     }
 
     private CompletionStage<Replayed> whole(TrainingReplay.Claim claim, Examples shard) {
-        return TrainingReplay.whole(
-                        context.trainer(),
-                        evidence.terms(),
-                        claim.update().solver(),
-                        base,
-                        shard,
-                        (point, steps, loss) -> context.working().getAsBoolean())
-                .thenApplyAsync(
-                        outcome -> outcome.filter(trained -> claim.isOf(trained.parameters(), trained.trace()))
-                                .map(trained -> new Replayed(
-                                        trained.trace().equals(Divergence.TRACE) ? Verdict.DIVERGES : Verdict.REPLAYS,
-                                        LossDigest.of(evidence, claim.update().solver(), trained.losses())))
-                                .orElse(Replayed.FORGED),
-                        context.executor());
+        Identity solver = claim.update().solver();
+        return new ShardTraining(context, evidence.terms(), solver, base, shard)
+                .replay(context.working())
+                .thenApply(digest -> claim.isOf(evidence.terms(), digest)
+                        ? new Replayed(
+                                digest.diverged() ? Verdict.DIVERGES : Verdict.REPLAYS,
+                                LossDigest.of(evidence, solver, digest.losses()))
+                        : Replayed.FORGED);
     }
 
     private CompletionStage<Replayed> sampled(TrainingReplay.Claim claim, Examples shard, List<Integer> segments) {

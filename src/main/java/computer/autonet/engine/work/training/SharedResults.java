@@ -7,11 +7,17 @@ import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.Examples;
 import computer.autonet.port.training.ModelDefinition;
 import computer.autonet.port.training.Trainer;
+import computer.autonet.port.training.TrainingPlan;
 import computer.autonet.protocol.crypto.Salt;
 import computer.autonet.protocol.learning.Parameters;
+import computer.autonet.protocol.project.OwnerData;
+import computer.autonet.protocol.task.TaskState;
+import computer.autonet.protocol.task.TaskTerms;
 import computer.autonet.protocol.task.Update;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 
 /** Deterministic results that the participants of one engine compute once and share (WORK-23). */
 public final class SharedResults {
@@ -20,6 +26,12 @@ public final class SharedResults {
 
     private static final long MOST_BYTES_OF_SETS = 16 << 20;
     private static final long MOST_APPRAISALS = 64;
+
+    /** Four unsettled rounds in each of 64 projects. */
+    private static final long MAX_TASKS = 256;
+
+    /** The least size that a cached result counts as, which bounds the number of small ones. */
+    private static final long MIN_WEIGHT = 1 << 15;
 
     /** An update as a model of so many parameters: a solver can reveal the same one in projects whose models differ. */
     record SizedUpdate(Update update, int parameters) {}
@@ -58,4 +70,36 @@ public final class SharedResults {
     /** One round's average is the next round's base, so it is measured once. */
     final Memoizer<Validated, Trainer.Measured> validations =
             new Memoizer<>(2L * EncodedExamples.MAX_COUNT, measured -> measured.losses().length);
+
+    record Slot(ProcessId task, Identity solver) {}
+
+    record Average(ProcessId task, List<Identity> solvers) {}
+
+    record Training(TrainingPlan plan, BlobId start, BlobId examples) {}
+
+    record Download(BlobId blob, long maxBytes) {}
+
+    final Memoizer<Slot, Optional<RoundUpdates.Fetched>> fetched = new Memoizer<>(
+            2 * RoundUpdates.MAX_HEAP_BYTES,
+            read -> read.map(update -> Math.max(MIN_WEIGHT, update.heapBytes())).orElse(0L));
+
+    /** A seat needs the same average for its vote and for its attestation. */
+    final Memoizer<Average, Parameters> averages =
+            new Memoizer<>(MOST_PARAMETERS / 2, model -> Math.max(MIN_WEIGHT, model.count()));
+
+    final Memoizer<Training, TrainingDigest> trainings =
+            new Memoizer<>(MOST_PARAMETERS, digest -> Math.max(MIN_WEIGHT, digest.losses().length));
+
+    final Memoizer<ProcessId, TaskTerms> terms = new Memoizer<>(MAX_TASKS, task -> 1);
+
+    /** Only joins concurrent downloads; the work store keeps the results. */
+    final Memoizer<Download, Optional<byte[]>> downloads = new Memoizer<>(0, bytes -> 0);
+
+    /** The data of each unfinished project. The trials of a search share their shards. */
+    final Map<ProcessId, OwnerData> datasetsInUse = new ConcurrentHashMap<>();
+
+    /** Keeps a task's terms for its average and its checks, which come after the task has ended. */
+    public void remember(ProcessId task, TaskState state) {
+        TaskState.evidenceOf(state).ifPresent(evidence -> terms.put(task, evidence.terms()));
+    }
 }

@@ -5,12 +5,15 @@ import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
 import computer.autonet.client.RefusedException;
 import computer.autonet.port.training.Examples;
+import computer.autonet.protocol.aggregator.AggregationTerms;
 import computer.autonet.protocol.learning.Parameters;
 import computer.autonet.protocol.process.Code;
 import computer.autonet.protocol.project.ProjectState;
 import computer.autonet.protocol.role.Role;
 import computer.autonet.protocol.task.TaskTerms;
+import computer.autonet.protocol.task.Update;
 import java.nio.ByteBuffer;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -53,5 +56,23 @@ abstract sealed class SolverDataSource extends TrainingSource permits PledgedDat
     @Override
     Examples replayOrder(Examples examples) {
         return examples.canonical();
+    }
+
+    @Override
+    CompletionStage<Parameters> average(
+            ParticipantContext context, ProjectState.Founded project, AggregationTerms job) {
+        List<Identity> order = job.updates().stream().map(Update::solver).toList();
+        int count = context.trainer().parameterCount(Recipes.model(job.recipe()));
+        return context.model(project.base(), job.recipe())
+                .thenCompose(base -> Sequentially.each(job.updates(), update -> context.update(update, count))
+                        .thenApplyAsync(
+                                read -> project.terms()
+                                        .aggregationRule()
+                                        .aggregate(
+                                                base,
+                                                order,
+                                                solver -> read.get(order.indexOf(solver))
+                                                        .orElseThrow(() -> Averages.unreadable(solver))),
+                                context.executor()));
     }
 }

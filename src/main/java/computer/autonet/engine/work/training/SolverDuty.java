@@ -1,6 +1,5 @@
 package computer.autonet.engine.work.training;
 
-import computer.autonet.base.BlobId;
 import computer.autonet.base.Hash;
 import computer.autonet.base.ProcessId;
 import computer.autonet.base.Tables;
@@ -278,28 +277,40 @@ public class SolverDuty implements Duty {
             return CompletableFuture.completedFuture(saved.get());
         }
         return base(terms)
-                .thenComposeAsync(base -> train(task, terms, base), context.executor())
-                .thenApplyAsync(
-                        trained -> {
-                            byte[] plaintext =
-                                    Parameters.of(trained.parameters()).encode();
-                            var update = new EncryptedUpdate(
-                                    task,
-                                    BlobId.of(plaintext),
-                                    trained.trace().root(),
-                                    Sealing.seal(salt(terms), plaintext));
-                            witnesses.save(task, terms, trained);
-                            context.store().save(key, update.encode());
-                            prepared = update;
-                            return update;
-                        },
+                .thenComposeAsync(
+                        base -> train(task, terms, base)
+                                .thenApplyAsync(
+                                        trained -> {
+                                            byte[] plaintext = encode(terms, base, trained);
+                                            TrainingDigest digest = TrainingDigest.of(plaintext, trained);
+                                            var update = new EncryptedUpdate(
+                                                    task,
+                                                    digest.update(),
+                                                    digest.committedTrace(task, terms, context.me()),
+                                                    Sealing.seal(salt(terms), plaintext));
+                                            witnesses.save(task, terms, trained);
+                                            context.store().save(key, update.encode());
+                                            prepared = update;
+                                            return update;
+                                        },
+                                        context.executor()),
                         context.executor());
+    }
+
+    /** The bytes that this solver uploads (WORK-28). */
+    protected byte[] encode(TaskTerms terms, Parameters start, Trainer.Trained trained) {
+        return TrainingDigest.encode(terms, start, trained);
     }
 
     /** What this solver makes of the base. */
     protected CompletionStage<Trainer.Trained> train(ProcessId task, TaskTerms terms, Parameters base) {
+        TrainingSource source = TrainingSource.of(terms);
         return examples(terms)
-                .thenCompose(examples -> TrainingSource.of(terms).recover(base, train(task, terms, base, examples)));
+                .thenCompose(examples -> source.recover(base, train(task, terms, base, examples))
+                        .thenApply(trained -> {
+                            source.remember(context, terms, base, examples, trained);
+                            return trained;
+                        }));
     }
 
     private CompletionStage<Trainer.Trained> train(

@@ -7,11 +7,17 @@ import computer.autonet.client.NetworkClient;
 import computer.autonet.client.RefusedException;
 import computer.autonet.client.Replica;
 import computer.autonet.engine.work.training.RevealedWork.Verdict;
+import computer.autonet.protocol.genesis.Genesis;
 import computer.autonet.protocol.process.Draft;
+import computer.autonet.protocol.process.Event;
 import computer.autonet.protocol.process.Parcel;
 import computer.autonet.protocol.process.Payload;
+import computer.autonet.protocol.project.CheckOutcome;
+import computer.autonet.protocol.project.CheckStep;
 import computer.autonet.protocol.project.MemberKey;
 import computer.autonet.protocol.project.ProjectCommand;
+import computer.autonet.protocol.project.ProjectEvent;
+import computer.autonet.protocol.project.RoundPolicies;
 import computer.autonet.protocol.role.Role;
 import computer.autonet.protocol.task.DataShare;
 import computer.autonet.protocol.task.Seat;
@@ -36,6 +42,9 @@ public final class TaskHistory {
     private final List<Draft> log;
     private final TaskTerms terms;
 
+    /** How the checks ended, by solver, if checkers replay the updates. */
+    private final Map<Identity, CheckOutcome> checks = new HashMap<>();
+
     private TaskHistory(ProcessId task, List<Draft> log) {
         this.task = task;
         this.log = List.copyOf(log);
@@ -56,8 +65,32 @@ public final class TaskHistory {
                             log.add(entry.draft());
                         }
                     })
-                    .thenApply(done -> new TaskHistory(task, log));
+                    .thenApply(done -> new TaskHistory(task, log))
+                    .thenCompose(history -> history.readChecks(network, genesis).thenApply(done -> history));
         });
+    }
+
+    /** Checks come after the task has ended, so they are in the project's log. */
+    private CompletionStage<Void> readChecks(NetworkClient network, Genesis genesis) {
+        if (RoundPolicies.verification(terms).seatsReplay()) {
+            return Duty.NOTHING;
+        }
+        var replica = Replica.of(project(), genesis);
+        return network.entries(project(), replica::nextSlot, entry -> {
+            if (replica.take(entry)) {
+                entry.draft().events().forEach(this::noteCheck);
+            }
+        });
+    }
+
+    private void noteCheck(Event event) {
+        if (event instanceof ProjectEvent.CheckChanged changed && changed.task().equals(task)) {
+            checks.put(
+                    changed.check().update().solver(),
+                    changed.check().step() instanceof CheckStep.Closed closed
+                            ? closed.outcome()
+                            : CheckOutcome.UNVERIFIED);
+        }
     }
 
     public ProcessId project() {
@@ -143,6 +176,13 @@ public final class TaskHistory {
     }
 
     private Optional<Verdict> verdict(Identity solver) {
+        if (!RoundPolicies.verification(terms).seatsReplay()) {
+            return switch (checks.getOrDefault(solver, CheckOutcome.UNVERIFIED)) {
+                case APPROVED -> Optional.of(Verdict.STANDS);
+                case FORGED -> Optional.of(Verdict.FORGED);
+                case UNVERIFIED -> Optional.empty();
+            };
+        }
         Optional<TaskResult> result =
                 events(TaskEvent.Decided.class).map(TaskEvent.Decided::result).findFirst();
         if (result.map(TaskResult::wrong).orElseGet(this::wrongIfVoid).contains(new MemberKey(Role.SOLVER, solver))) {

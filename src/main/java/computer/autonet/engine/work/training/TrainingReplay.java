@@ -1,12 +1,12 @@
 package computer.autonet.engine.work.training;
 
+import computer.autonet.base.BlobId;
 import computer.autonet.base.Causes;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
 import computer.autonet.base.ProcessId;
 import computer.autonet.base.Tables;
 import computer.autonet.port.training.Examples;
-import computer.autonet.port.training.Trace;
 import computer.autonet.port.training.TrainedSegment;
 import computer.autonet.port.training.Trainer;
 import computer.autonet.port.training.TrainingException;
@@ -57,19 +57,24 @@ public final class TrainingReplay {
     /** What a solver has revealed in a task, and what it had committed to before. */
     public record Claim(ProcessId task, Update update, Hash committed) {
         /** Whether a {@link #whole} training gave what its solver committed to. */
-        boolean isOf(Optional<Trainer.Trained> trained) {
-            return trained.filter(made -> isOf(made.parameters(), made.trace())).isPresent();
+        boolean isOf(TaskTerms terms, Parameters start, Optional<Trainer.Trained> trained) {
+            return trained.filter(made -> isOf(terms, TrainingDigest.of(terms, start, made)))
+                    .isPresent();
         }
 
-        boolean isOf(float[] trained, Trace trace) {
-            return Parameters.of(trained).id().equals(update.plaintext())
+        boolean isOf(TaskTerms terms, TrainingDigest digest) {
+            return isOf(digest.update(), digest.committedTrace(task, terms, update.solver()));
+        }
+
+        private boolean isOf(BlobId encoded, Hash trace) {
+            return encoded.equals(update.plaintext())
                     && Commitments.update(
                                     task,
                                     update.solver(),
                                     update.ciphertext(),
                                     update.plaintext(),
                                     update.salt(),
-                                    trace.root())
+                                    trace)
                             .equals(committed);
         }
     }
@@ -128,7 +133,7 @@ public final class TrainingReplay {
                         examples,
                         (point, steps, loss) -> context.working().getAsBoolean())
                 .thenApplyAsync(
-                        trained -> claim.isOf(trained)
+                        trained -> claim.isOf(terms, base, trained)
                                 ? new Result(
                                         Finding.STANDS,
                                         LossDigest.of(
@@ -177,7 +182,11 @@ public final class TrainingReplay {
             Claim claim, TrainingPlan plan, Parameters base, List<Integer> places, byte[] shown) {
         return OpenedTrace.parse(shown, Recipes.toProject(plan).segments(), places, base.count())
                 .filter(run -> run.agrees(base.toArray(), plan.steps(), plan.segmentSteps())
-                        && claim.isOf(run.last().parameters(), run.trace()));
+                        && claim.isOf(
+                                BlobId.of(plan.optimization()
+                                        .encodeUpdate(
+                                                base, Parameters.of(run.last().parameters()))),
+                                run.trace().root()));
     }
 
     /** Whether each of these segments leads to the point that follows it. */

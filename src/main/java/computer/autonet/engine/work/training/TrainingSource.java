@@ -8,6 +8,7 @@ import computer.autonet.engine.challenge.Examination;
 import computer.autonet.port.training.Examples;
 import computer.autonet.port.training.ModelDefinition;
 import computer.autonet.port.training.Trainer;
+import computer.autonet.protocol.aggregator.AggregationTerms;
 import computer.autonet.protocol.crypto.Salt;
 import computer.autonet.protocol.learning.Parameters;
 import computer.autonet.protocol.project.ProjectState;
@@ -92,9 +93,26 @@ public abstract sealed class TrainingSource permits OwnerDataSource, SolverDataS
     }
 
     /** Whether a solver committed to the outcome that {@link #recover} gives. */
-    boolean claimsDivergence(TrainingReplay.Claim claim, Parameters base) {
+    boolean claimsDivergence(TrainingReplay.Claim claim, TaskTerms terms, Parameters start) {
         return false;
     }
+
+    /** Offers a solver's result to the engine's other participants. */
+    void remember(
+            ParticipantContext context,
+            TaskTerms terms,
+            Parameters start,
+            Examples examples,
+            Trainer.Trained trained) {}
+
+    /** Begins the part of a seat's or aggregator's work that the task's phase already allows. */
+    CompletionStage<Void> workAhead(ParticipantContext context, ProjectView.Running task) {
+        return Duty.NOTHING;
+    }
+
+    /** WORK-10: the model that a job's updates give. */
+    abstract CompletionStage<Parameters> average(
+            ParticipantContext context, ProjectState.Founded project, AggregationTerms job);
 
     /**
      * Uploads what the committee needs to replay a solver's training.

@@ -32,6 +32,7 @@ final class UpdateAudit {
     private final Identity solver;
     private final TrainingReplay.Claim claim;
     private final TrainingPlan plan;
+    private final RoundStart models;
     private final Parameters base;
     private final Optional<DataShare> share;
 
@@ -46,7 +47,8 @@ final class UpdateAudit {
                 .orElseThrow();
         this.claim = new TrainingReplay.Claim(round.task(), update, Tables.at(evidence.commitments(), solver));
         this.plan = Recipes.toTrainer(round.terms(), solver);
-        this.base = round.base();
+        this.models = round.start();
+        this.base = models.start();
         this.share = Optional.ofNullable(round.await(TaskHistory.read(round.client(), round.task()))
                 .sharedWith(round.decided().result().certifiers())
                 .get(solver));
@@ -121,8 +123,11 @@ final class UpdateAudit {
     }
 
     private Examination whole(AuditData data) {
-        return claim.isOf(round.await(TrainingReplay.whole(
-                        round.trainer(), round.terms(), solver, base, data.examples(), Trainer.Watcher.NONE)))
+        return claim.isOf(
+                        round.terms(),
+                        base,
+                        round.await(TrainingReplay.whole(
+                                round.trainer(), round.terms(), solver, base, data.examples(), Trainer.Watcher.NONE)))
                 ? Examination.of(ChallengeOutcome.STANDS, "the training replays")
                 : Examination.of(ChallengeOutcome.FALSE, "the training does not replay");
     }
@@ -164,7 +169,9 @@ final class UpdateAudit {
         if (ciphertext.isEmpty()) {
             return Optional.of(Examination.missing(ChallengeOutcome.UNAVAILABLE, "the solver's update is missing"));
         }
-        return round.open(claim.update(), ciphertext.get()).isPresent()
+        return ParticipantContext.open(claim.update(), ciphertext.get())
+                        .flatMap(models::decode)
+                        .isPresent()
                 ? Optional.empty()
                 : Optional.of(Examination.of(ChallengeOutcome.FALSE, "the stored update is not the revealed one"));
     }
@@ -228,7 +235,7 @@ final class UpdateAudit {
     }
 
     private boolean claimsDivergence() {
-        return source.claimsDivergence(claim, base);
+        return source.claimsDivergence(claim, round.terms(), base);
     }
 
     private ProjectCommand.ChallengeWork challenge(int segment, Optional<BlobId> point, Optional<Hash> key) {

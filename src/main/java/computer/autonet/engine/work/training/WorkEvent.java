@@ -69,6 +69,15 @@ public sealed interface WorkEvent {
 
     record Opened(int round) implements WorkEvent {}
 
+    /** It has begun to replay a solver's training, as its checker or in a dispute. */
+    record Checking(int round, Identity solver) implements WorkEvent {}
+
+    /** It has reported whether that training gives the solver's update. */
+    record Checked(int round, Identity solver, boolean replays) implements WorkEvent {}
+
+    /** It dropped a training or a replay that the project no longer waits for (WORK-31). */
+    record Abandoned(int round) implements WorkEvent {}
+
     /** As an aggregator or a certifier, it computed and opened the round's model. */
     record Averaged(int round, BlobId model) implements WorkEvent {}
 

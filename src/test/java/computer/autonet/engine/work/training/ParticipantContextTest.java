@@ -9,6 +9,7 @@ import computer.autonet.client.NodeGateway;
 import computer.autonet.client.Timer;
 import computer.autonet.client.Witness;
 import computer.autonet.engine.work.Town;
+import computer.autonet.port.training.WorkStore;
 import computer.autonet.protocol.crypto.Salt;
 import computer.autonet.protocol.crypto.Sealing;
 import computer.autonet.protocol.crypto.SigningKey;
@@ -25,13 +26,17 @@ import org.junit.jupiter.api.Test;
 
 class ParticipantContextTest {
     private static ParticipantContext seat(Town town, NetworkClient client) {
+        return seat(town, client, new Town.Folder());
+    }
+
+    static ParticipantContext seat(Town town, NetworkClient client, WorkStore store) {
         return new ParticipantContext(
                 Town.key(13),
                 Role.COORDINATOR,
                 town.project,
                 client,
                 town.trainer,
-                new Town.Folder(),
+                store,
                 new SharedResults(),
                 new MissingBlobBudget(),
                 town.executor,

@@ -1,0 +1,46 @@
+package computer.autonet.engine.work.training;
+
+import computer.autonet.base.BlobId;
+import computer.autonet.base.Identity;
+import computer.autonet.protocol.learning.MalformedParameters;
+import computer.autonet.protocol.learning.OuterMomentum;
+import computer.autonet.protocol.learning.Parameters;
+import computer.autonet.protocol.task.TaskTerms;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+
+/**
+ * The models that a round begins with, and the arithmetic of its updates (WORK-28).
+ *
+ * @param base the latest published model
+ * @param start the base extrapolated by the outer momentum; solvers train from it, and updates are relative to it
+ */
+record RoundStart(TaskTerms terms, Parameters base, Parameters start) {
+    static CompletionStage<RoundStart> load(TaskTerms terms, Function<BlobId, CompletionStage<Parameters>> model) {
+        CompletionStage<Parameters> latest = model.apply(terms.base());
+        int momentum = Recipes.optimization(terms).momentumMicros();
+        return latest.thenCombine(
+                terms.previous().map(model).orElse(latest),
+                (base, previous) -> new RoundStart(terms, base, OuterMomentum.start(base, previous, momentum)));
+    }
+
+    long updateBytes() {
+        return Recipes.optimization(terms).updateSize(start.count());
+    }
+
+    /** The parameters that an update stands for; empty if it is malformed. */
+    Optional<Parameters> decode(byte[] update) {
+        try {
+            return Optional.of(Recipes.optimization(terms).decodeUpdate(start, update));
+        } catch (MalformedParameters e) {
+            return Optional.empty();
+        }
+    }
+
+    /** The round's model. Without updates it is the base, which also resets the momentum. */
+    Parameters average(List<Identity> order, Function<Identity, Parameters> update) {
+        return order.isEmpty() ? base : terms.aggregationRule().aggregate(start, order, update);
+    }
+}

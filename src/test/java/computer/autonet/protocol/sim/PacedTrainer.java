@@ -1,0 +1,62 @@
+package computer.autonet.protocol.sim;
+
+import computer.autonet.client.Timer;
+import computer.autonet.engine.work.SoftmaxTrainer;
+import computer.autonet.engine.work.training.Duty;
+import computer.autonet.port.training.Examples;
+import computer.autonet.port.training.TrainedSegment;
+import computer.autonet.port.training.TrainingException;
+import computer.autonet.port.training.TrainingPlan;
+import computer.autonet.port.training.TrainingPoint;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+
+/** A softmax trainer with one virtual processor: jobs wait their turn, and each segment takes time. */
+final class PacedTrainer extends SoftmaxTrainer {
+    private final Timer timer;
+    private final LongSupplier segmentMillis;
+    private CompletionStage<?> queue = CompletableFuture.completedFuture(true);
+
+    PacedTrainer(Timer timer, LongSupplier segmentMillis) {
+        super(Runnable::run);
+        this.timer = timer;
+        this.segmentMillis = segmentMillis;
+    }
+
+    @Override
+    public CompletionStage<Trained> train(TrainingPlan plan, float[] base, Examples examples, Watcher watcher) {
+        List<TrainingPoint> points = new ArrayList<>();
+        return enqueue(() -> super.train(plan, base, examples, (point, total, loss) -> points.add(point))
+                .thenCompose(trained -> {
+                    CompletionStage<Void> paced = Duty.NOTHING;
+                    for (TrainingPoint point : points) {
+                        paced = paced.thenCompose(done -> pause()).thenRun(() -> {
+                            if (!watcher.reached(point, plan.steps(), 0)) {
+                                throw new TrainingException(
+                                        TrainingException.Reason.CANCELLED, "stopped", "start again");
+                            }
+                        });
+                    }
+                    return paced.thenApply(done -> trained);
+                }));
+    }
+
+    @Override
+    public CompletionStage<TrainedSegment> segment(TrainingPlan plan, TrainingPoint from, Examples examples) {
+        return enqueue(() -> pause().thenCompose(done -> super.segment(plan, from, examples)));
+    }
+
+    private CompletionStage<Void> pause() {
+        return CompletableFuture.runAsync(() -> {}, timer.after(segmentMillis.getAsLong()));
+    }
+
+    private <T> CompletionStage<T> enqueue(Supplier<CompletionStage<T>> job) {
+        CompletionStage<T> result = queue.thenCompose(free -> job.get());
+        queue = result.handle((value, failure) -> true);
+        return result;
+    }
+}
