@@ -3,6 +3,7 @@ package computer.autonet.cli.train;
 import computer.autonet.ml.data.DataException;
 import computer.autonet.ml.data.DataException.Reason;
 import computer.autonet.ml.data.FileOptions;
+import computer.autonet.ml.data.column.DateOrder;
 import computer.autonet.ml.data.dataset.LearningTask;
 import computer.autonet.ml.data.dataset.ReadOptions;
 import computer.autonet.ml.data.image.PixelGrid;
@@ -46,6 +47,20 @@ public final class ReadingFlags {
             split = ",",
             description = "Columns to read as categories, such as postal codes.")
     List<String> categorical = new ArrayList<>();
+
+    @Option(
+            names = "--numeric",
+            paramLabel = "COLUMN",
+            split = ",",
+            description = "Columns whose numbers are used as they are, even if they look like identifiers or outliers.")
+    List<String> numeric = new ArrayList<>();
+
+    @Option(
+            names = "--date-order",
+            paramLabel = "ORDER",
+            description = "How to read 01/02/03: dmy, mdy or ymd. Default: inferred from the dates.")
+    @Nullable
+    DateOrder dateOrder;
 
     @Option(
             names = "--decimal",
@@ -99,7 +114,9 @@ public final class ReadingFlags {
                         maxTokens,
                         TextTokenizer.MIN_TOKENS,
                         label == null ? ExampleSchema.MAX_TOKENS : TextTokenizer.MAX_TOKENS),
-                FileOptions.of(Optional.ofNullable(encoding), Optional.ofNullable(sheet)));
+                FileOptions.of(Optional.ofNullable(encoding), Optional.ofNullable(sheet)),
+                List.copyOf(numeric),
+                Optional.ofNullable(dateOrder));
     }
 
     /** The options for a new project's sample, with the same checks. */

@@ -105,10 +105,11 @@ public final class InferCommand implements Callable<Integer> {
         } else if (options.anyGiven()) {
             throw CliException.users(
                     "OPTIONS_INVALID",
-                    "--out, --text and --decimal do not apply to a built-in network",
+                    "--out, --text, --decimal and --date-order do not apply to a built-in network",
                     "leave them out; --json gives a result for programs");
         } else {
-            Samples samples = Samples.read(input, equipment.images(), (ModelSpec) definition);
+            Samples samples = Samples.read(
+                    options.file(Path.of(input)), equipment.images(), (ModelSpec) definition, output::progress);
             output.print(withPredictions(report, samples, remote.predict(samples)));
         }
     }

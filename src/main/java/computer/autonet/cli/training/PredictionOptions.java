@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -30,6 +31,12 @@ public final class PredictionOptions {
         COMMA
     }
 
+    enum Order {
+        DMY,
+        MDY,
+        YMD
+    }
+
     @Option(
             names = "--text",
             paramLabel = "COLUMN",
@@ -40,9 +47,32 @@ public final class PredictionOptions {
     @Option(
             names = "--decimal",
             paramLabel = "MARK",
-            description = "The decimal mark: point or comma. Default: inferred from the numbers.")
+            description = "The decimal mark: point or comma. Default: the model's, unless the numbers prove another.")
     @Nullable
     Mark decimal;
+
+    @Option(
+            names = "--date-order",
+            paramLabel = "ORDER",
+            description =
+                    "How to read 01/02/03: dmy, mdy or ymd. Default: the model's, unless the dates prove another.")
+    @Nullable
+    Order dateOrder;
+
+    @Option(
+            names = "--encoding",
+            paramLabel = "NAME",
+            description = "The encoding of a text file, such as windows-1251. Default: Unicode, or else windows-1252.")
+    @Nullable
+    String encoding;
+
+    @Option(
+            names = "--sheet",
+            paramLabel = "NAME",
+            description =
+                    "The sheet of an xlsx workbook, by name or number. Default: the first with the model's columns.")
+    @Nullable
+    String sheet;
 
     @Option(
             names = "--out",
@@ -52,14 +82,31 @@ public final class PredictionOptions {
     Path out;
 
     boolean anyGiven() {
-        return text != null || decimal != null || out != null;
+        return text != null || decimal != null || dateOrder != null || out != null;
+    }
+
+    ModelFiles.InputFile file(Path input) {
+        return new ModelFiles.InputFile(
+                input,
+                Optional.ofNullable(text),
+                Optional.ofNullable(decimal).map(Mark.COMMA::equals),
+                Optional.ofNullable(dateOrder).map(Order::name),
+                Optional.ofNullable(encoding),
+                Optional.ofNullable(sheet),
+                Optional.empty());
+    }
+
+    private static Consumer<String> notes(PredictionTable table, OutputOptions output) {
+        return line -> {
+            output.progress(line);
+            Predictor.warning(line).ifPresent(table::warn);
+        };
     }
 
     /** Predicts every input, adds the results to {@code report} and prints it. */
     public void run(Predictor model, Path input, Report report, OutputOptions output) {
-        var file = new ModelFiles.InputFile(
-                input, Optional.ofNullable(text), Optional.ofNullable(decimal).map(Mark.COMMA::equals));
-        var table = new PredictionTable(model.manifest().schema(), model.labels());
+        ModelFiles.InputFile file = file(input);
+        var table = new PredictionTable(model.manifest().schema(), model.labels(), model.values());
         Path csv = out;
         if (csv == null) {
             List<Report> rows = collect(model, file, table, output);
@@ -86,7 +133,7 @@ public final class PredictionOptions {
             Predictor model, ModelFiles.InputFile input, PredictionTable table, OutputOptions output) {
         List<Report> rows = new ArrayList<>();
         boolean embeddings = model.manifest().schema().learnsEmbeddings();
-        model.predict(input, output::progress, (origin, truth, values) -> {
+        model.predict(input, notes(table, output), (origin, truth, values) -> {
             if (rows.size() == MAX_PRINTED_ROWS
                     || (output.json() && rows.size() * values.length >= MAX_PRINTED_PROBABILITIES)) {
                 throw CliException.users(
@@ -113,7 +160,7 @@ public final class PredictionOptions {
             Predictor model, ModelFiles.InputFile input, PredictionTable table, OutputOptions output, Path draft)
             throws IOException {
         try (BufferedWriter csv = Files.newBufferedWriter(draft)) {
-            model.predict(input, output::progress, (origin, truth, values) -> {
+            model.predict(input, notes(table, output), (origin, truth, values) -> {
                 Map<String, Object> row = table.add(origin, truth, values);
                 try {
                     csv.write((table.count() == 1 ? PredictionTable.csvLine(row.keySet()) : "")

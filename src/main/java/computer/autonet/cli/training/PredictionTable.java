@@ -6,10 +6,13 @@ import computer.autonet.port.training.TrainableModel;
 import computer.autonet.terminal.Report;
 import java.util.Collection;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -19,15 +22,18 @@ final class PredictionTable {
     private static final Pattern FORMULA = Pattern.compile("(?s)\\s*[=+@-].*[(|!].*");
 
     private final List<String> labels;
+    private final Function<Float, Number> values;
     private final String originColumn;
     private final boolean embeddings;
+    private final Set<String> warnings = new LinkedHashSet<>();
     private long count;
     private long labelled;
     private long right;
     private double squaredError;
 
     /** Takes the class names, which are empty for regression. */
-    PredictionTable(ExampleSchema schema, List<String> labels) {
+    PredictionTable(ExampleSchema schema, List<String> labels, Function<Float, Number> values) {
+        this.values = values;
         this.labels = labels;
         this.embeddings = schema.learnsEmbeddings();
         this.originColumn = schema.input() instanceof ExampleSchema.Pixels ? "file" : "line";
@@ -43,8 +49,8 @@ final class PredictionTable {
                 row.put("e" + i, output[i]);
             }
         } else if (labels.isEmpty()) {
-            row.put("value", output[0]);
-            row.put("truth", truth.isEmpty() ? "" : Float.valueOf(truth));
+            row.put("value", values.apply(output[0]));
+            row.put("truth", truth.isEmpty() ? "" : values.apply(Float.valueOf(truth)));
             labelled += truth.isEmpty() ? 0 : 1;
             squaredError += truth.isEmpty() ? 0 : Math.pow(Double.parseDouble(truth) - output[0], 2);
         } else {
@@ -60,6 +66,10 @@ final class PredictionTable {
         return row;
     }
 
+    void warn(String warning) {
+        warnings.add(warning);
+    }
+
     long count() {
         return count;
     }
@@ -69,6 +79,9 @@ final class PredictionTable {
         report.with("inputs", count);
         if (json && !labels.isEmpty()) {
             report.with("labels", (Object) labels);
+        }
+        if (json && !warnings.isEmpty()) {
+            report.with("warnings", (Object) List.copyOf(warnings));
         }
         if (labelled > 0) {
             Metric metric = labels.isEmpty() ? Metric.RMSE : Metric.ACCURACY;

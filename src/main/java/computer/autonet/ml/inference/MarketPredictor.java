@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import computer.autonet.base.Bytes;
 import computer.autonet.base.Tables;
+import computer.autonet.ml.data.dataset.Preprocessing;
 import computer.autonet.ml.data.folder.LocalModelFiles;
 import computer.autonet.ml.data.hub.ModelHub;
 import computer.autonet.ml.data.text.TextTokenizer;
@@ -15,6 +16,7 @@ import computer.autonet.port.training.ExampleSchema;
 import computer.autonet.port.training.InputBatch;
 import computer.autonet.port.training.SavedModel;
 import computer.autonet.port.training.TrainableModel;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -73,13 +75,32 @@ final class MarketPredictor implements MarketModel {
             answer = embed(encoder.orElseThrow(), inputs);
         } else if (request.has("texts")) {
             answer = classify(inputs);
+        } else if (request.has(raw)) {
+            answer = predictRaw(RequestInputs.raw(inputs, schema, preprocessing));
         } else {
-            answer = predict(
-                    request.has(raw)
-                            ? RequestInputs.raw(inputs, schema, preprocessing)
-                            : RequestInputs.samples(inputs, schema));
+            answer = predict(RequestInputs.samples(inputs, schema));
         }
         return new Output(MarketJson.write(answer), inputs.size());
+    }
+
+    private ObjectNode predictRaw(RequestInputs.Raw inputs) {
+        ObjectNode answer = predict(inputs.examples());
+        if (schema.target() instanceof ExampleSchema.Regression) {
+            Preprocessing encoding = Preprocessing.from(preprocessing);
+            for (JsonNode prediction : answer.path("predictions")) {
+                ((ObjectNode) prediction)
+                        .putPOJO(
+                                "value",
+                                encoding.predictedValue(prediction.path("value").floatValue()));
+            }
+        }
+        inputs.unknown()
+                .forEach((column, cells) -> answer.withArrayProperty("unknown")
+                        .addObject()
+                        .put("column", column)
+                        .put("count", cells.count())
+                        .putPOJO("values", cells.values()));
+        return answer;
     }
 
     private TextTokenizer tokenizer(int maxTokens) {
@@ -102,12 +123,16 @@ final class MarketPredictor implements MarketModel {
 
     private ObjectNode classify(List<JsonNode> texts) {
         TextTokenizer tokenizer = tokenizer(((ExampleSchema.Tokens) schema.input()).maxLength());
-        List<int[]> sequences = texts.stream()
-                .map(text -> tokenizer.encode(MarketJson.text(text, "a text")))
+        List<Integer> truncated = new ArrayList<>();
+        List<int[]> sequences = IntStream.range(0, texts.size())
+                .mapToObj(i -> tokenizer.encode(MarketJson.text(texts.get(i), "a text"), () -> truncated.add(i)))
                 .toList();
         var examples = EncodedExamples.builder(schema);
         sequences.forEach(ids -> examples.addTokens(ids, 0));
-        return predict(examples.build()).put("prompt_tokens", countTokens(sequences.stream()));
+        ObjectNode answer = predict(examples.build()).put("prompt_tokens", countTokens(sequences.stream()));
+        // The answers of a model without conventions are fixed (MARKET-12).
+        boolean told = !truncated.isEmpty() && Preprocessing.from(preprocessing).conventions() != null;
+        return told ? answer.putPOJO("truncated", truncated) : answer;
     }
 
     private static int countTokens(Stream<int[]> sequences) {

@@ -5,14 +5,17 @@ import static computer.autonet.ml.inference.MarketJson.require;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import computer.autonet.ml.data.folder.LocalModelFiles;
+import computer.autonet.ml.data.column.CellTally;
+import computer.autonet.ml.data.dataset.PredictionInputs;
+import computer.autonet.ml.data.dataset.Preprocessing;
+import computer.autonet.ml.data.dataset.ReadOptions;
+import computer.autonet.ml.data.table.DecimalMark;
 import computer.autonet.port.file.FileFormat;
 import computer.autonet.port.file.PrivateFolder;
 import computer.autonet.port.training.DataFileException;
 import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.ExampleSchema;
 import computer.autonet.port.training.InputBatch;
-import computer.autonet.port.training.ModelFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -125,10 +128,19 @@ final class RequestInputs {
         }
     }
 
+    /** Encoded inputs, and the categories among them that the model does not know, by column. */
+    record Raw(EncodedExamples examples, Map<String, CellTally> unknown) {}
+
     /** Raw rows or images. They pass through private temporary files, because the data readers take files. */
-    static EncodedExamples raw(List<JsonNode> inputs, ExampleSchema schema, Map<String, byte[]> preprocessing) {
+    static Raw raw(List<JsonNode> inputs, ExampleSchema schema, Map<String, byte[]> preprocessing) {
         require(inputs.size() <= EncodedExamples.maxCount(schema), "the batch is too large", "split it");
         var examples = EncodedExamples.builder(schema);
+        // The answers of a model without conventions are fixed (MARKET-12).
+        boolean legacy = Preprocessing.from(preprocessing).conventions() == null;
+        ReadOptions options = legacy
+                ? ReadOptions.of(Optional.empty(), Optional.empty(), Optional.of(DecimalMark.POINT))
+                : ReadOptions.DEFAULTS;
+        Map<String, CellTally> unknown;
         try (PrivateFolder folder = PrivateFolder.temporary()) {
             Path path = folder.path().resolve("input");
             if (schema.input() instanceof ExampleSchema.Pixels) {
@@ -137,13 +149,13 @@ final class RequestInputs {
                 writeRows(inputs, path);
             }
             try {
-                new LocalModelFiles()
-                        .readInputs(
-                                new ModelFiles.InputFile(path, Optional.empty(), Optional.of(false)),
-                                preprocessing,
-                                note -> {},
-                                batch -> IntStream.range(0, batch.inputs().count())
-                                        .forEach(i -> examples.add(batch.inputs(), i)));
+                unknown = PredictionInputs.read(
+                        path,
+                        options,
+                        preprocessing,
+                        note -> {},
+                        batch -> IntStream.range(0, batch.inputs().count())
+                                .forEach(i -> examples.add(batch.inputs(), i)));
             } catch (DataFileException e) {
                 throw BAD_DATA.contains(e.code())
                         ? MarketJson.invalid(e.problem().replace(path.toString(), "input"), e.remedy())
@@ -153,7 +165,7 @@ final class RequestInputs {
             throw new UncheckedIOException(e);
         }
         require(examples.count() == inputs.size(), "an input is empty", "leave it out");
-        return examples.build();
+        return new Raw(examples.build(), legacy ? Map.of() : unknown);
     }
 
     private static void writeRows(List<JsonNode> rows, Path file) throws IOException {

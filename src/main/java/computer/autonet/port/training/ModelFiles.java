@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.ServiceLoader;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /** The file formats that client commands need: users' inputs for a model, and weights for other programs. */
 public interface ModelFiles {
@@ -15,8 +16,35 @@ public interface ModelFiles {
      *
      * @param text the text column, if it is not named as in the training data
      * @param decimalComma the decimal mark, if it is not to be inferred
+     * @param dateOrder DMY, MDY or YMD
+     * @param maxBytes a limit on the unpacked size below the usual one
      */
-    record InputFile(Path path, Optional<String> text, Optional<Boolean> decimalComma) {}
+    record InputFile(
+            Path path,
+            Optional<String> text,
+            Optional<Boolean> decimalComma,
+            Optional<String> dateOrder,
+            Optional<String> encoding,
+            Optional<String> sheet,
+            Optional<Long> maxBytes) {
+        public static InputFile of(Path path) {
+            return of(path, Optional.empty());
+        }
+
+        public static InputFile of(Path path, Optional<Long> maxBytes) {
+            return new InputFile(
+                    path,
+                    Optional.empty(),
+                    Optional.empty(),
+                    Optional.empty(),
+                    Optional.empty(),
+                    Optional.empty(),
+                    maxBytes);
+        }
+    }
+
+    /** Turns a regression model's output, or an input's encoded label, into the value to show. */
+    Function<Float, Number> values(Map<String, byte[]> preprocessing);
 
     /** The class names of a model; empty for regression. Throws if the preprocessing files do not match the manifest. */
     List<String> labels(ModelManifest manifest, Map<String, byte[]> preprocessing);
@@ -26,7 +54,7 @@ public interface ModelFiles {
             InputFile file, Map<String, byte[]> preprocessing, Consumer<String> progress, Consumer<InputBatch> batches);
 
     /** Streams inputs for a built-in network: rows of numbers as they are, or images as grey values from 0 to 1. */
-    void readPixels(Path path, ModelSpec model, Consumer<float[]> rows);
+    void readPixels(InputFile file, ModelSpec model, Consumer<String> progress, Consumer<float[]> rows);
 
     /** Checks an ONNX model without running it; throws RECIPE_INVALID at the first part that is not supported. */
     GraphReport checkGraph(Path file, GraphReport.Intent intent);

@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import computer.autonet.port.file.FileFormat;
 import computer.autonet.port.file.PrivateFolder;
 import computer.autonet.port.training.DataFileException;
 import computer.autonet.port.training.ExampleSchema;
@@ -17,12 +16,9 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
 
 /** Answers one request to {@code /v1/predict}. Inputs pass through private temporary files, because the data readers take files. */
 record PredictionEndpoint(String name, PredictionModel model, ApiResponder responder, List<String> warnings) {
-    private static final String NOTE = "note: ";
-
     PredictionEndpoint(String name, PredictionModel model, ApiResponder responder) {
         this(name, model, responder, new ArrayList<>());
     }
@@ -44,15 +40,12 @@ record PredictionEndpoint(String name, PredictionModel model, ApiResponder respo
         if (batches.stream().mapToInt(PredictionModel.Batch::size).sum() != inputs.size()) {
             throw ApiError.invalid("input", "free of empty items");
         }
-        send(batches);
+        send(batches, false);
     }
 
     /** Answers a body that is one table or image. */
     void answerFile(byte[] content) {
-        if (FileFormat.of(content).equals(Optional.of(FileFormat.GZIP))) {
-            throw ApiError.invalid("input", "uncompressed");
-        }
-        send(read(target -> Files.write(target, content)));
+        send(read(target -> Files.write(target, content)), true);
     }
 
     private String row(JsonNode input) {
@@ -81,7 +74,7 @@ record PredictionEndpoint(String name, PredictionModel model, ApiResponder respo
                         folder.resolve(String.format(Locale.ROOT, "%04d.png", i)),
                         Base64.getDecoder().decode(encoded));
             } catch (IllegalArgumentException e) {
-                throw ApiError.invalid("input", "PNG or JPEG images in base64 or as data URLs; links are not fetched");
+                throw ApiError.invalid("input", "images in base64 or as data URLs; links are not fetched");
             }
         }
     }
@@ -91,11 +84,11 @@ record PredictionEndpoint(String name, PredictionModel model, ApiResponder respo
             Path input = folder.path().resolve("input");
             writer.write(input);
             try {
-                return model.reader().apply(input, line -> {
-                    if (line.startsWith(NOTE)) {
-                        warnings.add(line.substring(NOTE.length()).replace(input.toString(), "input"));
-                    }
-                });
+                return model.reader()
+                        .apply(
+                                input,
+                                line -> Predictor.warning(line)
+                                        .ifPresent(text -> warnings.add(text.replace(input.toString(), "input"))));
             } catch (DataFileException e) {
                 throw new ApiError(
                         400,
@@ -108,7 +101,7 @@ record PredictionEndpoint(String name, PredictionModel model, ApiResponder respo
         }
     }
 
-    private void send(List<PredictionModel.Batch> batches) {
+    private void send(List<PredictionModel.Batch> batches, boolean withLines) {
         ObjectNode body = JsonNodeFactory.instance
                 .objectNode()
                 .put("object", "list")
@@ -118,9 +111,14 @@ record PredictionEndpoint(String name, PredictionModel model, ApiResponder respo
         ArrayNode data = body.putArray("data");
         for (PredictionModel.Batch batch : batches) {
             responder.requireConnected();
-            for (float[] output : batch.outputs().get()) {
+            float[][] outputs = batch.outputs().get();
+            for (int i = 0; i < outputs.length; i++) {
                 int index = data.size();
-                describe(output, data.addObject().put("index", index));
+                ObjectNode item = data.addObject().put("index", index);
+                if (withLines && !batch.lines().isEmpty()) {
+                    item.put("line", Long.parseLong(batch.lines().get(i)));
+                }
+                describe(outputs[i], item);
             }
         }
         responder.send(body);
@@ -131,7 +129,7 @@ record PredictionEndpoint(String name, PredictionModel model, ApiResponder respo
             item.put("class", model.labels().get(TrainableModel.mostProbable(output)))
                     .putPOJO("probabilities", output);
         } else if (model.schema().target() instanceof ExampleSchema.Regression) {
-            item.put("value", output[0]);
+            item.putPOJO("value", model.values().apply(output[0]));
         } else {
             item.putPOJO("embedding", output);
         }

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
@@ -25,12 +26,13 @@ import java.util.stream.IntStream;
 record PredictionModel(
         ExampleSchema schema,
         List<String> labels,
+        Function<Float, Number> values,
         Optional<String> textColumn,
         BiFunction<Path, Consumer<String>, List<Batch>> reader) {
     static final int MAX_INPUTS = InputBatch.MAX_INPUTS;
 
-    /** Encoded inputs whose outputs are computed on demand. */
-    record Batch(int size, Supplier<float[][]> outputs) {}
+    /** Encoded inputs whose outputs are computed on demand, with their lines if they are rows of a table. */
+    record Batch(int size, List<String> lines, Supplier<float[][]> outputs) {}
 
     static PredictionModel of(Predictor model) {
         ModelFiles files = ModelFiles.installed();
@@ -41,20 +43,19 @@ record PredictionModel(
         return new PredictionModel(
                 model.manifest().schema(),
                 files.labels(model.manifest(), model.preprocessing()),
+                model.values(),
                 textColumn,
                 (path, notes) -> {
                     List<Batch> batches = new ArrayList<>();
-                    files.readInputs(
-                            new ModelFiles.InputFile(path, Optional.empty(), Optional.empty()),
-                            model.preprocessing(),
-                            notes,
-                            batch -> {
-                                batches.add(new Batch(
-                                        batch.inputs().count(),
-                                        () -> model.outputs().apply(batch.inputs())));
-                                requireBounded(
-                                        batches.stream().mapToInt(Batch::size).sum());
-                            });
+                    files.readInputs(body(path), model.preprocessing(), notes, batch -> {
+                        batches.add(new Batch(
+                                batch.inputs().count(),
+                                model.manifest().schema().input() instanceof ExampleSchema.Pixels
+                                        ? List.of()
+                                        : batch.origins(),
+                                () -> model.outputs().apply(batch.inputs())));
+                        requireBounded(batches.stream().mapToInt(Batch::size).sum());
+                    });
                     return batches;
                 });
     }
@@ -63,9 +64,9 @@ record PredictionModel(
     static PredictionModel of(ModelSpec spec, UnaryOperator<float[][]> probabilities) {
         List<String> labels =
                 IntStream.range(0, spec.classes()).mapToObj(Integer::toString).toList();
-        return new PredictionModel(spec.schema(), labels, Optional.empty(), (path, notes) -> {
+        return new PredictionModel(spec.schema(), labels, value -> value, Optional.empty(), (path, notes) -> {
             List<float[]> rows = new ArrayList<>();
-            ModelFiles.installed().readPixels(path, spec, row -> {
+            ModelFiles.installed().readPixels(body(path), spec, notes, row -> {
                 if (row.length != spec.pixels()
                         || !IntStream.range(0, row.length).allMatch(i -> row[i] >= 0 && row[i] <= 1)) {
                     throw ApiError.invalid("input", "images, or rows of " + spec.pixels() + " values from 0 to 1");
@@ -75,8 +76,14 @@ record PredictionModel(
             });
             return rows.isEmpty()
                     ? List.of()
-                    : List.of(new Batch(rows.size(), () -> probabilities.apply(rows.toArray(float[][]::new))));
+                    : List.of(
+                            new Batch(rows.size(), List.of(), () -> probabilities.apply(rows.toArray(float[][]::new))));
         });
+    }
+
+    /** Compression does not raise the limit on a request's size. */
+    private static ModelFiles.InputFile body(Path path) {
+        return ModelFiles.InputFile.of(path, Optional.of((long) ApiRoutes.MAX_BODY_BYTES));
     }
 
     private static void requireBounded(int inputs) {

@@ -7,8 +7,10 @@ import computer.autonet.port.training.ModelManifest;
 import computer.autonet.terminal.CliException;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** A manifest's model that answers batches of inputs, on this machine or through a gateway. */
 public record Predictor(
@@ -23,6 +25,11 @@ public record Predictor(
         return ModelFiles.installed().labels(manifest, preprocessing);
     }
 
+    /** See {@link ModelFiles#values}. */
+    public Function<Float, Number> values() {
+        return ModelFiles.installed().values(preprocessing);
+    }
+
     public void predict(ModelFiles.InputFile input, Consumer<String> progress, Results results) {
         try {
             ModelFiles.installed().readInputs(input, preprocessing, progress, batch -> {
@@ -34,6 +41,14 @@ public record Predictor(
         } catch (DataFileException e) {
             throw inputError(e);
         }
+    }
+
+    /** The text of a progress line that is a note or a warning about the data. */
+    public static Optional<String> warning(String line) {
+        return Stream.of("note: ", "warning: ")
+                .filter(line::startsWith)
+                .findAny()
+                .map(prefix -> line.substring(prefix.length()));
     }
 
     /** Gives a reader's error the code that {@code infer} and {@code predict} use for it. */

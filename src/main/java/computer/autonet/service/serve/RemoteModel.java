@@ -107,7 +107,7 @@ public final class RemoteModel {
         }
         List<Long> classes = new ArrayList<>();
         predictor.predict(
-                new ModelFiles.InputFile(Path.of(input), Optional.empty(), Optional.empty()),
+                ModelFiles.InputFile.of(Path.of(input)),
                 note -> {},
                 (origin, truth, output) -> classes.add((long) TrainableModel.mostProbable(output)));
         return classes;

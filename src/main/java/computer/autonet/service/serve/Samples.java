@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -44,10 +45,15 @@ public record Samples(List<float[]> values, List<Integer> labels) {
     }
 
     public static Samples read(String input, ImageSets images, ModelSpec model) {
+        return read(ModelFiles.InputFile.of(Path.of(input)), images, model, note -> {});
+    }
+
+    public static Samples read(ModelFiles.InputFile file, ImageSets images, ModelSpec model, Consumer<String> notes) {
+        String input = file.path().toString();
         Matcher indexed = BUILT_IN.matcher(input);
         Optional<GreyImages> set = indexed.matches() ? images.test(indexed.group(1)) : Optional.empty();
         Samples samples =
-                set.map(found -> builtIn(input, found, indexed.group(2))).orElseGet(() -> fromFile(input, model));
+                set.map(found -> builtIn(input, found, indexed.group(2))).orElseGet(() -> fromFile(file, model, notes));
         if (samples.values.isEmpty()) {
             throw CliException.users("INPUT_INVALID", input + " has no rows of numbers", REMEDY);
         }
@@ -57,10 +63,10 @@ public record Samples(List<float[]> values, List<Integer> labels) {
         return samples;
     }
 
-    private static Samples fromFile(String input, ModelSpec model) {
+    private static Samples fromFile(ModelFiles.InputFile file, ModelSpec model, Consumer<String> notes) {
         List<float[]> rows = new ArrayList<>();
         try {
-            ModelFiles.installed().readPixels(Path.of(input), model, row -> {
+            ModelFiles.installed().readPixels(file, model, notes, row -> {
                 // Stops at the first row beyond a limit, without reading the rest.
                 requireFit(rows.size(), row, model.pixels());
                 rows.add(row);

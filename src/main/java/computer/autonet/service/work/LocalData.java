@@ -24,10 +24,21 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
 /** Reads a participant's own data as a project's model needs it, and refuses data that does not fit (JOIN-01). */
-public record LocalData(ParticipantConfig.Data source, ModelDefinition model, BlobSource blobs) {
+public record LocalData(
+        ParticipantConfig.Data source, ModelDefinition model, BlobSource blobs, Consumer<String> notes) {
+    public LocalData(ParticipantConfig.Data source, ModelDefinition model, BlobSource blobs) {
+        this(source, model, blobs, note -> {});
+    }
+
+    /** Reports what is left out or not read literally, such as unknown categories. */
+    LocalData withNotes(Consumer<String> sink) {
+        return new LocalData(source, model, blobs, sink);
+    }
+
     public static LocalData of(ParticipantConfig.Data source, Recipe recipe, NetworkClient client) {
         return new LocalData(source, ModelDefinition.of(recipe), blob -> client.getBlob(blob.id(), blob.size()));
     }
@@ -103,7 +114,7 @@ public record LocalData(ParticipantConfig.Data source, ModelDefinition model, Bl
             Map<String, byte[]> preprocessing = blobs.readAll(manifest.preprocessing())
                     .toCompletableFuture()
                     .join();
-            try (var importer = new DataImporter(ReadOptions.DEFAULTS, note -> {})) {
+            try (var importer = new DataImporter(ReadOptions.DEFAULTS, notes)) {
                 return fitted(importer.whole(importer.analyze(Path.of(source.set()), preprocessing)));
             }
         }

@@ -34,10 +34,15 @@ record ParticipantStarter(NetworkClient client, WorkEngine engine, Keys keys, Pr
         };
     }
 
+    private LocalData localData(ParticipantConfig job, ProcessId project, ProjectTerms terms) {
+        return LocalData.of(job.requiredData(), terms.recipe(), client)
+                .withNotes(note -> listener.discloses(project, job.identity(), note));
+    }
+
     private Participant proposer(ParticipantConfig job, SigningKey key, ProcessId project, ProjectTerms terms) {
         String disclosure = "each held-out set is uploaded, and anyone can read it after its round";
         requireConsent(job, disclosure);
-        HoldoutSource holdout = LocalData.of(job.requiredData(), terms.recipe(), client)
+        HoldoutSource holdout = localData(job, project, terms)
                 .holdout(terms, client.law().toCompletableFuture().join());
         listener.discloses(project, job.identity(), disclosure);
         return engine.proposer(key, project, job.stake(), holdout, Duties.OWED);
@@ -52,8 +57,7 @@ record ParticipantStarter(NetworkClient client, WorkEngine engine, Keys keys, Pr
                             "the project supplies its own data; " + data.set() + " is neither used nor uploaded"));
             return engine.solver(key, project, job.stake(), Duties.OWED);
         }
-        Examples examples =
-                LocalData.of(job.requiredData(), terms.recipe(), client).training();
+        Examples examples = localData(job, project, terms).training();
         String disclosure = "only model updates are uploaded, not the examples";
         if (!terms.privateData()) {
             disclosure = "all " + examples.count() + " examples are uploaded, and "

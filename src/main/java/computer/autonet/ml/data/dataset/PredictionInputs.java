@@ -1,6 +1,7 @@
 package computer.autonet.ml.data.dataset;
 
 import computer.autonet.ml.data.ScratchFolder;
+import computer.autonet.ml.data.column.CellTally;
 import computer.autonet.ml.data.image.PixelGrid;
 import computer.autonet.ml.data.table.NumberRows;
 import computer.autonet.port.training.EncodedExamples;
@@ -17,8 +18,8 @@ import java.util.function.Consumer;
 public final class PredictionInputs {
     private PredictionInputs() {}
 
-    /** Streams the inputs for a model with the given preprocessing files. */
-    public static void read(
+    /** Streams the inputs for a model with the given preprocessing files. Returns the unknown categories by column. */
+    public static Map<String, CellTally> read(
             Path path,
             ReadOptions options,
             Map<String, byte[]> preprocessing,
@@ -39,6 +40,7 @@ public final class PredictionInputs {
                 counter.increment();
             });
             batches.accept(batch(schema, pending));
+            return data.source instanceof TableSource table ? table.unknownCategories() : Map.of();
         }
     }
 
@@ -52,11 +54,12 @@ public final class PredictionInputs {
     }
 
     /** Streams the inputs for a built-in network: rows of numbers, or images scaled to its size in grey. */
-    public static void readPixels(Path path, ModelSpec model, Consumer<float[]> rows) {
+    public static void readPixels(
+            Path path, ReadOptions options, ModelSpec model, Consumer<String> progress, Consumer<float[]> rows) {
         try (var scratch = ScratchFolder.create()) {
-            DataPath data = DataPath.of(path, scratch);
+            DataPath data = DataPath.of(options.file(path, progress), scratch);
             if (!data.hasImages()) {
-                NumberRows.read(data.file(), data.name(), rows);
+                NumberRows.read(options.file(data.file(), data.name(), progress), rows);
                 return;
             }
             ImageCollection.forTesting(data.file())

@@ -7,43 +7,67 @@ import com.fasterxml.jackson.annotation.Nulls;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.StreamWriteFeature;
 import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import computer.autonet.ml.data.DataException;
 import computer.autonet.ml.data.DataException.Reason;
 import computer.autonet.ml.data.DataLimits;
+import computer.autonet.ml.data.column.CalendarCycle;
+import computer.autonet.ml.data.column.ColumnFormat;
+import computer.autonet.ml.data.column.OmittedIfNull;
+import computer.autonet.ml.data.column.ValueAdjustment;
 import computer.autonet.ml.data.hub.PretrainedDecoder;
 import computer.autonet.ml.data.image.PixelGrid;
 import computer.autonet.ml.data.table.Cells;
 import computer.autonet.port.training.ExampleSchema;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
- * How raw data becomes a model's examples, and what its outputs mean (DATA-08). Its JSON is a blob of the model manifest, so it
- * holds nothing that depends on a file's name or form: columns appear by {@link Cells#columnKey}, in sorted order.
+ * How raw data becomes a model's examples, and what its outputs mean (DATA-08). Its JSON is a blob of the model manifest. Columns
+ * appear by {@link Cells#columnKey}, in sorted order, so the examples do not depend on a file's name or form.
+ *
+ * @param conventions how the training table spelled each column; null for other data, and for {@link LegacyCells earlier models}
  */
-public record Preprocessing(InputEncoding input, TargetEncoding target) {
+public record Preprocessing(
+        InputEncoding input,
+        TargetEncoding target,
+        @OmittedIfNull @Nullable SortedMap<String, ColumnFormat> conventions) {
+    /** The input type of a table that needs more than means, scales and exact categories. Scripts that know only those then fail. */
+    private static final String EXTENDED_TABLE = "extended-table";
+
     /** Its name among a manifest's preprocessing files. */
     public static final String FILE = "preprocessing.json";
 
     /** Jackson's own double writer is used because {@code Double.toString} differs between JDK 17 and later ones. */
     private static final ObjectMapper JSON = JsonMapper.builder()
             .enable(StreamWriteFeature.USE_FAST_DOUBLE_WRITER)
-            .enable(DeserializationFeature.FAIL_ON_MISSING_CREATOR_PROPERTIES)
+            .enable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
             .defaultSetterInfo(JsonSetter.Value.construct(Nulls.FAIL, Nulls.FAIL))
             .build();
+
+    public Preprocessing(InputEncoding input, TargetEncoding target) {
+        this(input, target, null);
+    }
 
     /** How a row or an image becomes a model's input. */
     @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "type")
     @JsonSubTypes({
-        @JsonSubTypes.Type(value = TableInput.class, name = "table"),
+        @JsonSubTypes.Type(value = TableInput.class, name = "table", names = EXTENDED_TABLE),
         @JsonSubTypes.Type(value = TextInput.class, name = "text"),
         @JsonSubTypes.Type(value = CorpusInput.class, name = "corpus"),
         @JsonSubTypes.Type(value = ImageInput.class, name = "image")
@@ -55,8 +79,48 @@ public record Preprocessing(InputEncoding input, TargetEncoding target) {
         List<String> columns();
     }
 
-    /** Gives {@code (value - mean) / scale}, or 0 if missing. With {@code missingFlag} a second input is 1 if missing. */
-    public record NumericColumn(String column, double mean, double scale, boolean missingFlag) {}
+    /**
+     * Gives {@code (value - mean) / scale}, or 0 if missing. With {@code missingFlag} a second input is 1 if missing.
+     *
+     * @param cycles further inputs for a date, whose value is in seconds since 1970; null for a number
+     */
+    public record NumericColumn(
+            String column,
+            double mean,
+            double scale,
+            boolean missingFlag,
+            @OmittedIfNull @Nullable ValueAdjustment adjustment,
+            @OmittedIfNull @Nullable List<CalendarCycle> cycles) {
+        public NumericColumn(String column, double mean, double scale, boolean missingFlag) {
+            this(column, mean, scale, missingFlag, null, null);
+        }
+
+        ValueAdjustment adjusted() {
+            return Objects.requireNonNullElse(adjustment, ValueAdjustment.NONE);
+        }
+
+        int width() {
+            return (missingFlag ? 2 : 1)
+                    + (cycles == null
+                            ? 0
+                            : cycles.stream().mapToInt(CalendarCycle::width).sum());
+        }
+
+        double standardize(double value) {
+            return Double.isNaN(value) ? 0 : (adjusted().clip(value) - mean) / scale;
+        }
+
+        /** Writes the inputs for a value from {@link CellReaders#numbers}. */
+        void encode(double value, ByteBuffer out) {
+            out.putFloat((float) standardize(value));
+            if (missingFlag) {
+                out.putFloat(Double.isNaN(value) ? 1 : 0);
+            }
+            if (cycles != null) {
+                cycles.forEach(cycle -> cycle.encode(value, out));
+            }
+        }
+    }
 
     /** Gives the index of a value in {@code categories}, or their number for a missing, rare or unknown value. */
     public record CategoricalColumn(String column, List<String> categories) {}
@@ -67,9 +131,7 @@ public record Preprocessing(InputEncoding input, TargetEncoding target) {
         @Override
         public ExampleSchema.Features schema() {
             return new ExampleSchema.Features(
-                    numeric.stream()
-                            .mapToInt(column -> column.missingFlag() ? 2 : 1)
-                            .sum(),
+                    numeric.stream().mapToInt(NumericColumn::width).sum(),
                     categorical.stream()
                             .map(column -> column.categories().size() + 1)
                             .toList());
@@ -79,6 +141,15 @@ public record Preprocessing(InputEncoding input, TargetEncoding target) {
         public List<String> columns() {
             return Stream.concat(
                             numeric.stream().map(NumericColumn::column),
+                            categorical.stream().map(CategoricalColumn::column))
+                    .toList();
+        }
+
+        /** The column behind each numeric input, and then behind each category code. */
+        List<String> sources() {
+            return Stream.concat(
+                            numeric.stream()
+                                    .flatMap(column -> Collections.nCopies(column.width(), column.column()).stream()),
                             categorical.stream().map(CategoricalColumn::column))
                     .toList();
         }
@@ -168,6 +239,11 @@ public record Preprocessing(InputEncoding input, TargetEncoding target) {
     public record ClassTarget(String column, List<String> labels) implements TargetEncoding {
         /** Sorts the labels found in {@code source}, whole numbers by value, and checks their number. */
         static ClassTarget of(String column, Collection<String> found, String source) {
+            return of(column, found, source, label -> label);
+        }
+
+        /** Sorts by {@code key}, which is the same for every spelling of a label. */
+        static ClassTarget of(String column, Collection<String> found, String source, UnaryOperator<String> key) {
             if (found.size() < 2) {
                 throw new DataException(
                         Reason.DATASET_TOO_SMALL,
@@ -182,7 +258,7 @@ public record Preprocessing(InputEncoding input, TargetEncoding target) {
             return new ClassTarget(
                     column,
                     found.stream()
-                            .sorted(byValue.thenComparing(Comparator.naturalOrder()))
+                            .sorted(Comparator.comparing(key, byValue.thenComparing(Comparator.naturalOrder())))
                             .toList());
         }
 
@@ -211,7 +287,15 @@ public record Preprocessing(InputEncoding input, TargetEncoding target) {
     }
 
     /** Gives {@code (value - mean) / scale}. */
-    public record NumberTarget(String column, double mean, double scale) implements TargetEncoding {
+    public record NumberTarget(
+            String column,
+            double mean,
+            double scale,
+            @OmittedIfNull @Nullable ValueAdjustment adjustment) implements TargetEncoding {
+        NumericColumn asColumn() {
+            return new NumericColumn(column, mean, scale, false, adjustment, null);
+        }
+
         @Override
         public ExampleSchema.Regression schema() {
             return new ExampleSchema.Regression(mean, scale);
@@ -237,10 +321,40 @@ public record Preprocessing(InputEncoding input, TargetEncoding target) {
         return target instanceof ClassTarget classes ? classes.labels() : List.of();
     }
 
+    Preprocessing withInput(InputEncoding other) {
+        return new Preprocessing(other, target, conventions);
+    }
+
+    ColumnFormat format(String column) {
+        return conventions == null ? ColumnFormat.PLAIN : conventions.getOrDefault(column, ColumnFormat.PLAIN);
+    }
+
+    /** A regression model's output in the label's own terms, which may take more digits than a float has. */
+    public Number predictedValue(float output) {
+        return labelAdjustment().restore(output);
+    }
+
+    ValueAdjustment labelAdjustment() {
+        return target instanceof NumberTarget number ? number.asColumn().adjusted() : ValueAdjustment.NONE;
+    }
+
+    public JsonNode toJson() {
+        ObjectNode json = JSON.valueToTree(this);
+        if (input instanceof TableInput table) {
+            boolean extended = labelAdjustment().offset() != null
+                    || table.numeric().stream()
+                            .anyMatch(column -> column.adjustment() != null || column.cycles() != null)
+                    || table.categorical().stream()
+                            .anyMatch(column -> format(column.column()).respelled());
+            json.withObjectProperty("input").put("type", extended ? EXTENDED_TABLE : "table");
+        }
+        return json;
+    }
+
     /** The canonical JSON. */
     public byte[] toBytes() {
         try {
-            return JSON.writeValueAsBytes(this);
+            return JSON.writeValueAsBytes(toJson());
         } catch (JsonProcessingException e) {
             throw new IllegalStateException("preprocessing always has a JSON form", e);
         }

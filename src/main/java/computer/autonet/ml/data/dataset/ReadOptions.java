@@ -3,6 +3,7 @@ package computer.autonet.ml.data.dataset;
 import computer.autonet.ml.data.DataFile;
 import computer.autonet.ml.data.FileOptions;
 import computer.autonet.ml.data.ScratchFolder;
+import computer.autonet.ml.data.column.DateOrder;
 import computer.autonet.ml.data.table.DecimalMark;
 import java.nio.file.Path;
 import java.util.List;
@@ -16,6 +17,7 @@ import java.util.stream.Stream;
  * @param label the column to predict
  * @param text the column for a text model, which reads no other
  * @param categorical columns to read as categories, whatever their values look like
+ * @param numeric columns whose numbers are used as they are, even if they look like identifiers, dates or outliers
  */
 public record ReadOptions(
         Optional<String> label,
@@ -26,7 +28,9 @@ public record ReadOptions(
         Optional<DecimalMark> decimal,
         Optional<Integer> imageSize,
         Optional<Integer> maxTokens,
-        FileOptions fileOptions) {
+        FileOptions fileOptions,
+        List<String> numeric,
+        Optional<DateOrder> dateOrder) {
     public static final ReadOptions DEFAULTS = of(Optional.empty(), Optional.empty(), Optional.empty());
 
     public ReadOptions(
@@ -38,7 +42,18 @@ public record ReadOptions(
             Optional<DecimalMark> decimal,
             Optional<Integer> imageSize,
             Optional<Integer> maxTokens) {
-        this(label, text, task, ignored, categorical, decimal, imageSize, maxTokens, FileOptions.DEFAULTS);
+        this(
+                label,
+                text,
+                task,
+                ignored,
+                categorical,
+                decimal,
+                imageSize,
+                maxTokens,
+                FileOptions.DEFAULTS,
+                List.of(),
+                Optional.empty());
     }
 
     public static ReadOptions of(Optional<String> label, Optional<String> text, Optional<DecimalMark> decimal) {
@@ -51,7 +66,13 @@ public record ReadOptions(
     }
 
     public ReadOptions withFileOptions(FileOptions chosen) {
-        return new ReadOptions(label, text, task, ignored, categorical, decimal, imageSize, maxTokens, chosen);
+        return new ReadOptions(
+                label, text, task, ignored, categorical, decimal, imageSize, maxTokens, chosen, numeric, dateOrder);
+    }
+
+    public ReadOptions withDateOrder(Optional<DateOrder> order) {
+        return new ReadOptions(
+                label, text, task, ignored, categorical, decimal, imageSize, maxTokens, fileOptions, numeric, order);
     }
 
     /** See {@link FileOptions#legacy}. */
@@ -65,7 +86,8 @@ public record ReadOptions(
 
     ReadOptions ignoring(String column) {
         List<String> more = Stream.concat(ignored.stream(), Stream.of(column)).toList();
-        return new ReadOptions(label, text, task, more, categorical, decimal, imageSize, maxTokens, fileOptions);
+        return new ReadOptions(
+                label, text, task, more, categorical, decimal, imageSize, maxTokens, fileOptions, numeric, dateOrder);
     }
 
     DataFile file(Path path, Consumer<String> notes) {
@@ -78,7 +100,7 @@ public record ReadOptions(
 
     /** Every column that these options name. */
     List<String> columns() {
-        return Stream.of(label.stream(), text.stream(), ignored.stream(), categorical.stream())
+        return Stream.of(label.stream(), text.stream(), ignored.stream(), categorical.stream(), numeric.stream())
                 .flatMap(names -> names)
                 .toList();
     }

@@ -3,99 +3,148 @@ package computer.autonet.ml.data.dataset;
 import computer.autonet.ml.data.DataException;
 import computer.autonet.ml.data.DataException.Reason;
 import computer.autonet.ml.data.DataLimits;
-import computer.autonet.ml.data.dataset.ColumnProfile.Occurrence;
+import computer.autonet.ml.data.column.ColumnFormat;
+import computer.autonet.ml.data.column.ColumnNotes;
+import computer.autonet.ml.data.column.ColumnProfile;
+import computer.autonet.ml.data.column.ColumnProfile.Occurrence;
+import computer.autonet.ml.data.column.NumberFit;
+import computer.autonet.ml.data.column.RunningNumbers;
 import computer.autonet.ml.data.dataset.DataSummary.ColumnUse;
 import computer.autonet.ml.data.dataset.Preprocessing.CategoricalColumn;
-import computer.autonet.ml.data.dataset.Preprocessing.ClassTarget;
-import computer.autonet.ml.data.dataset.Preprocessing.NumberTarget;
+import computer.autonet.ml.data.dataset.Preprocessing.InputEncoding;
 import computer.autonet.ml.data.dataset.Preprocessing.NumericColumn;
 import computer.autonet.ml.data.dataset.Preprocessing.TableInput;
 import computer.autonet.ml.data.dataset.Preprocessing.TargetEncoding;
+import computer.autonet.ml.data.dataset.Preprocessing.TextInput;
 import computer.autonet.ml.data.table.Cells;
 import computer.autonet.ml.data.table.TableFile;
+import computer.autonet.ml.data.table.TableRow;
 import computer.autonet.port.training.ExampleSchema;
-import java.text.Normalizer;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Decides the task and the use of each column of a table (DATA-08). */
 final class SchemaInference {
     private static final int MAX_CATEGORIES = 255;
-
-    /** Up to this many distinct values, whole numbers in a label are classes, and strings in a feature are never identifiers. */
-    private static final int FEW_VALUES = 20;
-
-    private static final Set<String> ROW_NUMBERS = Set.of("id", "index", "rowid", "row_id", "unnamed:_0");
-    private static final String AS_CATEGORIES = "; if the column is not numeric, name it in --categorical or --ignore";
+    private static final String TO_USE = " (name it in --numeric to use it)";
 
     private final TableFile table;
     private final ReadOptions options;
-    private final Set<Integer> declaredCategorical;
-    private final TableProfile profile;
-    private final Optional<TargetEncoding> target;
+    private final Consumer<String> progress;
+    private final Map<Integer, ColumnFormat> formats = new HashMap<>();
+    private final Map<TrainingColumn, NumberFit> fits = new LinkedHashMap<>();
     private final SortedMap<String, NumericColumn> numeric = new TreeMap<>();
     private final SortedMap<String, CategoricalColumn> categorical = new TreeMap<>();
-    private final List<ColumnUse> uses = new ArrayList<>();
+    private final SortedMap<Integer, ColumnUse> uses = new TreeMap<>();
+    private Optional<InferredLabel> label = Optional.empty();
+    private Predicate<TableRow> labelled = row -> true;
+    private TableProfile profile;
 
     SchemaInference(TableFile table, ReadOptions options, Consumer<String> progress) {
         this.table = table;
         this.options = options;
-        declaredCategorical = options.categorical().stream().map(table::require).collect(Collectors.toSet());
-        Optional<Integer> label = options.label().map(table::require);
+        this.progress = progress;
+        options.columns().forEach(table::require);
+        Optional<Integer> labelIndex = options.label().map(table::require);
         Optional<Integer> text = options.text().map(table::require);
+        List<Integer> inputs = chooseInputs(labelIndex, text);
+        List<Integer> wanted =
+                Stream.concat(inputs.stream(), labelIndex.stream()).toList();
+        labelIndex.ifPresent(index -> labelled = row -> !Cells.isMissing(row.cell(index)));
+        profile = scan(wanted, labelIndex);
+        if (text.isEmpty() && options.categorical().stream().noneMatch(name -> table.require(name) == 0)) {
+            profile.refuseTotalRow();
+        }
+        labelIndex.ifPresent(index -> useLabel(index, wanted));
+        var conventions = new FileConventions(profile, options, progress);
+        for (int index : inputs) {
+            var column = new TrainingColumn(profile, index, conventions, options);
+            if (text.isPresent()) {
+                useText(column);
+            } else {
+                useFeature(column);
+            }
+        }
+        ignoreSequences();
+        fitNumbers();
+    }
+
+    private List<Integer> chooseInputs(Optional<Integer> labelIndex, Optional<Integer> text) {
         Set<Integer> ignored = options.ignored().stream().map(table::require).collect(Collectors.toSet());
-        if (Stream.concat(label.stream(), text.stream()).anyMatch(ignored::contains)
-                || (label.isPresent() && label.equals(text))) {
+        if (Stream.concat(labelIndex.stream(), text.stream()).anyMatch(ignored::contains)
+                || (text.isPresent() && text.equals(labelIndex))) {
             throw new DataException(
                     Reason.OPTIONS_INVALID,
                     "one column is named in two of --label, --text and --ignore",
                     "give each column one use");
         }
-        List<Integer> others = IntStream.range(0, table.columns().size())
-                .boxed()
-                .filter(index -> !label.equals(Optional.of(index)))
-                .toList();
-        Set<Integer> wanted = new HashSet<>(text.map(List::of).orElse(others));
-        wanted.removeAll(ignored);
-        label.ifPresent(wanted::add);
-        profile = new TableProfile(table, wanted, label, options, progress);
-        if (text.isEmpty() && !declaredCategorical.contains(0)) {
-            profile.refuseTotalRow();
-        }
-        target = label.map(this::inferTarget);
-        for (int index : others) {
-            if (!wanted.contains(index)) {
-                uses.add(
-                        ignore(index, ignored.contains(index) ? "named in --ignore" : "a text model reads one column"));
+        List<Integer> inputs = new ArrayList<>();
+        for (int index = 0; index < table.columns().size(); index++) {
+            if (labelIndex.equals(Optional.of(index))) {
+                continue;
+            }
+            if (ignored.contains(index)) {
+                ignore(index, "named in --ignore");
+            } else if (text.orElse(index) != index) {
+                ignore(index, "a text model reads one column");
             } else {
-                uses.add(text.isPresent() ? useText(index) : useFeature(index));
+                inputs.add(index);
             }
         }
+        return inputs;
     }
 
-    TableProfile profile() {
-        return profile;
+    private TableProfile scan(List<Integer> wanted, Optional<Integer> labelIndex) {
+        return new TableProfile(
+                table, wanted, labelIndex.map(index -> new TableProfile.Labelled(index, labelled)), options, progress);
     }
 
     DataSummary summary() {
-        return new DataSummary(profile.summary(), List.copyOf(uses));
+        return new DataSummary(
+                profile.rows().summary(table),
+                Stream.concat(label.map(InferredLabel::use).stream(), uses.values().stream())
+                        .toList());
     }
 
     /** Empty if the options name no label. */
     Optional<TargetEncoding> target() {
-        return target;
+        return label.map(InferredLabel::target);
+    }
+
+    /** The preprocessing of a model with this input. The options must name a label. */
+    Preprocessing preprocessing(InputEncoding input) {
+        SortedMap<String, ColumnFormat> conventions = new TreeMap<>();
+        formats.forEach((index, format) ->
+                conventions.put(Cells.columnKey(table.columns().get(index)), format));
+        var model = new Preprocessing(input, target().orElseThrow(), conventions);
+        if (input instanceof TextInput && model.labelAdjustment().offset() != null) {
+            throw DataException.malformed(
+                    table.name() + ": the labels are too large and too close together for a text model",
+                    "subtract " + model.labelAdjustment().offset() + " from each");
+        }
+        return model;
+    }
+
+    /** The labelled rows, given the files with the result of {@link #preprocessing}. */
+    TableSource source(Map<String, byte[]> files) {
+        return new TableSource(table, cells(), files, options, true, progress);
+    }
+
+    private CellReaders cells() {
+        return new FormattedCells(table, formats, formats);
     }
 
     TableInput features() {
@@ -117,134 +166,126 @@ final class SchemaInference {
         return input;
     }
 
-    private TargetEncoding inferTarget(int index) {
-        ColumnProfile column = profile.column(index);
-        if (column.cardinality() > 1 && options.task().orElseGet(() -> inferTask(index)) == LearningTask.REGRESSION) {
-            ExactMoments moments = column.moments(profile.requireNumbers(index, ""));
-            uses.add(use(
-                    index,
-                    "label",
-                    "regression, " + describe(moments)
-                            + (moments.isIntegral() ? " (for classes, give --task classification)" : "")));
-            return new NumberTarget(key(index), moments.mean(), moments.deviation());
+    private void useLabel(int index, List<Integer> wanted) {
+        var column = new TrainingColumn(profile, index, new FileConventions(profile, options, progress), options);
+        var inferred = InferredLabel.of(table, column, options, progress);
+        label = Optional.of(inferred);
+        formats.put(index, inferred.format());
+        // Other rows have a label if NA turned out to be a class, or 999999 a placeholder.
+        if (inferred.missing() != column.profile.missing()) {
+            Function<TableRow, String> labels = cells().labels(index, inferred.target(), new ColumnNotes(table, index));
+            labelled = row -> !labels.apply(row).isEmpty();
+            profile = scan(wanted, Optional.of(index));
         }
-        if (column.cardinality() > DataLimits.MAX_CLASSES) {
-            throw ClassTarget.tooManyClasses(place(index));
-        }
-        requireOneSpelling(index);
-        var classes = ClassTarget.of(
-                key(index), column.values().stream().map(each -> each.value).toList(), place(index));
-        uses.add(DataSummary.classes(table.columns().get(index), classes.labels()));
-        return classes;
     }
 
-    private LearningTask inferTask(int index) {
-        ColumnProfile column = profile.column(index);
-        if (!column.looksNumeric() || declaredCategorical.contains(index)) {
-            return LearningTask.CLASSIFICATION;
+    private void useText(TrainingColumn column) {
+        if (column.profile.present() == 0) {
+            throw DataException.malformed(column.place() + " has no values", "name another column with --text");
         }
-        boolean whole =
-                column.moments(profile.requireNumbers(index, AS_CATEGORIES)).isIntegral();
-        // Text data sets commonly number their many classes.
-        int maxClasses = options.text().isPresent() ? DataLimits.MAX_CLASSES : FEW_VALUES;
-        boolean repeats = column.cardinality() <= Math.min(maxClasses, column.present() / 2);
-        return whole && repeats ? LearningTask.CLASSIFICATION : LearningTask.REGRESSION;
+        uses.put(column.index, column.use("text", "tokenized for a pretrained encoder", column.values.missing()));
     }
 
-    private ColumnUse useText(int index) {
-        if (profile.column(index).present() == 0) {
-            throw DataException.malformed(place(index) + " has no values", "name another column with --text");
+    private void useFeature(TrainingColumn column) {
+        ColumnProfile cells = column.profile;
+        int cardinality = column.values.cardinality();
+        if (column.key().isEmpty()) {
+            ignore(column.index, "no name");
+        } else if (cardinality + (column.values.missing() > 0 ? 1L : 0L) < 2) {
+            ignore(column.index, cells.present() == 0 ? "no values" : "the same value in every row");
+        } else if (column.declaredCategorical) {
+            useCategorical(column);
+        } else if (column.declaredNumeric) {
+            fits.put(column, column.asNumbers(!cells.hasNumbers() && cells.looksLikeDates()));
+        } else if (cells.looksLikeDates()) {
+            fits.put(column, column.asNumbers(true));
+        } else if (RunningNumbers.isReservedName(column.name)
+                || RunningNumbers.isNamed(column.name, cells, column.mark())) {
+            ignore(column.index, "a row identifier" + TO_USE);
+        } else if (cells.looksNumeric()) {
+            fits.put(column, column.asNumbers(false));
+        } else if (cardinality <= Math.max(TrainingColumn.FEW_VALUES, cells.present() / 2)) {
+            useCategorical(column);
+        } else if (cells.isMostlyNumbers() && cells.texts().count() > 0) {
+            ignore(
+                    column.index,
+                    "numbers mixed with text, such as "
+                            + Cells.quote(cells.texts().values().get(0)) + " in line "
+                            + cells.texts().firstLine());
+        } else {
+            ignore(column.index, "too many distinct values: identifiers or free text (see --text, --categorical)");
         }
-        return use(index, "text", "tokenized for a pretrained encoder");
     }
 
-    private ColumnUse useFeature(int index) {
-        ColumnProfile column = profile.column(index);
-        boolean declared = declaredCategorical.contains(index);
-        if (key(index).isEmpty()) {
-            return ignore(index, "no name");
-        }
-        if (column.cardinality() + (column.missing() > 0 ? 1L : 0L) < 2) {
-            return ignore(index, column.present() == 0 ? "no values" : "the same value in every row");
-        }
-        if (declared) {
-            return useCategorical(index);
-        }
-        if (ROW_NUMBERS.contains(key(index))) {
-            return ignore(index, "a row identifier (rename it to use it)");
-        }
-        if (column.looksNumeric()) {
-            ExactMoments moments = column.moments(profile.requireNumbers(index, AS_CATEGORIES));
-            double scale = moments.deviation() > 0 ? moments.deviation() : 1;
-            numeric.put(key(index), new NumericColumn(key(index), moments.mean(), scale, column.missing() > 0));
-            return use(index, "numeric", describe(moments));
-        }
-        if (column.cardinality() > Math.max(FEW_VALUES, column.present() / 2)) {
-            return ignore(
-                    index, "too many distinct values: identifiers, dates or free text (see --text, --categorical)");
-        }
-        return useCategorical(index);
-    }
-
-    private ColumnUse useCategorical(int index) {
-        List<Occurrence> values = profile.column(index).values();
-        if (values.isEmpty()) {
-            throw DataException.malformed(
-                    place(index) + " has too many or too long values for categories", "leave it out with --ignore");
-        }
-        requireOneSpelling(index);
-        List<String> kept = values.stream()
-                .limit(MAX_CATEGORIES)
-                .map(each -> each.value)
-                .sorted()
+    /** If a table has nothing but sequences to learn from, they are meant as features. */
+    private void ignoreSequences() {
+        List<TrainingColumn> sequences = fits.keySet().stream()
+                .filter(column -> !column.declaredNumeric
+                        && RunningNumbers.isSequence(
+                                column.name,
+                                column.profile,
+                                column.mark(),
+                                profile.rows().total()))
                 .toList();
-        categorical.put(key(index), new CategoricalColumn(key(index), kept));
-        String count = kept.size() < values.size()
-                ? "the most frequent " + kept.size() + " of " + values.size()
-                : "" + kept.size();
-        return use(index, "categorical", count + " values: " + DataSummary.firstFew(kept));
-    }
-
-    /** Refuses words that differ only in case, width or a final full stop. Codes such as {@code Aa} and {@code aa} may differ so. */
-    private void requireOneSpelling(int index) {
-        if (declaredCategorical.contains(index)) {
-            return;
-        }
-        Map<String, Occurrence> byFolded = new HashMap<>();
-        for (Occurrence each : profile.column(index).values()) {
-            String folded = Normalizer.normalize(each.value, Normalizer.Form.NFKC)
-                    .toLowerCase(Locale.ROOT)
-                    .replaceFirst("\\.$", "");
-            Occurrence usual = byFolded.putIfAbsent(folded, each);
-            if (usual != null && (folded.length() > 2 || folded.equals("no"))) {
-                throw DataException.malformed(
-                        table.locate(each.line, index) + ": " + Cells.quote(each.value) + " may be another spelling of "
-                                + Cells.quote(usual.value) + " in line " + usual.line,
-                        "use one spelling, or name the column in --categorical to keep both");
+        if (sequences.size() < fits.size() + categorical.size()) {
+            for (TrainingColumn column : sequences) {
+                fits.remove(column);
+                ignore(column.index, "a running number" + TO_USE);
             }
         }
     }
 
-    private static String describe(ExactMoments moments) {
-        return String.format(Locale.ROOT, "mean %.5g, deviation %.5g", moments.mean(), moments.deviation());
+    private void fitNumbers() {
+        List<NumberFit> unfinished =
+                fits.values().stream().filter(NumberFit::needsRows).toList();
+        if (!unfinished.isEmpty()) {
+            var counter = new ProgressCounter("measuring " + table.name(), progress);
+            table.forEach(row -> {
+                counter.increment();
+                if (labelled.test(row)) {
+                    unfinished.forEach(fit -> fit.add(row));
+                }
+            });
+        }
+        fits.forEach((column, fit) -> {
+            column.requireValues(fit);
+            fit.notes().report(progress);
+            formats.put(column.index, fit.format());
+            numeric.put(
+                    column.key(),
+                    new NumericColumn(
+                            column.key(),
+                            fit.mean(),
+                            fit.scale(),
+                            fit.missing() > 0,
+                            fit.adjustment().orElse(null),
+                            fit.cycles().orElse(null)));
+            uses.put(column.index, column.use(fit.isDate() ? "date" : "numeric", fit.describe(), fit.missing()));
+        });
     }
 
-    private ColumnUse use(int index, String role, String detail) {
-        long missing = profile.column(index).missing();
-        return new ColumnUse(
-                table.columns().get(index), role, detail + (missing == 0 ? "" : "; " + missing + " missing"));
+    private void useCategorical(TrainingColumn column) {
+        List<Occurrence> values = column.values.byFrequency();
+        if (values.isEmpty()) {
+            throw DataException.malformed(
+                    column.place() + " has too many or too long values for categories", "leave it out with --ignore");
+        }
+        formats.put(column.index, column.asCategories(progress));
+        List<String> kept = values.stream()
+                .limit(MAX_CATEGORIES)
+                .map(Occurrence::value)
+                .sorted(Comparator.comparing(column.values::key))
+                .toList();
+        categorical.put(column.key(), new CategoricalColumn(column.key(), kept));
+        String count = kept.size() < values.size()
+                ? "the most frequent " + kept.size() + " of " + values.size()
+                : "" + kept.size();
+        uses.put(
+                column.index,
+                column.use("categorical", count + " values: " + DataSummary.firstFew(kept), column.values.missing()));
     }
 
-    private ColumnUse ignore(int index, String reason) {
-        return new ColumnUse(table.columns().get(index), "ignored", reason);
-    }
-
-    private String key(int index) {
-        return Cells.columnKey(table.columns().get(index));
-    }
-
-    private String place(int index) {
-        return table.name() + ", column " + (index + 1) + " ("
-                + Cells.quote(table.columns().get(index)) + ")";
+    private void ignore(int index, String reason) {
+        uses.put(index, new ColumnUse(table.columns().get(index), "ignored", reason));
     }
 }

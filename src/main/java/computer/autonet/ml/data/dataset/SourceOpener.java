@@ -100,10 +100,8 @@ final class SourceOpener {
         } else {
             input = inference.features();
         }
-        files.put(
-                Preprocessing.FILE, new Preprocessing(input, inference.target().orElseThrow()).toBytes());
-        return new DataAnalysis(
-                path, new TableSource(inference.profile(), files, options, true), files, inference.summary());
+        files.put(Preprocessing.FILE, inference.preprocessing(input).toBytes());
+        return new DataAnalysis(path, inference.source(files), files, inference.summary());
     }
 
     boolean isCorpus(Path path) {
@@ -206,9 +204,12 @@ final class SourceOpener {
         if (data.hasImages()) {
             throw mismatch(data.name() + " is not a table", "a table with the columns " + Cells.list(input.columns()));
         }
-        TableSource table =
-                TableSource.open(data.file(), data.name(), files, options, purpose != Purpose.PREDICTION, progress);
-        table.unknownCategories().forEach(progress);
+        TableSource table = TableSource.open(
+                options.file(data.file(), data.name(), progress),
+                files,
+                options,
+                purpose != Purpose.PREDICTION,
+                progress);
         return new DataAnalysis(path, table, files, new DataSummary(table.summary(), List.of()));
     }
 
@@ -219,9 +220,7 @@ final class SourceOpener {
             return data;
         }
         Map<String, byte[]> files = new HashMap<>(data.files());
-        files.put(
-                Preprocessing.FILE,
-                new Preprocessing(input, data.preprocessing().target()).toBytes());
+        files.put(Preprocessing.FILE, data.preprocessing().withInput(input).toBytes());
         String overview = data.summary()
                 .overview()
                 .replace(inferred.schema().toString(), input.schema().toString());

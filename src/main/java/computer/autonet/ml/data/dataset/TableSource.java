@@ -2,182 +2,190 @@ package computer.autonet.ml.data.dataset;
 
 import computer.autonet.ml.data.DataException;
 import computer.autonet.ml.data.DataException.Reason;
-import computer.autonet.ml.data.dataset.Preprocessing.CategoricalColumn;
+import computer.autonet.ml.data.DataFile;
+import computer.autonet.ml.data.column.CellTally;
+import computer.autonet.ml.data.column.ColumnFormat;
+import computer.autonet.ml.data.column.ColumnNotes;
 import computer.autonet.ml.data.dataset.Preprocessing.NumberTarget;
-import computer.autonet.ml.data.dataset.Preprocessing.NumericColumn;
 import computer.autonet.ml.data.dataset.Preprocessing.TableInput;
 import computer.autonet.ml.data.dataset.Preprocessing.TextInput;
-import computer.autonet.ml.data.hub.ModelHub;
 import computer.autonet.ml.data.table.Cells;
-import computer.autonet.ml.data.table.DecimalMark;
 import computer.autonet.ml.data.table.TableFile;
 import computer.autonet.ml.data.table.TableRow;
-import computer.autonet.ml.data.text.TextTokenizer;
-import java.nio.ByteBuffer;
-import java.nio.file.Path;
-import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.BiConsumer;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Encodes the rows of a table as features or token ids. Columns are found by name, so their order does not matter. */
 final class TableSource implements ExampleSource {
-    /** A standardized value beyond this could overflow inside a model. Training data cannot reach it. */
-    private static final double MAX_DEVIATIONS = 1e12;
+    private static final String UNKNOWN_LABEL = "a label unknown to the model, so the prediction counts as wrong";
 
-    private final TableProfile profile;
     private final TableFile table;
+    private final CellReaders cells;
     private final Preprocessing preprocessing;
     private final Map<String, byte[]> files;
     private final ReadOptions options;
+    private final Consumer<String> progress;
     private final Optional<Integer> label;
     private final boolean labelledOnly;
+    private final RowCounts rows = new RowCounts();
+    private final SortedMap<String, CellTally> unknownCategories = new TreeMap<>();
 
-    TableSource(TableProfile profile, Map<String, byte[]> files, ReadOptions options, boolean labelledOnly) {
-        this.profile = profile;
-        this.table = profile.table();
-        this.preprocessing = Preprocessing.from(files);
-        this.files = files;
-        this.options = options;
-        this.label = table.find(options.label().orElse(preprocessing.target().column()));
-        this.labelledOnly = labelledOnly;
-    }
-
-    /** Opens a table for an existing model. Unless {@code labelledOnly}, the label column may be absent or empty. */
-    static TableSource open(
-            Path file,
-            String name,
+    TableSource(
+            TableFile table,
+            CellReaders cells,
             Map<String, byte[]> files,
             ReadOptions options,
             boolean labelledOnly,
             Consumer<String> progress) {
-        Preprocessing preprocessing = Preprocessing.from(files);
-        if (options.text().isPresent() && !(preprocessing.input() instanceof TextInput)) {
+        this.table = table;
+        this.cells = cells;
+        this.preprocessing = Preprocessing.from(files);
+        this.files = files;
+        this.options = options;
+        this.progress = progress;
+        this.label = table.find(options.label().orElse(preprocessing.target().column()));
+        this.labelledOnly = labelledOnly;
+    }
+
+    /** Opens and checks a table for an existing model. Unless {@code labelledOnly}, the label column may be absent or empty. */
+    static TableSource open(
+            DataFile file,
+            Map<String, byte[]> files,
+            ReadOptions options,
+            boolean labelledOnly,
+            Consumer<String> progress) {
+        Preprocessing model = Preprocessing.from(files);
+        if (options.text().isPresent() && !(model.input() instanceof TextInput)) {
             throw new DataException(Reason.OPTIONS_INVALID, "the model does not read text", "leave out --text");
         }
-        List<String> inputs =
-                options.text().map(List::of).orElse(preprocessing.input().columns());
-        String labelName = options.label().orElse(preprocessing.target().column());
+        List<String> inputs = options.text().map(List::of).orElse(model.input().columns());
+        String labelName = options.label().orElse(model.target().column());
         TableFile table = TableFile.open(
-                file, name, Stream.concat(inputs.stream(), Stream.of(labelName)).toList());
+                file, Stream.concat(inputs.stream(), Stream.of(labelName)).toList());
         Optional<Integer> label = labelledOnly || options.label().isPresent()
                 ? Optional.of(table.require(labelName))
                 : table.find(labelName);
-        List<Integer> wanted = Stream.concat(inputs.stream().map(table::require), label.stream())
-                .toList();
-        var profile = new TableProfile(table, wanted, label.filter(index -> labelledOnly), options, progress);
-        return new TableSource(profile, files, options, labelledOnly);
-    }
-
-    String summary() {
-        return profile.summary();
-    }
-
-    /** One line for each column with values that the model has no category for. */
-    List<String> unknownCategories() {
-        List<String> notes = new ArrayList<>();
-        if (preprocessing.input() instanceof TableInput features) {
-            for (CategoricalColumn column : features.categorical()) {
-                int index = table.require(column.column());
-                Set<String> known = Set.copyOf(column.categories());
-                var unknown = profile.column(index).values().stream()
-                        .filter(each -> !known.contains(each.value))
-                        .toList();
-                if (!unknown.isEmpty()) {
-                    notes.add("note: " + table.locate(unknown.get(0).line, index)
-                            + ": unknown to the model, and read as missing: "
-                            + DataSummary.firstFew(
-                                    unknown.stream().map(each -> each.value).toList()));
-                }
+        Map<Integer, ColumnFormat> formats = new TreeMap<>();
+        label.ifPresent(index -> formats.put(index, model.format(model.target().column())));
+        // A JSON row that omits a missing value must be read alone as it is beside other rows.
+        boolean sparse = table.format().contains("JSON")
+                && inputs.stream().anyMatch(name -> table.find(name).isPresent());
+        for (String name : inputs) {
+            if (sparse && model.format(name).optional() && table.find(name).isEmpty()) {
+                file.note(table.name() + " has no key " + Cells.quote(name) + ", so it is missing in every row");
+            } else {
+                formats.put(table.require(name), model.format(name));
             }
         }
-        return notes;
+        CellReaders cells = model.conventions() == null
+                ? new LegacyCells(table, formats.keySet(), label.filter(index -> labelledOnly), options)
+                : FormattedCells.scan(table, formats, numericColumns(table, model, label), options, progress);
+        var source = new TableSource(table, cells, files, options, labelledOnly, progress);
+        source.check();
+        return source;
+    }
+
+    private static Set<Integer> numericColumns(TableFile table, Preprocessing model, Optional<Integer> label) {
+        Set<Integer> numeric = new HashSet<>();
+        label.filter(index -> model.target() instanceof NumberTarget).ifPresent(numeric::add);
+        if (model.input() instanceof TableInput features) {
+            features.numeric().forEach(column -> table.find(column.column()).ifPresent(numeric::add));
+        }
+        return numeric;
+    }
+
+    /** Reads every cell, so that errors and notes come before anything is computed or paid for. */
+    private void check() {
+        Optional<FeatureEncoder> features = preprocessing.input() instanceof TableInput input
+                ? Optional.of(new FeatureEncoder(table, input, cells))
+                : Optional.empty();
+        var labelNotes = new ColumnNotes(table, label.orElse(0));
+        Function<TableRow, String> labels = labels(labelNotes);
+        Set<String> classes = Set.copyOf(preprocessing.labels());
+        var counter = new ProgressCounter("checking " + table.name(), progress);
+        table.forEach(row -> {
+            counter.increment();
+            String value = labels.apply(row);
+            if (value.isEmpty() && labelledOnly) {
+                rows.leaveOut(row, label.orElseThrow());
+                return;
+            }
+            rows.use();
+            features.ifPresent(encoder -> encoder.encode(row));
+            if (!value.isEmpty() && !classes.isEmpty() && !classes.contains(value)) {
+                labelNotes.add(UNKNOWN_LABEL, row);
+            }
+        });
+        labelNotes.find(UNKNOWN_LABEL).filter(unknown -> labelledOnly).ifPresent(unknown -> {
+            throw new DataException(
+                    Reason.DATA_MISMATCH,
+                    table.locate(unknown.firstLine(), label.orElseThrow()) + ": the model has no class "
+                            + unknown.describe(),
+                    "use one of " + Cells.list(preprocessing.labels()));
+        });
+        if (!rows.leftOut(table).isEmpty()) {
+            progress.accept("note: " + table.name() + ": " + summary());
+        }
+        labelNotes.report(progress);
+        features.ifPresent(encoder -> {
+            encoder.report(progress);
+            unknownCategories.putAll(encoder.unknown());
+        });
+    }
+
+    /** The rows that {@link #open} found. */
+    String summary() {
+        return rows.summary(table);
+    }
+
+    /** The cells that {@link #open} matched to no category, by column. */
+    SortedMap<String, CellTally> unknownCategories() {
+        return unknownCategories;
+    }
+
+    @Override
+    public Optional<TableFile> table() {
+        return Optional.of(table);
     }
 
     @Override
     public void forEach(Consumer<RawExample> sink) {
         if (preprocessing.input() instanceof TextInput text) {
             int index = table.require(options.text().orElse(text.column()));
-            try (var tokenizer =
-                    new TextTokenizer(files.getOrDefault(ModelHub.TOKENIZER, new byte[0]), text.maxTokens())) {
-                encodeRows(row -> tokens(tokenizer, row.cell(index)), sink);
+            try (var texts = new TextEncoder(files, text)) {
+                encodeRows(row -> texts.encode(cells.text(row, index), row.line()), sink);
+                texts.cutNote(table.name()).ifPresent(progress);
             }
         } else {
-            encodeRows(featureEncoder((TableInput) preprocessing.input()), sink);
+            encodeRows(new FeatureEncoder(table, (TableInput) preprocessing.input(), cells)::encode, sink);
         }
     }
 
     private void encodeRows(Function<TableRow, byte[]> input, Consumer<RawExample> sink) {
-        Function<TableRow, String> labels = label.map(this::labelReader).orElse(row -> "");
+        Function<TableRow, String> labels = labels(new ColumnNotes(table, label.orElse(0)));
         table.forEach(row -> {
             String value = labels.apply(row);
             if (!value.isEmpty() || !labelledOnly) {
                 sink.accept(new RawExample(
-                        Long.toString(row.line()),
-                        () -> table.locate(row.line(), label.orElse(0)),
-                        value,
-                        input.apply(row)));
+                                Long.toString(row.line()),
+                                () -> table.locate(row.line(), label.orElse(0)),
+                                value,
+                                input.apply(row))
+                        .from(row));
             }
         });
     }
 
-    private Function<TableRow, String> labelReader(int index) {
-        if (preprocessing.target() instanceof NumberTarget) {
-            DecimalMark mark = profile.requireNumbers(index, "");
-            return row -> Cells.isMissing(row.cell(index)) ? "" : Float.toString(profile.number(row, index, mark));
-        }
-        return row -> Cells.category(row.cell(index));
-    }
-
-    private static byte[] tokens(TextTokenizer tokenizer, String cell) {
-        int[] ids = tokenizer.encode(Cells.isMissing(cell) ? "" : cell);
-        byte[] bytes = new byte[Integer.BYTES * ids.length];
-        ByteBuffer.wrap(bytes).asIntBuffer().put(ids);
-        return bytes;
-    }
-
-    private Function<TableRow, byte[]> featureEncoder(TableInput input) {
-        List<BiConsumer<TableRow, ByteBuffer>> columns = Stream.concat(
-                        input.numeric().stream().map(this::numericEncoder),
-                        input.categorical().stream().map(this::categoryEncoder))
-                .toList();
-        int size = Float.BYTES * input.schema().numeric()
-                + Integer.BYTES * input.categorical().size();
-        return row -> {
-            ByteBuffer out = ByteBuffer.allocate(size);
-            columns.forEach(column -> column.accept(row, out));
-            return out.array();
-        };
-    }
-
-    private BiConsumer<TableRow, ByteBuffer> numericEncoder(NumericColumn column) {
-        int index = table.require(column.column());
-        DecimalMark mark = profile.requireNumbers(index, "");
-        return (row, out) -> {
-            float value = profile.number(row, index, mark);
-            double standardized = Float.isNaN(value) ? 0 : (value - column.mean()) / column.scale();
-            if (Math.abs(standardized) > MAX_DEVIATIONS) {
-                throw DataException.malformed(
-                        table.locate(row.line(), index) + ": " + Cells.quote(row.cell(index))
-                                + " is too far outside the training data",
-                        "correct it, or leave the cell empty");
-            }
-            out.putFloat((float) standardized);
-            if (column.missingFlag()) {
-                out.putFloat(Float.isNaN(value) ? 1 : 0);
-            }
-        };
-    }
-
-    private BiConsumer<TableRow, ByteBuffer> categoryEncoder(CategoricalColumn column) {
-        int index = table.require(column.column());
-        Map<String, Integer> codes = Preprocessing.indexOf(column.categories());
-        return (row, out) -> out.putInt(codes.getOrDefault(
-                Cells.category(row.cell(index)), column.categories().size()));
+    private Function<TableRow, String> labels(ColumnNotes notes) {
+        return label.map(index -> cells.labels(index, preprocessing.target(), notes))
+                .orElse(row -> "");
     }
 }

@@ -2,6 +2,9 @@ package computer.autonet.ml.data.folder;
 
 import computer.autonet.ml.data.DataException;
 import computer.autonet.ml.data.DataException.Reason;
+import computer.autonet.ml.data.DataLimits;
+import computer.autonet.ml.data.FileOptions;
+import computer.autonet.ml.data.column.DateOrder;
 import computer.autonet.ml.data.dataset.PredictionInputs;
 import computer.autonet.ml.data.dataset.Preprocessing;
 import computer.autonet.ml.data.dataset.ReadOptions;
@@ -19,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /** Gives client commands the readers and writers that {@code train} uses. */
 public final class LocalModelFiles implements ModelFiles {
@@ -40,16 +44,27 @@ public final class LocalModelFiles implements ModelFiles {
             Map<String, byte[]> preprocessing,
             Consumer<String> progress,
             Consumer<InputBatch> batches) {
-        var options = ReadOptions.of(
-                Optional.empty(),
-                file.text(),
-                file.decimalComma().map(comma -> comma ? DecimalMark.COMMA : DecimalMark.POINT));
-        PredictionInputs.read(file.path(), options, preprocessing, progress, batches);
+        PredictionInputs.read(file.path(), options(file), preprocessing, progress, batches);
+    }
+
+    private static ReadOptions options(InputFile file) {
+        return ReadOptions.of(
+                        Optional.empty(),
+                        file.text(),
+                        file.decimalComma().map(comma -> comma ? DecimalMark.COMMA : DecimalMark.POINT))
+                .withDateOrder(file.dateOrder().map(DateOrder::valueOf))
+                .withFileOptions(FileOptions.of(file.encoding(), file.sheet())
+                        .limitedTo(file.maxBytes().orElse(DataLimits.MAX_BYTES)));
     }
 
     @Override
-    public void readPixels(Path path, ModelSpec model, Consumer<float[]> rows) {
-        PredictionInputs.readPixels(path, model, rows);
+    public Function<Float, Number> values(Map<String, byte[]> preprocessing) {
+        return Preprocessing.from(preprocessing)::predictedValue;
+    }
+
+    @Override
+    public void readPixels(InputFile file, ModelSpec model, Consumer<String> progress, Consumer<float[]> rows) {
+        PredictionInputs.readPixels(file.path(), options(file), model, progress, rows);
     }
 
     @Override

@@ -30,7 +30,7 @@ record ModelConfig(ModelManifest manifest, BlobId model, Preprocessing preproces
                         .put("task", preprocessing.task().toString())
                         .putPOJO("labels", preprocessing.labels())
                         .putPOJO("schema", manifest.schema())
-                        .putPOJO("preprocessing", preprocessing)
+                        .putPOJO("preprocessing", preprocessing.toJson())
                         .putPOJO("settings", manifest.settings())
                         .put("manifest", Base64.getEncoder().encodeToString(manifest.toBytes()))
                         .toPrettyString()

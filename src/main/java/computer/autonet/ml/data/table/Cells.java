@@ -38,6 +38,13 @@ public final class Cells {
         return text;
     }
 
+    /** The text with ordinary digits, letters, spaces and minus signs in place of their typographic variants. */
+    public static String plain(String text) {
+        return Normalizer.normalize(text, Normalizer.Form.NFKC)
+                .replace('−', '-')
+                .replace('–', '-');
+    }
+
     private static boolean isSpace(char c) {
         return Character.isWhitespace(c) || Character.isSpaceChar(c) || c == 0x200B;
     }

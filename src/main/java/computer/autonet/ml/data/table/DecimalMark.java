@@ -1,5 +1,6 @@
 package computer.autonet.ml.data.table;
 
+import java.math.BigDecimal;
 import java.util.regex.Pattern;
 
 /** A convention for writing numbers. The other mark, a space or an apostrophe may separate thousands. */
@@ -28,9 +29,27 @@ public enum DecimalMark {
 
     /** The value of a cell; NaN if it is not a number under this convention, infinite if it overflows a float. */
     public float parse(String cell) {
+        // Adding zero turns -0 into 0.
+        return (float) parseDouble(cell) + 0f;
+    }
+
+    /** All digits of a cell whose value is finite. */
+    public BigDecimal parseExact(String cell) {
+        return parseDouble(cell) == 0
+                ? BigDecimal.ZERO
+                : new BigDecimal(ungrouped(cell).replace(mark, '.'));
+    }
+
+    /** Writes a number that has a decimal point with this mark. */
+    public String spell(String number) {
+        return number.replace('.', mark);
+    }
+
+    /** As {@link #parse}, in double precision. */
+    public double parseDouble(String cell) {
         int length = cell.length();
         if (length == 0 || length > MAX_CHARS || Character.isLetter(cell.charAt(0))) {
-            return Float.NaN;
+            return Double.NaN;
         }
         boolean negative = cell.charAt(0) == '-';
         long digits = 0;
@@ -45,12 +64,12 @@ public enum DecimalMark {
             } else if (c == mark && divisor == 0) {
                 divisor = 1;
             } else if (c == other && !hasGroupAfter(cell, i)) {
-                return Float.NaN;
+                return Double.NaN;
             } else {
-                return parseAnyForm(cell.replace('−', '-'));
+                return parseAnyForm(cell);
             }
         }
-        return count == 0 ? Float.NaN : (float) ((double) (negative ? -digits : digits) / Math.max(1, divisor));
+        return count == 0 ? Double.NaN : (double) (negative ? -digits : digits) / Math.max(1, divisor);
     }
 
     private static boolean hasGroupAfter(String cell, int index) {
@@ -58,10 +77,13 @@ public enum DecimalMark {
         return end == cell.length() || (end < cell.length() && !Character.isDigit(cell.charAt(end)));
     }
 
-    private float parseAnyForm(String cell) {
-        String number =
-                grouped.matcher(cell).matches() ? separator.matcher(cell).replaceAll("") : cell;
-        // Adding zero turns -0 into 0.
-        return plain.matcher(number).matches() ? (float) Double.parseDouble(number.replace(mark, '.')) + 0f : Float.NaN;
+    private String ungrouped(String cell) {
+        String number = cell.replace('−', '-');
+        return grouped.matcher(number).matches() ? separator.matcher(number).replaceAll("") : number;
+    }
+
+    private double parseAnyForm(String cell) {
+        String number = ungrouped(cell);
+        return plain.matcher(number).matches() ? Double.parseDouble(number.replace(mark, '.')) + 0.0 : Double.NaN;
     }
 }

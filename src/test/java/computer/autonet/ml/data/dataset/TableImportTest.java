@@ -41,13 +41,16 @@ class TableImportTest {
     @TempDir
     Path temp;
 
-    /** Everything that reaches the network. */
+    /** Everything that reaches the network, except for the conventions. */
     static List<BlobId> fingerprint(Path path, ReadOptions options, long seed) {
         try (var importer = new DataImporter(options, line -> {})) {
             DataAnalysis analysis = importer.analyze(path, () -> path);
             ImportedData data = importer.split(analysis, Optional.empty(), seed, 3);
             List<BlobId> ids = new ArrayList<>(List.of(
-                    BlobId.of(analysis.preprocessing().toBytes()),
+                    BlobId.of(new Preprocessing(
+                                    analysis.preprocessing().input(),
+                                    analysis.preprocessing().target())
+                            .toBytes()),
                     data.validation().id()));
             data.shards().forEach(shard -> ids.add(shard.id()));
             return ids;
@@ -188,10 +191,6 @@ class TableImportTest {
         refusal(table + "12 kg,cat\n").contains("line 22, column 1 ('x'): '12 kg' is not a finite number");
         refusal("y,x\n" + rows(20, i -> "c" + i % 2 + "," + i) + "Total,190\n")
                 .contains("line 22", "looks like a total");
-        for (String amount : List.of("# mm", "(#)", "#-", "$#", "#%")) {
-            refusal("x,y\n" + rows(30, i -> amount.replace("#", i + ".5") + "," + i % 2))
-                    .contains("line 2, column 1", "without a unit");
-        }
         refusal(table.substring(4)).contains("add a line of column names");
         refusal(table + "1e99,cat\n").contains("line 22", "'1e99'");
         refusal(table + "\"1,5\",cat\n").contains("line 22", "decimal point");
@@ -226,7 +225,7 @@ class TableImportTest {
             DataSummary summary = importer.inspect(file("Title\nx;y\n1;a\n1;b\n2;\n"));
             assertThat(summary.lines())
                     .containsExactly(
-                            "2 rows (semicolon-separated, header in line 2); 1 more without a label left out",
+                            "2 rows (semicolon-separated, header in line 2); 1 more without a label left out (line 5); 1 row above the header left out (line 1)",
                             "  y  label        2 classes: 'a', 'b'",
                             "  x  ignored      the same value in every row");
         }

@@ -1,4 +1,4 @@
-package computer.autonet.ml.data.dataset;
+package computer.autonet.ml.data.column;
 
 import java.math.BigInteger;
 

@@ -1,0 +1,228 @@
+package computer.autonet.ml.data.column;
+
+import computer.autonet.ml.data.table.CellType;
+import computer.autonet.ml.data.table.Cells;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.LongConsumer;
+import java.util.regex.Pattern;
+
+/** Statistics of one column, gathered in bounded memory. Only the example cells depend on the order of the rows. */
+public final class ColumnProfile {
+    private static final int MAX_DISTINCT = 10_000;
+    private static final int MAX_DISTINCT_NUMBERS = 64;
+    private static final int MAX_CATEGORY_CHARS = 256;
+    private static final int ENTRY_BYTES = 112;
+    private static final int MANY_VALUES = 20;
+    private static final int SEVERAL_VALUES = 10;
+
+    /** A column of numbers may have this many words of its own for missing values. */
+    private static final int MAX_WORDS = 5;
+
+    private static final Pattern WORD = Pattern.compile("(?!.?(inf|infinity|∞)$)\\D{1,40}");
+
+    /** A value with its count, and the line and type of its first cell. */
+    public record Occurrence(String value, CellType type, long line, long count) {
+        Occurrence plus(Occurrence other) {
+            return new Occurrence(value, type, line, count + other.count);
+        }
+    }
+
+    private final int maxDistinctNumbers;
+    private final LongConsumer memory;
+    private final NumberProfile numbers = new NumberProfile();
+    private final DateProfile dates = new DateProfile();
+    private final Map<String, Occurrence> distinct = new HashMap<>();
+    private final Map<String, Occurrence> markers = new TreeMap<>();
+    private final Set<String> markersOfAllRows = new HashSet<>();
+    private final Map<String, Long> words = new TreeMap<>();
+    private final CellTally texts = new CellTally();
+    private long distinctBytes;
+    private int distinctNumbers;
+    private boolean overflowed;
+    private long missing;
+    private long present;
+    private long placeholders;
+    private long compactDates;
+
+    /**
+     * Starts an empty profile.
+     *
+     * @param categorical whether to keep counting distinct values when they are numbers
+     * @param memory is told each change in the heap that distinct values take
+     */
+    public ColumnProfile(boolean categorical, LongConsumer memory) {
+        this.maxDistinctNumbers = categorical ? MAX_DISTINCT : MAX_DISTINCT_NUMBERS;
+        this.memory = memory;
+    }
+
+    public void add(long line, String cell, CellType type) {
+        if (Cells.isMissing(cell)) {
+            missing++;
+            if (!cell.isEmpty()) {
+                markersOfAllRows.add(cell);
+                markers.merge(cell, new Occurrence(cell, type, line, 1), Occurrence::plus);
+            }
+            return;
+        }
+        present++;
+        long plain = numbers.plain();
+        classify(line, cell, type);
+        if (!overflowed) {
+            count(new Occurrence(Cells.category(cell), type, line, 1), numbers.plain() > plain);
+        }
+    }
+
+    /** Takes a cell of a row that is left out, which still shows how the file writes missing values. */
+    public void skip(String cell) {
+        if (Cells.isMissing(cell)) {
+            markersOfAllRows.add(cell);
+        }
+    }
+
+    private void classify(long line, String cell, CellType type) {
+        Optional<Quantity> number = Quantity.of(cell, type);
+        if (number.isPresent() && number.get().isPlain() && numbers.add(line, cell, number.get())) {
+            // Numbers such as 20240131 are dates only if all are.
+            if (compactDates == numbers.plain() - 1) {
+                DateText.of(Cells.category(cell)).ifPresent(date -> {
+                    compactDates++;
+                    dates.add(line, cell, date);
+                });
+            }
+            return;
+        }
+        Optional<DateText> date = DateText.of(cell);
+        if (date.map(DateText::isPlaceholder).orElseGet(() -> number.isEmpty() && MissingWords.contains(cell))) {
+            placeholders++;
+        } else if (date.isPresent()) {
+            dates.add(line, cell, date.get());
+        } else if (number.isEmpty() || !numbers.add(line, cell, number.get())) {
+            texts.add(line, cell);
+            if (words.size() <= MAX_WORDS) {
+                words.merge(
+                        cell.substring(0, Math.min(cell.length(), MAX_CATEGORY_CHARS))
+                                .toLowerCase(Locale.ROOT),
+                        1L,
+                        Long::sum);
+            }
+        }
+    }
+
+    private void count(Occurrence cell, boolean number) {
+        if (distinct.merge(cell.value(), cell, Occurrence::plus).count() > 1) {
+            return;
+        }
+        distinctNumbers += number ? 1 : 0;
+        if (distinct.size() > MAX_DISTINCT
+                || distinctNumbers > maxDistinctNumbers
+                || cell.value().length() > MAX_CATEGORY_CHARS) {
+            overflowed = true;
+            distinct.clear();
+            memory.accept(-distinctBytes);
+        } else {
+            long bytes = ENTRY_BYTES + 2L * cell.value().length();
+            distinctBytes += bytes;
+            memory.accept(bytes);
+        }
+    }
+
+    public long missing() {
+        return missing;
+    }
+
+    public long present() {
+        return present;
+    }
+
+    public NumberProfile numbers() {
+        return numbers;
+    }
+
+    public DateProfile dates() {
+        return dates;
+    }
+
+    /** The cells that are neither numbers, dates nor usual words for a missing value. */
+    public CellTally texts() {
+        return texts;
+    }
+
+    /** Whether the distinct values are too many or too long to count. */
+    boolean overflowed() {
+        return overflowed;
+    }
+
+    Collection<Occurrence> spellings() {
+        return distinct.values();
+    }
+
+    /** The cells such as {@code NA}, which {@link #missing} includes. */
+    Collection<Occurrence> markers() {
+        return markers.values();
+    }
+
+    public boolean usesMarker(String marker) {
+        return markersOfAllRows.contains(marker);
+    }
+
+    /** The few repeated words among numbers or dates, such as {@code pending}. A word that occurs once may be a mistake. */
+    public List<String> missingWords() {
+        return words.entrySet().stream()
+                .filter(word -> words.size() <= MAX_WORDS
+                        && word.getValue() > 1
+                        && WORD.matcher(word.getKey()).matches())
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    public boolean looksLikeDates() {
+        long count = dates.count() - (compactDates < numbers.plain() ? compactDates : 0);
+        return count > 0
+                && (isMost(count, present - placeholders)
+                        || (count > MANY_VALUES
+                                && numbers.count() == 0
+                                && words.size() <= MAX_WORDS
+                                && dates.extremes(dates.evidentOrder().orElse(DateOrder.DMY))
+                                                .distinct()
+                                        > MANY_VALUES));
+    }
+
+    /** Whether the column is meant to hold numbers. The more distinct numbers it has, the more other cells it may have. */
+    public boolean looksNumeric() {
+        long exact = numbers.count() - numbers.bounds();
+        if (exact == 0) {
+            return false;
+        }
+        if (isMost(numbers.plain(), present)) {
+            return true;
+        }
+        if (numbers.distinct() > MANY_VALUES) {
+            return !numbers.hasCodes()
+                    && (words.size() <= MAX_WORDS || isMost(numbers.count(), present - placeholders));
+        }
+        return numbers.hasUniformUnit()
+                && (exact == present
+                        || (numbers.distinct() > SEVERAL_VALUES && numbers.count() == present - placeholders));
+    }
+
+    /** Whether many distinct numbers fill most cells, whatever the others hold. */
+    public boolean isMostlyNumbers() {
+        return numbers.distinct() > MANY_VALUES && numbers.plain() * 2 > present;
+    }
+
+    public boolean hasNumbers() {
+        return numbers.count() > 0;
+    }
+
+    private static boolean isMost(long part, long whole) {
+        return part * 10 >= whole * 9;
+    }
+}

@@ -1,0 +1,102 @@
+package computer.autonet.ml.data.column;
+
+import computer.autonet.ml.data.column.ColumnProfile.Occurrence;
+import computer.autonet.ml.data.table.CellType;
+import computer.autonet.ml.data.table.DecimalMark;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The distinct values of a column, each in its most frequent spelling. Their order does not depend on the spelling. */
+public final class ColumnValues {
+    private static final Pattern CODE =
+            Pattern.compile("(?!(YES|MALE|LOW|HIGH|POS|NEG|PASS|FAIL|GOOD|BAD|OK|OFF)$)[A-Z]{2,5}");
+    private static final Pattern REGION = Pattern.compile("(?i)europe|asia|emea|apac|latam");
+
+    private final ColumnProfile column;
+    private final DecimalMark mark;
+    private final SortedMap<String, Occurrence> byKey = new TreeMap<>();
+    private final List<Occurrence> markers;
+
+    /**
+     * Merges equal values, and decides whether cells such as {@code NA} are values too.
+     *
+     * @param meansMissing whether the table's numeric columns have a marker
+     * @param keepMarkers whether the user declared every word a value
+     */
+    public ColumnValues(ColumnProfile column, DecimalMark mark, Predicate<String> meansMissing, boolean keepMarkers) {
+        this.column = column;
+        this.mark = mark;
+        boolean words = column.texts().count() > 0
+                && !column.overflowed()
+                && !column.looksNumeric()
+                && !column.looksLikeDates();
+        markers = column.markers().stream()
+                .filter(marker -> words
+                        && (keepMarkers
+                                || (marker.value().equals("NA") && namesPlaces(column.spellings()))
+                                || (marker.type() == CellType.STRING && !meansMissing.test(marker.value()))))
+                .toList();
+        Stream.concat(column.spellings().stream(), markers.stream())
+                .sorted(Comparator.comparingLong(Occurrence::count).reversed().thenComparing(Occurrence::value))
+                .forEach(this::add);
+    }
+
+    /** Among regions or codes, NA is North America or Namibia. */
+    private static boolean namesPlaces(Collection<Occurrence> values) {
+        return values.stream()
+                        .allMatch(each -> CODE.matcher(each.value()).matches()
+                                && CategoryMatcher.key(each.value(), each.type(), DecimalMark.POINT)
+                                        .equals(each.value()))
+                || values.stream().anyMatch(each -> REGION.matcher(each.value()).matches());
+    }
+
+    private void add(Occurrence each) {
+        String key = CategoryMatcher.key(each.value(), each.type(), mark);
+        String spelling = each.type() == CellType.NUMBER ? mark.spell(key) : each.value();
+        byKey.merge(key, new Occurrence(spelling, each.type(), each.line(), each.count()), Occurrence::plus);
+    }
+
+    /** The number of values; {@link Integer#MAX_VALUE} if they are too many or too long to count. */
+    public int cardinality() {
+        return column.overflowed() ? Integer.MAX_VALUE : byKey.size();
+    }
+
+    /** Empty if they could not be counted. */
+    public List<Occurrence> byFrequency() {
+        return byKey.values().stream()
+                .sorted(Comparator.comparingLong(Occurrence::count).reversed())
+                .toList();
+    }
+
+    /** The spelling by which a value is sorted. */
+    public String key(String value) {
+        return CategoryMatcher.key(value, CellType.UNTYPED, mark);
+    }
+
+    /** The values that would be missing in another column. */
+    public List<Occurrence> markers() {
+        return markers;
+    }
+
+    public long missing() {
+        return column.missing() - markers.stream().mapToLong(Occurrence::count).sum();
+    }
+
+    /** The spellings that were merged into a more frequent one. */
+    public List<String> otherSpellings() {
+        Set<String> kept = byKey.values().stream().map(Occurrence::value).collect(Collectors.toSet());
+        return column.spellings().stream()
+                .filter(each -> each.type() != CellType.NUMBER && !kept.contains(each.value()))
+                .map(Occurrence::value)
+                .sorted()
+                .toList();
+    }
+}

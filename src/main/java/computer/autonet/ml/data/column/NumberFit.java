@@ -1,0 +1,210 @@
+package computer.autonet.ml.data.column;
+
+import computer.autonet.ml.data.table.TableFile;
+import computer.autonet.ml.data.table.TableRow;
+import java.math.BigDecimal;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Learns how to standardize a column of numbers or dates. Outliers and placeholders have no part in its mean and deviation. The
+ * profile is enough for plain numbers; any other column {@link #needsRows needs the rows} again.
+ */
+public final class NumberFit {
+    public static final String PLACEHOLDER = "an outlier that looks like a placeholder, read as missing";
+    public static final String CLIPPED = "an outlier, clipped to the neighbourhood of the other training values";
+
+    /** A float holds every whole number below this. */
+    private static final double EXACT_FLOATS = 0x1p24;
+
+    private final ColumnFormat format;
+    private final ColumnNotes notes;
+    private final NumberReader reader;
+    private final boolean label;
+    private final Extremes.Bulk bulk;
+    private final List<Double> placeholders;
+    private final boolean shifted;
+    private final boolean needsRows;
+    private final ExactMoments floats;
+    private final DecimalMoments decimals = new DecimalMoments();
+    private long missing;
+    private double firstTime = Double.NaN;
+    private boolean weekdayVaries;
+    private boolean timeVaries;
+    private boolean monthly = true;
+
+    /**
+     * Starts a fit.
+     *
+     * @param label a label's outliers are reported, but not clipped
+     * @param literal whether to take every number as it is
+     */
+    public NumberFit(
+            TableFile table, int index, ColumnProfile column, ColumnFormat format, boolean label, boolean literal) {
+        this.format = format;
+        this.label = label;
+        notes = new ColumnNotes(table, index);
+        reader = new NumberReader(table, index, format, notes, OptionalDouble.empty());
+        boolean date = format.dates() != null;
+        Extremes values = date
+                ? column.dates().extremes(format.order())
+                : column.numbers().extremes(format.mark());
+        bulk = literal ? values.whole() : values.bulk(label);
+        placeholders = bulk.outliers().stream()
+                .filter(value -> !date && Extremes.isPlaceholder(value))
+                .toList();
+        shifted = !date && collapsesInFloats(bulk);
+        needsRows = date
+                || shifted
+                || !bulk.outliers().isEmpty()
+                || Math.min(values.count(), column.numbers().plain()) < column.present();
+        floats = needsRows ? new ExactMoments() : column.numbers().moments(format.mark());
+        missing = needsRows ? 0 : column.missing();
+    }
+
+    /** Whether floats have too few steps within the range. Differences in a small number's last digits are rounding noise. */
+    private static boolean collapsesInFloats(Extremes.Bulk bulk) {
+        double size = Math.max(Math.abs(bulk.low()), Math.abs(bulk.high()));
+        double range = bulk.high() - bulk.low();
+        double steps = range / Math.ulp((float) size);
+        return size > EXACT_FLOATS ? steps < 65_536 : steps < 1_024 && range > size * 1e-14;
+    }
+
+    public boolean needsRows() {
+        return needsRows;
+    }
+
+    /** Checks and counts a row's cell. */
+    public void add(TableRow row) {
+        double value = reader.read(row);
+        boolean outlier = value < bulk.low() || value > bulk.high();
+        if (Double.isNaN(value)) {
+            missing++;
+        } else if (outlier && placeholders.contains(value)) {
+            missing++;
+            notes.add(PLACEHOLDER + " unless the column is named in --numeric", row);
+        } else if (outlier && !label) {
+            notes.add(CLIPPED, row);
+        } else if (isDate()) {
+            addTime(value);
+        } else {
+            if (outlier) {
+                notes.add("an outlier, which may dominate the training; correct it if it is wrong", row);
+            }
+            floats.add((float) value);
+            if (shifted) {
+                decimals.add(reader.exact(row));
+            }
+        }
+    }
+
+    private void addTime(double seconds) {
+        decimals.add(new BigDecimal(seconds));
+        firstTime = Double.isNaN(firstTime) ? seconds : firstTime;
+        LocalDate day = day(seconds);
+        weekdayVaries |= day.getDayOfWeek() != day(firstTime).getDayOfWeek();
+        timeVaries |= (seconds - firstTime) % DateText.DAY_SECONDS != 0;
+        monthly &= day.getDayOfMonth() == 1 || day.getDayOfMonth() == day.lengthOfMonth();
+    }
+
+    private static LocalDate day(double seconds) {
+        return LocalDate.ofEpochDay((long) Math.floor(seconds / DateText.DAY_SECONDS));
+    }
+
+    public ColumnFormat format() {
+        return format;
+    }
+
+    public ColumnNotes notes() {
+        return notes;
+    }
+
+    public boolean isDate() {
+        return format.dates() != null;
+    }
+
+    private boolean timeOnly() {
+        return Optional.ofNullable(format.dates())
+                .filter(ColumnFormat.Dates::timeOnly)
+                .isPresent();
+    }
+
+    public long missing() {
+        return missing;
+    }
+
+    private BigDecimal offset() {
+        return shifted ? decimals.min() : BigDecimal.ZERO;
+    }
+
+    /** Relative to the offset. */
+    public double mean() {
+        return shifted || isDate() ? decimals.meanAbove(offset()) : floats.mean();
+    }
+
+    private double deviation() {
+        return shifted || isDate() ? decimals.deviation() : floats.deviation();
+    }
+
+    public double scale() {
+        return deviation() > 0 ? deviation() : 1;
+    }
+
+    /** Outliers are clipped at one range beyond the ordinary values, and only on a side that has some. */
+    public Optional<ValueAdjustment> adjustment() {
+        List<Double> clipped = bulk.outliers().stream()
+                .filter(value -> !label && !placeholders.contains(value))
+                .toList();
+        double low = shifted ? 0 : rounded(bulk.low());
+        double high = rounded(bulk.high() - offset().doubleValue());
+        var adjustment = new ValueAdjustment(
+                placeholders,
+                shifted ? offset().toPlainString() : null,
+                clipped.stream().anyMatch(value -> value < bulk.low()) ? 2 * low - high : null,
+                clipped.stream().anyMatch(value -> value > bulk.high()) ? 2 * high - low : null);
+        return Optional.of(adjustment).filter(each -> !each.equals(ValueAdjustment.NONE));
+    }
+
+    private double rounded(double value) {
+        return isDate() ? value : (float) value;
+    }
+
+    /** The cycles that the dates cover, so that later dates bring no phase that the model has not seen. Empty for numbers. */
+    public Optional<List<CalendarCycle>> cycles() {
+        double days = (bulk.high() - bulk.low()) / DateText.DAY_SECONDS;
+        List<CalendarCycle> covered = Stream.of(CalendarCycle.values())
+                .filter(cycle -> switch (cycle) {
+                    case WEEKDAY -> !timeOnly() && weekdayVaries && !monthly && days >= 6;
+                    case DAY_OF_YEAR -> days >= 330;
+                    case TIME_OF_DAY -> timeVaries && (timeOnly() ? days <= 1 : days >= 0.9);
+                })
+                .toList();
+        return isDate() ? Optional.of(covered) : Optional.empty();
+    }
+
+    /** The result, for people. */
+    public String describe() {
+        if (isDate()) {
+            return (timeOnly() ? "times" : day(bulk.low()) + " to " + day(bulk.high()))
+                    + ", as elapsed time"
+                    + cycles().orElseThrow().stream().map(cycle -> ", " + cycle).collect(Collectors.joining());
+        }
+        String unit = switch (format.unit()) {
+            case "" -> "";
+            case "%" -> ", from percentages";
+            default -> ", in " + format.unit();
+        };
+        return String.format(
+                Locale.ROOT,
+                "mean %s%.5g, deviation %.5g%s",
+                shifted ? offset().toPlainString() + " + " : "",
+                mean(),
+                deviation(),
+                unit);
+    }
+}

@@ -1,0 +1,142 @@
+package computer.autonet.ml.data.column;
+
+import computer.autonet.ml.data.table.DecimalMark;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** The numbers of one column under each decimal mark, their units, and the evidence for a mark. */
+public final class NumberProfile {
+    /** A column with more suffixes holds codes, such as seats. */
+    private static final int MAX_UNITS = 4;
+
+    private final ExactMoments pointMoments = new ExactMoments();
+    private final ExactMoments commaMoments = new ExactMoments();
+    private final Extremes pointExtremes = new Extremes();
+    private final Extremes commaExtremes = new Extremes();
+    private final SortedMap<String, Long> units = new TreeMap<>();
+    private final CellTally ambiguous = new CellTally();
+    private long count;
+    private long plain;
+    private long bounds;
+    private long typed;
+    private long zeros;
+    private long pointOnly;
+    private long commaOnly;
+    private boolean ambiguousComma;
+    private boolean trailingZero;
+    private int longestInteger;
+
+    /** Returns false if the cell is a number under neither mark. */
+    boolean add(long line, String cell, Quantity number) {
+        double point = number.value(DecimalMark.POINT);
+        double comma = number.value(DecimalMark.COMMA);
+        if (Double.isNaN(point) && Double.isNaN(comma)) {
+            return false;
+        }
+        add(point, pointMoments, pointExtremes);
+        add(comma, commaMoments, commaExtremes);
+        count++;
+        plain += number.isPlain() ? 1 : 0;
+        bounds += number.bound() ? 1 : 0;
+        typed += number.typed() && point != 0 ? 1 : 0;
+        zeros += point == 0 && number.unit().isEmpty() ? 1 : 0;
+        if (!number.unit().isEmpty() && !hasCodes()) {
+            units.merge(number.unit(), 1L, Long::sum);
+        }
+        if (Double.isNaN(comma)) {
+            pointOnly++;
+        } else if (Double.isNaN(point)) {
+            commaOnly++;
+        } else if (point != comma) {
+            ambiguous.add(line, cell);
+            ambiguousComma |= number.digits().contains(",");
+            trailingZero |= number.digits().endsWith("0");
+        } else if (!number.typed()) {
+            longestInteger = Math.max(longestInteger, number.digits().length() - (point < 0 ? 1 : 0));
+        }
+        return true;
+    }
+
+    private void add(double value, ExactMoments moments, Extremes extremes) {
+        if (!Double.isNaN(value)) {
+            moments.add((float) value);
+            extremes.add(value);
+        }
+    }
+
+    long count() {
+        return count;
+    }
+
+    /** The number of cells without a unit that are no bounds. */
+    long plain() {
+        return plain;
+    }
+
+    long bounds() {
+        return bounds;
+    }
+
+    int distinct() {
+        return Math.max(pointExtremes.distinct(), commaExtremes.distinct());
+    }
+
+    boolean hasCodes() {
+        return units.size() > MAX_UNITS;
+    }
+
+    /** The prevailing unit; empty if most numbers have none. A currency or the percent sign of typed numbers is often lost. */
+    public String unit() {
+        return units.entrySet().stream()
+                .max(Map.Entry.comparingByValue())
+                .filter(unit -> Quantity.isCurrency(unit.getKey())
+                        || unit.getValue() > plain - zeros - (unit.getKey().equals("%") ? typed : 0))
+                .map(Map.Entry::getKey)
+                .orElse("");
+    }
+
+    boolean hasUniformUnit() {
+        return units.isEmpty() || (units.size() == 1 && (plain == zeros || Quantity.isCurrency(units.firstKey())));
+    }
+
+    /** The cells such as {@code 1,234} or {@code 1.234}. */
+    public CellTally ambiguous() {
+        return ambiguous;
+    }
+
+    public boolean hasAmbiguousComma() {
+        return ambiguousComma;
+    }
+
+    /** The mark of most cells that allow only one. */
+    public Optional<DecimalMark> evidentMark() {
+        return pointOnly + commaOnly == 0
+                ? Optional.empty()
+                : Optional.of(commaOnly > pointOnly ? DecimalMark.COMMA : DecimalMark.POINT);
+    }
+
+    /**
+     * The mark under which the ambiguous cells have thousands, if that is the only sensible reading. No format writes the fraction
+     * 2.200 beside 500, and neither $1,234 nor 1.234 € has three decimals.
+     */
+    public Optional<DecimalMark> likelyMark() {
+        boolean money = ambiguousComma ? unit().equals("$") || unit().equals("£") : unit().equals("€");
+        return ambiguous.count() > 0 && evidentMark().isEmpty() && (money || (trailingZero && longestInteger == 3))
+                ? Optional.of(ambiguousComma ? DecimalMark.POINT : DecimalMark.COMMA)
+                : Optional.empty();
+    }
+
+    public boolean isWhole(DecimalMark mark) {
+        return moments(mark).isIntegral();
+    }
+
+    ExactMoments moments(DecimalMark mark) {
+        return mark == DecimalMark.POINT ? pointMoments : commaMoments;
+    }
+
+    Extremes extremes(DecimalMark mark) {
+        return mark == DecimalMark.POINT ? pointExtremes : commaExtremes;
+    }
+}

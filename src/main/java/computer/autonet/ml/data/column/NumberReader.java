@@ -1,0 +1,168 @@
+package computer.autonet.ml.data.column;
+
+import computer.autonet.ml.data.DataException;
+import computer.autonet.ml.data.table.Cells;
+import computer.autonet.ml.data.table.DecimalMark;
+import computer.autonet.ml.data.table.TableFile;
+import computer.autonet.ml.data.table.TableRow;
+import java.math.BigDecimal;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Reads the numbers or dates of one column in a given format. The result for a cell depends on no other row. */
+public final class NumberReader {
+    /** Without such a suffix a number has another scale. */
+    private static final Set<String> SCALES = Set.of("%", "‰", "k", "m", "b");
+
+    /** Values up to about this size are fractions, and larger ones percentage points. */
+    private static final double MAX_FRACTION = 1.5;
+
+    private final int index;
+    private final ColumnFormat format;
+    private final ColumnNotes notes;
+    private final OptionalDouble usualSize;
+    private final List<String> wordsOfName;
+
+    /** Takes the magnitude of the column's values in a model's training data; empty if this is the training data. */
+    public NumberReader(TableFile table, int index, ColumnFormat format, ColumnNotes notes, OptionalDouble usualSize) {
+        this.index = index;
+        this.format = format;
+        this.notes = notes;
+        this.usualSize = usualSize;
+        this.wordsOfName =
+                List.of(Cells.columnKey(Cells.plain(table.columns().get(index))).split("[_()\\[\\]]", -1));
+    }
+
+    /** A number, or a date as seconds since 1970; NaN if it is missing. */
+    public double read(TableRow row) {
+        String cell = row.cell(index);
+        if (Cells.isMissing(cell)) {
+            return Double.NaN;
+        }
+        ColumnFormat.Dates dates = format.dates();
+        return dates == null ? readNumber(row, cell) : readDate(row, cell, dates.timeOnly());
+    }
+
+    /** All digits of a number that {@link #read} accepted. */
+    public BigDecimal exact(TableRow row) {
+        return rescaled(Quantity.of(row.cell(index), row.type(index)).orElseThrow())
+                .exact(format.mark());
+    }
+
+    private double readDate(TableRow row, String cell, boolean timeOnly) {
+        Optional<DateText> date = DateText.of(Cells.category(cell)).filter(each -> each.timeOnly() == timeOnly);
+        if (date.map(DateText::isPlaceholder).orElseGet(() -> isMissingWord(cell))) {
+            return missing(row);
+        }
+        if (date.isEmpty()) {
+            throw refusal(
+                    row,
+                    timeOnly ? "is not a time" : "is not a date",
+                    "write it like " + (timeOnly ? "14:30" : "2024-01-31"));
+        }
+        double seconds = date.get().seconds(format.order());
+        if (Double.isNaN(seconds)) {
+            throw notes.refusal(
+                    row,
+                    "is not a date in the order " + format.order(),
+                    "use one order in the whole column, and check --date-order");
+        }
+        return seconds;
+    }
+
+    private double readNumber(TableRow row, String cell) {
+        Optional<Quantity> number = Quantity.of(cell, row.type(index));
+        double value = number.isEmpty() ? Double.NaN : rescaled(number.get()).value(format.mark());
+        if (!Double.isNaN(value)) {
+            checkUnit(row, number.orElseThrow(), value);
+            if (number.orElseThrow().bound()) {
+                notes.add("a limit or estimate, read as its number", row);
+            }
+            return value;
+        }
+        if (isMissingWord(cell)) {
+            return missing(row);
+        }
+        if (number.isPresent()
+                && Stream.of(DecimalMark.values())
+                        .anyMatch(mark -> !Double.isNaN(number.get().value(mark)))) {
+            throw notes.refusal(
+                    row,
+                    "is not a number with a decimal " + format.mark().name().toLowerCase(Locale.ROOT),
+                    "use one decimal mark in the whole column");
+        }
+        throw refusal(row, "is not a finite number", "write a number");
+    }
+
+    /** For a model that learned 12.5 without a sign, 12.5% is 12.5. */
+    private Quantity rescaled(Quantity number) {
+        return number.unit().equals("%") && learnedPoints()
+                ? new Quantity(number.digits(), 0, "%", number.bound(), false)
+                : number;
+    }
+
+    private boolean learnedPoints() {
+        return format.unit().isEmpty() && usualSize.orElse(0) > MAX_FRACTION;
+    }
+
+    private void checkUnit(TableRow row, Quantity number, double value) {
+        String unit = number.unit();
+        String expected = format.unit();
+        if (unit.equals(expected) || (unit.isEmpty() && value == 0)) {
+            return;
+        }
+        if (unit.isEmpty()) {
+            checkBare(row, number.typed(), value);
+        } else if (expected.isEmpty() && unit.equals("%") && usualSize.isPresent()) {
+            notes.add(
+                    "the training data has no percent signs, so 50% is read as " + (learnedPoints() ? "50" : "0.5"),
+                    row);
+        } else if (expected.isEmpty()
+                && !unit.equals("%")
+                && (Quantity.isCurrency(unit) || wordsOfName.contains(unit))) {
+            notes.add("read without its unit", row);
+        } else {
+            throw refusal(
+                    row,
+                    "is not a finite number " + (expected.isEmpty() ? "without a unit" : "in " + Cells.quote(expected))
+                            + (usualSize.isPresent() ? ", as in the training data" : ", as in other rows"),
+                    "convert it");
+        }
+    }
+
+    private void checkBare(TableRow row, boolean typed, double value) {
+        boolean percent = format.unit().equals("%");
+        boolean points = percent
+                && usualSize.isPresent()
+                && Math.abs(value) > Math.max(MAX_FRACTION, 10 * usualSize.getAsDouble());
+        if (!typed && (points || (usualSize.isEmpty() && SCALES.contains(format.unit())))) {
+            throw refusal(row, "lacks the column's " + Cells.quote(format.unit()), "add it");
+        }
+        if (points || (percent && !typed)) {
+            notes.add("without a percent sign, read as a fraction (0.5 is 50%)", row);
+        }
+    }
+
+    private boolean isMissingWord(String cell) {
+        return MissingWords.contains(cell) || format.missingWords().contains(cell.toLowerCase(Locale.ROOT));
+    }
+
+    private double missing(TableRow row) {
+        notes.add("read as missing", row);
+        return Double.NaN;
+    }
+
+    private DataException refusal(TableRow row, String problem, String remedy) {
+        return notes.refusal(
+                row,
+                problem,
+                remedy + ", or leave the cell empty"
+                        + (usualSize.isPresent()
+                                ? ""
+                                : "; if the column holds something else, name it in --categorical or --ignore"));
+    }
+}

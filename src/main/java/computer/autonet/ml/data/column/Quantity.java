@@ -1,0 +1,158 @@
+package computer.autonet.ml.data.column;
+
+import com.fasterxml.jackson.core.io.NumberOutput;
+import computer.autonet.ml.data.table.CellType;
+import computer.autonet.ml.data.table.Cells;
+import computer.autonet.ml.data.table.DecimalMark;
+import java.math.BigDecimal;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * A cell that may be a number, separated from its currency or unit. Its value still depends on the decimal mark.
+ *
+ * @param digits the number with its sign
+ * @param exponent the power of ten that a suffix such as {@code %} or {@code k} stands for
+ * @param unit in lower case and singular; empty if there is none
+ * @param bound whether it is a limit or an estimate, such as {@code <0.5} or {@code 65+}
+ * @param typed whether the file's format says that it is a number, so that no convention applies
+ */
+public record Quantity(String digits, int exponent, String unit, boolean bound, boolean typed) {
+    private static final int MAX_CHARS = 100;
+    private static final Pattern CURRENCY = Pattern.compile(
+            "(?i:[a-z]{0,3}\\p{Sc}|usd|eur|gbp|jpy|chf|cad|aud|nzd|cny|rmb|inr"
+                    + "|brl|mxn|sek|nok|dkk|pln|czk|huf|rub|try|zar|krw|sgd|hkd|aed|sar|idr|ngn|thb|zł|kč|(?:kr|s?fr|rp)\\.?)|Rs\\.?");
+    private static final Pattern FORM = Pattern.compile("(?<bound>[<>]=?|[≤≥~≈])? *+(?<open>\\()?(?<sign>[-+])? *+"
+            + "(?:(?<prefix>%|" + CURRENCY + ") *+(?<inner>[-+(])?)?"
+            + "(?<digits>[.,]?\\d(?:[\\d.,]|[ '’](?=\\d))*+(?:[eE][-+]?\\d++)?)(?<after>--?|[+)])?"
+            + "(?<gap> *+)(?<unit>[%‰\"']|[\\p{L}\\p{Sc}°/][\\p{L}\\p{Sc}°/. ]{0,15}[23]?)?(?<close>[-)])?");
+    private static final Pattern MAGNITUDE = Pattern.compile("(k|m|mn|mio|million|b|bn|mrd|billion)\\b\\.? ?(.*)");
+    private static final Pattern INDIAN_GROUPS = Pattern.compile("[1-9]\\d?(,\\d\\d)+,\\d{3}(\\.\\d+)?");
+    private static final Pattern PLURAL = Pattern.compile("(?<=\\p{L}{3}|lb|hr|yr|kg|km|pc)s$");
+
+    /** How spreadsheets are told to keep digits as text. */
+    private static final Pattern ESCAPED = Pattern.compile("^'|^=\"(.*)\"$");
+
+    private static final Set<String> ORDINALS = Set.of("st", "nd", "rd", "th");
+    private static final Map<String, String> SYNONYMS = Map.of(
+            "usd", "$", "us$", "$", "dollar", "$", "eur", "€", "euro", "€", "gbp", "£", "jpy", "¥", "inr", "₹", "rs",
+            "₹", "percent", "%");
+
+    public static Optional<Quantity> of(String cell, CellType type) {
+        if (cell.length() > MAX_CHARS) {
+            return Optional.empty();
+        }
+        boolean hasDigit = false;
+        boolean bare = true;
+        for (int i = 0; i < cell.length(); i++) {
+            char c = cell.charAt(i);
+            hasDigit |= Character.isDigit(c);
+            bare &= (c >= '0' && c <= '9') || c == '.' || c == ',' || (c == '-' && i == 0);
+        }
+        if (!hasDigit) {
+            return Optional.empty();
+        }
+        return type == CellType.NUMBER || (bare && cell.indexOf(',') == cell.lastIndexOf(','))
+                ? Optional.of(new Quantity(cell, 0, "", false, type == CellType.NUMBER))
+                : parse(cell);
+    }
+
+    private static Optional<Quantity> parse(String cell) {
+        String text = Cells.plain(cell);
+        Matcher form = FORM.matcher(ESCAPED.matcher(text).replaceFirst("$1"));
+        if (!form.matches()) {
+            return Optional.empty();
+        }
+        String digits = form.group("digits");
+        // In 12,- the dash stands for zero cents.
+        boolean noCents = (digits.endsWith(",") || digits.endsWith("."))
+                && part(form, "after").startsWith("-");
+        String after = noCents ? "" : part(form, "after");
+        boolean orMore = after.equals("+");
+        String signs = part(form, "open")
+                + part(form, "sign")
+                + part(form, "inner")
+                + (orMore ? "" : after)
+                + part(form, "close");
+        boolean negative = signs.equals("-") || signs.equals("()");
+        if (!negative && !signs.isEmpty() && !signs.equals("+")) {
+            return Optional.empty();
+        }
+        String number = (negative ? "-" : "")
+                + (INDIAN_GROUPS.matcher(digits).matches() ? digits.replace(",", "") : digits)
+                + (noCents ? "0" : "");
+        return withUnit(number, form, orMore || form.group("bound") != null);
+    }
+
+    private static Optional<Quantity> withUnit(String number, Matcher form, boolean bound) {
+        String prefix = unitName(part(form, "prefix"));
+        String suffix = part(form, "unit");
+        if (ORDINALS.contains(suffix) && part(form, "gap").isEmpty()) {
+            return Optional.empty();
+        }
+        int exponent = 0;
+        // Without a currency, K and m are kelvins and metres.
+        Matcher magnitude = MAGNITUDE.matcher(suffix.toLowerCase(Locale.ROOT));
+        if (magnitude.matches()
+                && (suffix.equals("k") || isCurrency(prefix) || isCurrency(unitName(magnitude.group(2))))) {
+            exponent = switch (magnitude.group(1)) {
+                case "k" -> 3;
+                case "b", "bn", "mrd", "billion" -> 9;
+                default -> 6;
+            };
+            suffix = magnitude.group(2);
+        }
+        String name = unitName(suffix);
+        String unit = name.equals(prefix) ? name : prefix + name;
+        exponent -= switch (unit) {
+            case "%" -> 2;
+            case "‰" -> 3;
+            default -> 0;
+        };
+        return Optional.of(new Quantity(number, exponent, unit, bound, false));
+    }
+
+    private static String part(Matcher form, String name) {
+        return Objects.requireNonNullElse(form.group(name), "");
+    }
+
+    private static String unitName(String spelled) {
+        String name = PLURAL.matcher(
+                        spelled.toLowerCase(Locale.ROOT).replace(".", "").replace(" ", ""))
+                .replaceFirst("");
+        return SYNONYMS.getOrDefault(name, name);
+    }
+
+    static boolean isCurrency(String unit) {
+        return CURRENCY.matcher(unit).matches();
+    }
+
+    /** Whether it has no unit and is no bound. */
+    boolean isPlain() {
+        return unit.isEmpty() && exponent == 0 && !bound;
+    }
+
+    /** NaN if it is not a number with this mark, or too large for a float. */
+    public double value(DecimalMark mark) {
+        double value = (typed ? DecimalMark.POINT : mark).parseDouble(digits);
+        if (exponent != 0 && Double.isFinite(value)) {
+            value = exact(mark).doubleValue();
+        }
+        return Float.isFinite((float) value) ? value : Double.NaN;
+    }
+
+    /** All digits of a {@link #value} that is not NaN. */
+    BigDecimal exact(DecimalMark mark) {
+        BigDecimal value = (typed ? DecimalMark.POINT : mark).parseExact(digits).stripTrailingZeros();
+        // Some programs print the double 0.1 as 0.10000000000000001.
+        if (value.scale() > 0 && (value.precision() == 16 || value.precision() == 17)) {
+            value = new BigDecimal(NumberOutput.toString(value.doubleValue(), true));
+        }
+        return value.scaleByPowerOfTen(exponent).stripTrailingZeros();
+    }
+}

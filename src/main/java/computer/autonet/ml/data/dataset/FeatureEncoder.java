@@ -1,0 +1,103 @@
+package computer.autonet.ml.data.dataset;
+
+import computer.autonet.ml.data.column.CellTally;
+import computer.autonet.ml.data.column.ColumnNotes;
+import computer.autonet.ml.data.column.NumberFit;
+import computer.autonet.ml.data.dataset.Preprocessing.CategoricalColumn;
+import computer.autonet.ml.data.dataset.Preprocessing.NumericColumn;
+import computer.autonet.ml.data.dataset.Preprocessing.TableInput;
+import computer.autonet.ml.data.table.TableFile;
+import computer.autonet.ml.data.table.TableRow;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.ToDoubleFunction;
+
+/** Encodes a row as standardized numbers followed by category codes. A column that the table lacks is missing in every row. */
+final class FeatureEncoder {
+    /** A standardized value beyond this could overflow inside a model. Training data cannot reach it. */
+    private static final double MAX_DEVIATIONS = 1e12;
+
+    private static final int UNUSUAL_DEVIATIONS = 100;
+    private static final String UNUSUAL =
+            "an outlier, over " + UNUSUAL_DEVIATIONS + " deviations from the training data's mean";
+    private static final String UNKNOWN = "unknown to the model, and read as missing";
+
+    private final TableFile table;
+    private final CellReaders cells;
+    private final Map<String, ColumnNotes> notes = new TreeMap<>();
+    private final List<BiConsumer<TableRow, ByteBuffer>> columns = new ArrayList<>();
+    private final int size;
+
+    FeatureEncoder(TableFile table, TableInput input, CellReaders cells) {
+        this.table = table;
+        this.cells = cells;
+        size = Float.BYTES * input.schema().numeric()
+                + Integer.BYTES * input.categorical().size();
+        for (NumericColumn column : input.numeric()) {
+            columns.add(table.find(column.column())
+                    .map(index -> numbers(index, column))
+                    .orElse((row, out) -> column.encode(Double.NaN, out)));
+        }
+        for (CategoricalColumn column : input.categorical()) {
+            columns.add(table.find(column.column())
+                    .map(index -> codes(index, column))
+                    .orElse((row, out) -> out.putInt(column.categories().size())));
+        }
+    }
+
+    byte[] encode(TableRow row) {
+        ByteBuffer out = ByteBuffer.allocate(size);
+        columns.forEach(column -> column.accept(row, out));
+        return out.array();
+    }
+
+    /** Reports the cells so far that were not read literally. */
+    void report(Consumer<String> progress) {
+        notes.values().forEach(column -> column.report(progress));
+    }
+
+    /** The cells so far that match no category, by column. */
+    SortedMap<String, CellTally> unknown() {
+        SortedMap<String, CellTally> unknown = new TreeMap<>();
+        notes.forEach((name, column) -> column.find(UNKNOWN).ifPresent(tally -> unknown.put(name, tally)));
+        return unknown;
+    }
+
+    private BiConsumer<TableRow, ByteBuffer> numbers(int index, NumericColumn column) {
+        ColumnNotes found = notes.computeIfAbsent(column.column(), key -> new ColumnNotes(table, index));
+        ToDoubleFunction<TableRow> values = cells.numbers(index, column, found);
+        return (row, out) -> {
+            double value = values.applyAsDouble(row);
+            double deviations = Math.abs(column.standardize(value));
+            if (deviations > MAX_DEVIATIONS) {
+                throw found.refusal(row, "is too far outside the training data", "correct it, or leave the cell empty");
+            }
+            if (Double.compare(column.adjusted().clip(value), value) != 0) {
+                found.add(NumberFit.CLIPPED, row);
+            } else if (deviations > UNUSUAL_DEVIATIONS) {
+                found.add(UNUSUAL, row);
+            }
+            column.encode(value, out);
+        };
+    }
+
+    private BiConsumer<TableRow, ByteBuffer> codes(int index, CategoricalColumn column) {
+        ColumnNotes found = notes.computeIfAbsent(column.column(), key -> new ColumnNotes(table, index));
+        Function<TableRow, String> values = cells.categories(index, column.categories(), found);
+        Map<String, Integer> codes = Preprocessing.indexOf(column.categories());
+        return (row, out) -> {
+            String value = values.apply(row);
+            if (!value.isEmpty() && !codes.containsKey(value)) {
+                found.add(UNKNOWN, row);
+            }
+            out.putInt(codes.getOrDefault(value, column.categories().size()));
+        };
+    }
+}

@@ -1,0 +1,81 @@
+package computer.autonet.ml.data.dataset;
+
+import computer.autonet.ml.data.DataLimits;
+import computer.autonet.ml.data.column.ColumnFormat;
+import computer.autonet.ml.data.column.ColumnProfile;
+import computer.autonet.ml.data.column.ColumnProfile.Occurrence;
+import computer.autonet.ml.data.column.ColumnValues;
+import computer.autonet.ml.data.column.NumberFit;
+import computer.autonet.ml.data.dataset.DataSummary.ColumnUse;
+import computer.autonet.ml.data.dataset.Preprocessing.ClassTarget;
+import computer.autonet.ml.data.dataset.Preprocessing.NumberTarget;
+import computer.autonet.ml.data.dataset.Preprocessing.TargetEncoding;
+import computer.autonet.ml.data.table.TableFile;
+import java.util.function.Consumer;
+
+/**
+ * The task and the encoding that a label column calls for (DATA-08).
+ *
+ * @param missing the number of rows without a label
+ */
+record InferredLabel(TargetEncoding target, ColumnFormat format, ColumnUse use, long missing) {
+    static InferredLabel of(TableFile table, TrainingColumn column, ReadOptions options, Consumer<String> progress) {
+        ColumnValues values = column.values;
+        if (values.cardinality() > 1
+                && options.task().orElseGet(() -> task(column, options)) == LearningTask.REGRESSION) {
+            return regression(table, column, progress);
+        }
+        if (values.cardinality() > DataLimits.MAX_CLASSES) {
+            throw ClassTarget.tooManyClasses(column.place());
+        }
+        if (column.profile.looksNumeric()
+                && !column.declaredCategorical
+                && options.task().isEmpty()) {
+            column.requireNumbers();
+        }
+        ColumnFormat format = column.asCategories(progress);
+        var classes = ClassTarget.of(
+                column.key(),
+                values.byFrequency().stream().map(Occurrence::value).toList(),
+                column.place(),
+                values::key);
+        return new InferredLabel(classes, format, DataSummary.classes(column.name, classes.labels()), values.missing());
+    }
+
+    private static LearningTask task(TrainingColumn column, ReadOptions options) {
+        ColumnProfile profile = column.profile;
+        int cardinality = column.values.cardinality();
+        // Measurements with many kinds of remarks are refused at the first remark, and do not become one class each.
+        boolean measured = profile.isMostlyNumbers() && cardinality > profile.present() / 2;
+        if (column.declaredCategorical || !(column.declaredNumeric || profile.looksNumeric() || measured)) {
+            return LearningTask.CLASSIFICATION;
+        }
+        // Text data sets commonly number their many classes.
+        int maxClasses = options.text().isPresent() ? DataLimits.MAX_CLASSES : TrainingColumn.FEW_VALUES;
+        boolean repeats = cardinality <= Math.min(maxClasses, profile.present() / 2);
+        return repeats && isWhole(column) && !column.declaredNumeric
+                ? LearningTask.CLASSIFICATION
+                : LearningTask.REGRESSION;
+    }
+
+    private static boolean isWhole(TrainingColumn column) {
+        return column.profile.numbers().isWhole(column.mark());
+    }
+
+    private static InferredLabel regression(TableFile table, TrainingColumn column, Consumer<String> progress) {
+        NumberFit fit = column.asNumbers(false);
+        if (fit.needsRows()) {
+            table.forEach(fit::add);
+        }
+        column.requireValues(fit);
+        fit.notes().report(progress);
+        String detail =
+                "regression, " + fit.describe() + (isWhole(column) ? " (for classes, give --task classification)" : "");
+        return new InferredLabel(
+                new NumberTarget(
+                        column.key(), fit.mean(), fit.scale(), fit.adjustment().orElse(null)),
+                fit.format(),
+                column.use("label", detail, 0),
+                fit.missing());
+    }
+}

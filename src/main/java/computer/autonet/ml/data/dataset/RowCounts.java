@@ -1,0 +1,51 @@
+package computer.autonet.ml.data.dataset;
+
+import computer.autonet.ml.data.column.CellTally;
+import computer.autonet.ml.data.table.TableFile;
+import computer.autonet.ml.data.table.TableRow;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Collectors;
+
+/** Accounts for every row of a table: used, without a label, or skipped by its reader. */
+final class RowCounts {
+    private final LineTally unlabelled = new LineTally();
+    private final CellTally markers = new CellTally();
+    private long used;
+
+    void use() {
+        used++;
+    }
+
+    void leaveOut(TableRow row, int label) {
+        unlabelled.add(row.line());
+        if (!row.cell(label).isEmpty()) {
+            markers.add(row.line(), row.cell(label));
+        }
+    }
+
+    long used() {
+        return used;
+    }
+
+    long total() {
+        return used + unlabelled.count();
+    }
+
+    /** One phrase for each cause. */
+    List<String> leftOut(TableFile table) {
+        List<String> causes = new ArrayList<>();
+        if (unlabelled.count() > 0) {
+            causes.add(unlabelled.count() + " more without a label left out (" + unlabelled.lines() + ")"
+                    + (markers.count() == 0 ? "" : ", counting " + markers.describe() + " as missing"));
+        }
+        table.skipped().forEach(rows -> causes.add(rows.describe()));
+        return causes;
+    }
+
+    String summary(TableFile table) {
+        return String.format(Locale.ROOT, "%,d rows (%s)", used, table.format())
+                + leftOut(table).stream().map(cause -> "; " + cause).collect(Collectors.joining());
+    }
+}

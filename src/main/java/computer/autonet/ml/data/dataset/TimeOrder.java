@@ -1,0 +1,41 @@
+package computer.autonet.ml.data.dataset;
+
+import computer.autonet.ml.data.DataException;
+import computer.autonet.ml.data.column.ColumnFormat;
+import computer.autonet.ml.data.column.ColumnNotes;
+import computer.autonet.ml.data.column.NumberReader;
+import computer.autonet.ml.data.table.TableFile;
+import computer.autonet.ml.data.table.TableRow;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.function.ToDoubleFunction;
+import java.util.stream.IntStream;
+
+/** Reads a column by which rows are ordered in time. */
+final class TimeOrder {
+    private TimeOrder() {}
+
+    /** Gives a row's date, time or number; NaN if it is missing. Any other text is refused. */
+    static ToDoubleFunction<TableRow> of(TableFile table, int index, ReadOptions options) {
+        // Other columns may show the conventions.
+        List<Integer> columns = IntStream.range(0, table.columns().size())
+                .filter(each -> each == index
+                        || options.ignored().stream()
+                                .noneMatch(name -> table.find(name).equals(Optional.of(each))))
+                .boxed()
+                .toList();
+        var profile = new TableProfile(table, columns, Optional.empty(), options, line -> {});
+        ColumnFormat format = new FileConventions(profile, options, line -> {})
+                .infer(index, profile.column(index).looksLikeDates(), List.of());
+        var reader = new NumberReader(table, index, format, new ColumnNotes(table, index), OptionalDouble.empty());
+        return row -> {
+            try {
+                return reader.read(row);
+            } catch (DataException e) {
+                throw new DataException(
+                        e.reason(), e.problem(), "name a column of dates, times or numbers in --split-time", e);
+            }
+        };
+    }
+}
