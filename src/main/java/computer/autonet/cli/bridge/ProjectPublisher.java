@@ -77,7 +77,7 @@ public final class ProjectPublisher {
     /** Deploys the project's contract. By default it sells tokens for the rounds that are left, and advances one round's reward. */
     Bytes offer(String symbol, Optional<Amount> cap, Optional<Amount> advance) {
         Amount reward = state.terms().reward();
-        int left = isComplete() ? 0 : state.terms().rounds() - state.models().size();
+        int left = isComplete() ? 0 : state.terms().rounds() - state.countedRounds();
         Bytes contract = chain.deploy(
                 project.hash(),
                 state.terms().name(),

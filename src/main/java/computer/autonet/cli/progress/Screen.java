@@ -1,7 +1,9 @@
 package computer.autonet.cli.progress;
 
 import computer.autonet.base.TerminalText;
+import java.io.OutputStream;
 import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 
 /** What a demo shows while it runs: on a terminal a line that lives below the others, elsewhere a line per round. */
@@ -37,6 +39,12 @@ public final class Screen {
         this.live = live;
         this.unread = unread;
         this.width = columns - 1;
+    }
+
+    /** A screen that shows nothing. */
+    public static Screen silent() {
+        return new Screen(
+                new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8), false, () -> {});
     }
 
     /** A line that stays. */

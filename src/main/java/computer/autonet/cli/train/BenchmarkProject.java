@@ -1,28 +1,48 @@
 package computer.autonet.cli.train;
 
+import computer.autonet.base.Amount;
 import computer.autonet.cli.progress.Screen;
 import computer.autonet.client.Subscription;
 import computer.autonet.engine.work.training.WorkListener;
 import computer.autonet.ml.data.dataset.ImportedData;
+import computer.autonet.port.training.ModelFamily;
 import computer.autonet.port.training.SavedModel;
 import computer.autonet.port.training.Trainer;
+import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.process.Event;
+import computer.autonet.protocol.project.OwnerData;
 import computer.autonet.protocol.project.ProjectEvent;
+import computer.autonet.protocol.project.ProjectTerms;
 import computer.autonet.protocol.role.Role;
-import java.io.OutputStream;
-import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.IntConsumer;
+import picocli.CommandLine;
 
-/** A project of {@code train} with its default options, run silently for measurements. */
+/** A project of {@code train}, run silently for measurements. */
 public final class BenchmarkProject {
     private final TrainingJob job;
 
-    public BenchmarkProject(SavedModel initial, ImportedData data) {
-        this.job = new RecipeFlags().job(initial, data);
+    /** @param flags the model and training flags of {@code train}, such as {@code --solvers=8} */
+    public BenchmarkProject(SavedModel initial, ImportedData data, String... flags) {
+        this.job = CommandLine.populateCommand(new RecipeFlags(), flags).job(initial, data, RecipeFlags.Scaling.ON);
+    }
+
+    /** With {@code recipe} in place of the family's defaults. */
+    public BenchmarkProject(
+            SavedModel initial, ImportedData data, ModelFamily.Hyperparameters recipe, String... flags) {
+        this.job = CommandLine.populateCommand(new RecipeFlags(), flags)
+                .job(initial, data, RecipeFlags.Scaling.ON, recipe);
+    }
+
+    /** The terms that {@code train} offers a network for the uploaded data. */
+    public ProjectTerms terms(OwnerData uploaded, Duration stepTime, Amount budget, Law law) {
+        return new TrainingOffer(budget, List.of(), Optional.empty(), Optional.of(plan -> stepTime), Optional.empty())
+                .terms("benchmark", job, uploaded, job.rounds(), 1, law);
     }
 
     public int rounds() {
@@ -41,23 +61,23 @@ public final class BenchmarkProject {
      * @param published called with the number of each published round
      */
     public void run(Path folder, Function<Role, Trainer> trainers, IntConsumer published) {
-        var silent = new Screen(
-                new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8), false, () -> {});
         var ended = new CompletableFuture<Void>();
-        try (var network = new EmbeddedNetwork(folder, job, trainers, WorkListener.NONE);
-                Subscription watch = network.session().client().watch(network.start(silent), 0, entry -> {
-                    for (Event event : entry.draft().events()) {
-                        if (event instanceof ProjectEvent.AttemptEnded attempt
-                                && attempt.summary().model().isPresent()) {
-                            published.accept(attempt.summary().round());
-                        } else if (event instanceof ProjectEvent.Paused paused) {
-                            ended.completeExceptionally(
-                                    new IllegalStateException("the project paused: " + paused.reason()));
-                        } else if (event instanceof ProjectEvent.Completed) {
-                            ended.complete(null);
-                        }
-                    }
-                })) {
+        try (var network = new EmbeddedNetwork(folder, new TrainingOrder(job), trainers, WorkListener.NONE);
+                Subscription watch = network.session()
+                        .client()
+                        .watch(network.start(Screen.silent()).get(0), 0, entry -> {
+                            for (Event event : entry.draft().events()) {
+                                if (event instanceof ProjectEvent.AttemptEnded attempt
+                                        && attempt.summary().model().isPresent()) {
+                                    published.accept(attempt.summary().round());
+                                } else if (event instanceof ProjectEvent.Paused paused) {
+                                    ended.completeExceptionally(
+                                            new IllegalStateException("the project paused: " + paused.reason()));
+                                } else if (event instanceof ProjectEvent.Completed) {
+                                    ended.complete(null);
+                                }
+                            }
+                        })) {
             ended.join();
         }
     }

@@ -40,18 +40,23 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** A private one-node network with every role, inside this JVM. Its keys are well known, so it opens no gateway. */
 final class EmbeddedNetwork implements AutoCloseable {
-    /** A phase ends as soon as everyone has acted. No deadline may pass, or the model would depend on the machine's speed. */
-    private static final Duration PHASE = Duration.ofDays(7);
+    /**
+     * A phase ends as soon as everyone has acted. No deadline may pass, or the model would depend on the machine's speed.
+     * With much longer phases, a year's stake would not outlast a round's checks.
+     */
+    private static final Duration PHASE = Duration.ofDays(3);
 
     private static final Duration PATIENCE = Duration.ofDays(1);
     private static final Amount FUNDS = Amount.ofTokens(1_000_000);
@@ -65,7 +70,7 @@ final class EmbeddedNetwork implements AutoCloseable {
 
     private final List<LocalWorker> workers = new ArrayList<>();
     private final ExecutorService threads = Executors.newFixedThreadPool(2, DaemonThreads.named("autonet-work"));
-    private final TrainingJob job;
+    private final TrainingOrder order;
     private final Node node;
     private final Session session;
     private final Function<Role, WorkEngine> engineFor;
@@ -73,12 +78,12 @@ final class EmbeddedNetwork implements AutoCloseable {
     private final Certifier certifier;
 
     /** Participants that get the same trainer share one engine, and so compute identical work only once. */
-    EmbeddedNetwork(Path folder, TrainingJob job, Function<Role, Trainer> trainers, WorkListener listener) {
-        this.job = job;
-        add(Role.SOLVER, job.solvers());
-        add(Role.COORDINATOR, job.coordinators());
+    EmbeddedNetwork(Path folder, TrainingOrder order, Function<Role, Trainer> trainers, WorkListener listener) {
+        this.order = order;
+        add(Role.SOLVER, order.first().solvers());
+        add(Role.COORDINATOR, order.first().coordinators());
         add(Role.AGGREGATOR, 1);
-        Hash fingerprint = job.fingerprint();
+        Hash fingerprint = order.fingerprint();
         int rulesVersion = claim(folder, fingerprint);
         node = Node.start(config(folder), genesis(fingerprint, rulesVersion), DispatchingTrainer.withThreads(1));
         NativeBulk.useForSealing();
@@ -109,10 +114,9 @@ final class EmbeddedNetwork implements AutoCloseable {
 
     /** Reserves the folder for the job, and returns the run's rules version: a resumed run keeps the one it started with. */
     private static int claim(Path folder, Hash fingerprint) {
-        for (int version = FIRST_RULES_VERSION; version <= RulesFeature.LATEST_VERSION; version++) {
-            if (Files.exists(marker(folder, fingerprint, version))) {
-                return version;
-            }
+        OptionalInt started = startedVersion(folder, fingerprint);
+        if (started.isPresent()) {
+            return started.getAsInt();
         }
         try (Stream<Path> files = Files.list(Files.createDirectories(folder))) {
             if (files.findAny().isPresent()) {
@@ -126,6 +130,17 @@ final class EmbeddedNetwork implements AutoCloseable {
         } catch (IOException e) {
             throw new UserError("DATA_DIR_UNUSABLE", folder + " cannot be written", "name another --data-dir", e);
         }
+    }
+
+    /** Whether the folder holds a run of that job. */
+    static boolean holds(Path folder, Hash fingerprint) {
+        return startedVersion(folder, fingerprint).isPresent();
+    }
+
+    private static OptionalInt startedVersion(Path folder, Hash fingerprint) {
+        return IntStream.rangeClosed(FIRST_RULES_VERSION, RulesFeature.LATEST_VERSION)
+                .filter(version -> Files.exists(marker(folder, fingerprint, version)))
+                .findFirst();
     }
 
     /** The marker is an empty file, so a kill cannot leave it half written. */
@@ -156,6 +171,11 @@ final class EmbeddedNetwork implements AutoCloseable {
                         Map.of()));
     }
 
+    /** The protocol parameters of a new network. */
+    static Law defaultLaw() {
+        return Law.FIRST.with(Parameter.RULES_VERSION, RulesFeature.LATEST_VERSION);
+    }
+
     private Genesis genesis(Hash fingerprint, int rulesVersion) {
         SortedMap<Identity, Amount> allocations = new TreeMap<>();
         allocations.put(OWNER.identity(), FUNDS);
@@ -172,16 +192,25 @@ final class EmbeddedNetwork implements AutoCloseable {
                 List.of(OWNER.identity()));
     }
 
-    /** Creates the job's project, unless the journal has it already, and starts all participants. */
-    ProcessId start(Screen screen) {
+    /** Creates the order's projects, unless the journal has them already, and starts all participants. */
+    List<ProcessId> start(Screen screen) {
         node.joined().toCompletableFuture().join();
-        var offer = new ProjectLauncher.Offer(
-                Amount.ofTokens(REWARD_ATN * job.rounds()),
+        var offer = new TrainingOffer(
+                Amount.ofTokens(REWARD_ATN * order.schedule().totalRounds()),
                 List.of(),
-                PhaseTimes.each(PHASE.toMillis()),
-                true,
+                Optional.of(PhaseTimes.each(PHASE.toMillis())),
+                Optional.empty(),
                 Optional.empty());
-        ProcessId project = new ProjectLauncher(session, OWNER, screen).launch(job, offer);
+        List<ProcessId> projects = launcher(screen).launch(order, offer, true);
+        projects.forEach(this::staff);
+        return projects;
+    }
+
+    ProjectLauncher launcher(Screen screen) {
+        return new ProjectLauncher(session, OWNER, screen);
+    }
+
+    private void staff(ProcessId project) {
         for (LocalWorker worker : workers) {
             WorkEngine engine = engineFor.apply(worker.role());
             var unused = switch (worker.role()) {
@@ -190,7 +219,6 @@ final class EmbeddedNetwork implements AutoCloseable {
                 default -> engine.aggregator(worker.key(), project, Stake.USUAL, Duties.OWED);
             };
         }
-        return project;
     }
 
     Session session() {

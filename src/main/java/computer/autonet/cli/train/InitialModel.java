@@ -102,12 +102,33 @@ public final class InitialModel {
                     "--lora adapts a pretrained text model",
                     "name the text column with --text, or leave out --lora");
         }
+        ModelFamily.Request request = request(analysis, sample, exampleCount);
+        return initialize(
+                graph.isPresent()
+                        ? new OnnxFamily().design(request, graph.get().graph())
+                        : family(analysis.schema()).design(request),
+                analysis);
+    }
+
+    /** The other models that a search may try: variants of the named family, or of every family that reads the data. */
+    List<SavedModel> variants(DataAnalysis analysis, EncodedExamples sample, long exampleCount) {
+        if (earlier.isPresent() || graph.isPresent() || pretrained.isPresent()) {
+            return List.of();
+        }
+        return namedFamily.map(List::of).orElseGet(ModelFamily::installed).stream()
+                .filter(family -> family.supports(analysis.schema()))
+                .flatMap(family -> family.variants(request(analysis, sample, exampleCount)).stream())
+                .map(design -> initialize(design, analysis))
+                .toList();
+    }
+
+    private ModelFamily.Request request(DataAnalysis analysis, EncodedExamples sample, long exampleCount) {
         Map<String, BlobRef> preprocessing = new TreeMap<>();
         analysis.files().forEach((name, content) -> preprocessing.put(name, BlobRef.of(content)));
-        var request = new ModelFamily.Request(preprocessing, sample, exampleCount, pretrained, choice.loraRank());
-        ModelFamily.Design design = graph.isPresent()
-                ? new OnnxFamily().design(request, graph.get().graph())
-                : family(analysis.schema()).design(request);
+        return new ModelFamily.Request(preprocessing, sample, exampleCount, pretrained, choice.loraRank());
+    }
+
+    private SavedModel initialize(ModelFamily.Design design, DataAnalysis analysis) {
         float[] parameters = ModelFamily.named(design.manifest().family())
                 .open(design.manifest(), design.frozen(), 1)
                 .initial(choice.seed());

@@ -2,6 +2,7 @@ package computer.autonet.cli.train;
 
 import computer.autonet.audit.Exporter;
 import computer.autonet.base.BlobId;
+import computer.autonet.base.ProcessId;
 import computer.autonet.cli.progress.Screen;
 import computer.autonet.ml.data.folder.ModelFolder;
 import computer.autonet.ml.language.LanguageModels;
@@ -39,7 +40,11 @@ record ModelDelivery(Session session, ModelEvaluator evaluator, Screen screen, P
             List<String> data,
             List<EncodedExamples> test,
             List<EncodedExamples> validation,
-            Optional<EncoderMonitor> encoder) {}
+            Optional<EncoderMonitor> encoder) {
+        LocalInputs startingFrom(SavedModel model) {
+            return new LocalInputs(model, data, test, validation, encoder);
+        }
+    }
 
     /** Downloads the model that a project started from. */
     static SavedModel fetchInitial(Session session, ProjectTerms terms) {
@@ -62,7 +67,9 @@ record ModelDelivery(Session session, ModelEvaluator evaluator, Screen screen, P
                 session.await(session.client().getBlob(id, Parameters.size(manifest.parameterCount()))));
     }
 
-    TrainingResult deliver(ProjectFollower.Finished run, LocalInputs inputs) throws IOException {
+    /** @param exported the run's project, and in a search those of the other trials */
+    TrainingResult deliver(ProjectFollower.Finished run, LocalInputs inputs, List<ProcessId> exported)
+            throws IOException {
         if (run.rounds().isEmpty()) {
             throw new UserError(
                     "NO_SUCH_MODEL",
@@ -98,7 +105,7 @@ record ModelDelivery(Session session, ModelEvaluator evaluator, Screen screen, P
         if (Files.exists(export)) {
             Folders.delete(export);
         }
-        var unused = new Exporter(new GatewayLogSource(session), note -> {}).write(export, List.of(run.project()));
+        var unused = new Exporter(new GatewayLogSource(session), note -> {}).write(export, exported);
         screen.endStatus();
         return result;
     }

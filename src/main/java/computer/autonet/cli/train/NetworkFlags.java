@@ -1,6 +1,7 @@
 package computer.autonet.cli.train;
 
 import computer.autonet.base.Amount;
+import computer.autonet.protocol.project.PhaseTimes;
 import computer.autonet.service.settings.UserError;
 import computer.autonet.terminal.Parse;
 import computer.autonet.terminal.TimeConverters;
@@ -8,6 +9,7 @@ import computer.autonet.terminal.Topic;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -21,7 +23,7 @@ final class NetworkFlags {
     @Nullable
     String owner;
 
-    @Option(names = "--budget", paramLabel = "ATN", description = "The most that all rounds together cost.")
+    @Option(names = "--budget", paramLabel = "ATN", description = "The most that all rounds and trials together cost.")
     @Nullable
     String budget;
 
@@ -46,6 +48,11 @@ final class NetworkFlags {
             description = "The deadline of each phase of a round. Default: from this machine's speed, at least 60.")
     @Nullable
     Long phaseSeconds;
+
+    @Option(
+            names = "--wait-for-workers",
+            description = "Create the project even if the network has too few workers for it now.")
+    boolean waitsForWorkers;
 
     @Option(names = "--detach", description = "Exit once the project is funded; the network continues without you.")
     boolean detach;
@@ -78,6 +85,10 @@ final class NetworkFlags {
         if (budget().isZero()) {
             throw new UserError("FLAG_INVALID", "--budget 0 pays nobody", "give a positive amount of ATN");
         }
+    }
+
+    Optional<PhaseTimes> phases() {
+        return Optional.ofNullable(phaseSeconds).map(seconds -> PhaseTimes.each(seconds * 1_000L));
     }
 
     Amount budget() {

@@ -23,12 +23,10 @@ import computer.autonet.service.work.RoundRemarks;
 import computer.autonet.terminal.CliException;
 import computer.autonet.terminal.Session;
 import java.math.BigDecimal;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
@@ -36,11 +34,12 @@ import java.util.concurrent.TimeUnit;
 final class ProjectFollower {
     private static final long POLL_MILLIS = 1_000;
 
-    /** A finished project: its published rounds in order, each participant's total pay, and what measured an encoder's rounds. */
+    /** A settled project: its valid rounds in order, the withdrawn ones, each participant's total pay, and what measured an encoder's rounds. */
     record Finished(
             ProcessId project,
             ProjectTerms terms,
             List<RoundSummary> rounds,
+            List<Integer> withdrawn,
             SortedMap<MemberKey, Amount> pay,
             Optional<EncoderMonitor> encoder) {}
 
@@ -49,11 +48,7 @@ final class ProjectFollower {
     private final Screen screen;
     private final TrainingProgress progress;
     private final String afterPause;
-    private final List<RoundSummary> rounds = new ArrayList<>();
-    private final SortedMap<MemberKey, Amount> pay = new TreeMap<>();
-    private boolean complete;
-    private int pendingRounds;
-    private int withdrawnRounds;
+    private final ProjectHistory history;
 
     /** The text {@code afterPause} tells the user what to do if the project pauses. */
     ProjectFollower(Session session, ProcessId project, Screen screen, TrainingProgress progress, String afterPause) {
@@ -62,6 +57,7 @@ final class ProjectFollower {
         this.screen = screen;
         this.progress = progress;
         this.afterPause = afterPause;
+        this.history = new ProjectHistory(project);
     }
 
     Finished follow(ProjectTerms terms, Optional<EncoderMonitor> encoder) throws InterruptedException {
@@ -71,13 +67,13 @@ final class ProjectFollower {
         var entries = new LinkedBlockingQueue<SealedEntry>();
         try (Subscription watch = session.client().watch(project, 0, entries::add)) {
             long nextSlot = 0;
-            while (!isOver()) {
+            while (!history.isSettled()) {
                 SealedEntry entry = entries.poll(POLL_MILLIS, TimeUnit.MILLISECONDS);
                 if (entry != null) {
                     nextSlot++;
                     entry.draft().events().forEach(event -> take(event, metric, encoder));
                 }
-                if (entries.isEmpty() && !isOver()) {
+                if (entries.isEmpty() && !history.isSettled()) {
                     try {
                         showState(nextSlot);
                     } catch (UnreachableException | CliException e) {
@@ -90,49 +86,36 @@ final class ProjectFollower {
                 }
             }
         }
-        if (withdrawnRounds > 0 && !rounds.isEmpty()) {
+        Finished run = history.finished(history.rounds(), encoder);
+        int lost = history.state().countedRounds() - run.rounds().size();
+        if (lost > 0 && !run.rounds().isEmpty()) {
             screen.line(
                     "warning    challenges withdrew %d of %d rounds, which are not repeated; --from continues from the saved model",
-                    withdrawnRounds, withdrawnRounds + rounds.size());
+                    lost, lost + run.rounds().size());
         }
-        return new Finished(project, terms, rounds, pay, encoder);
-    }
-
-    /** A model is delivered only when it can no longer be withdrawn. */
-    private boolean isOver() {
-        return complete && pendingRounds == 0;
-    }
-
-    private void takeFinality(Event event) {
-        if (event instanceof ProjectEvent.PayHeld) {
-            pendingRounds++;
-        } else if (event instanceof ProjectEvent.RoundSettled settled) {
-            pendingRounds--;
-            settled.earnings().forEach(earning -> pay.merge(earning.member(), earning.amount(), Amount::plus));
-        } else if (event instanceof ProjectEvent.ModelsWithdrawn withdrawn) {
-            withdrawnRounds += withdrawn.rounds().size();
-            rounds.removeIf(round -> withdrawn.rounds().contains(round.round()));
-            withdrawn
-                    .rounds()
-                    .forEach(round -> screen.line(
-                            "%5d  withdrawn by %s", round, withdrawn.trial().brief()));
-        }
+        return run;
     }
 
     private void take(Event event, Metric metric, Optional<EncoderMonitor> encoder) {
-        complete |= event instanceof ProjectEvent.Completed;
-        takeFinality(event);
+        history.add(event);
+        if (event instanceof ProjectEvent.CheckRuled ruled) {
+            screen.line(
+                    "%5d  dispute: the update of %s is %s",
+                    ruled.round(), ruled.solver().brief(), ruled.forged() ? "forged" : "honest");
+        } else if (event instanceof ProjectEvent.ModelsWithdrawn withdrawn) {
+            withdrawn
+                    .rounds()
+                    .forEach(round -> screen.line("%5d  %s", round, ProjectReport.withdrawal(withdrawn.trial())));
+        }
         if (!(event instanceof ProjectEvent.AttemptEnded ended)) {
             return;
         }
-        ended.earnings().forEach(earning -> pay.merge(earning.member(), earning.amount(), Amount::plus));
         RoundSummary round = ended.summary();
         String remarks = RoundRemarks.in(round).text(Identity::brief);
         if (round.voided().isPresent()) {
             screen.line("%5d  failed: %s%s", round.round(), round.voided().get().meaning(), remarks);
             return;
         }
-        rounds.add(round);
         screen.line(
                 "%5d%s  %7s  %7d  %8s  %s%s",
                 round.round(),
@@ -175,12 +158,12 @@ final class ProjectFollower {
         if (state.stage() instanceof Stage.Paused paused) {
             throw CliException.ours("PROJECT_PAUSED", RefusalWording.plain(paused.reason()), afterPause);
         }
-        progress.update(state, describe(state));
+        progress.update(state, describe(session, state));
     }
 
-    private String describe(ProjectState.Founded state) {
+    static String describe(Session session, ProjectState.Founded state) {
         if (state.stage() instanceof Stage.Running running && running.vacancy().isEmpty()) {
-            return running.committees() == 0 ? "solvers are training" : "coordinators are replaying and measuring";
+            return running.committees() == 0 ? "solvers are training" : "coordinators are verifying the updates";
         }
         return state.stage() instanceof Stage.Averaging
                 ? "averaging the updates"

@@ -8,6 +8,7 @@ import computer.autonet.port.training.ModelFamily;
 import computer.autonet.port.training.ModelManifest;
 import computer.autonet.port.training.SavedModel;
 import computer.autonet.port.training.TrainingPlan;
+import computer.autonet.protocol.learning.Optimization;
 import computer.autonet.protocol.project.ProjectTerms;
 import computer.autonet.protocol.project.Recipe;
 import computer.autonet.protocol.project.Sampling;
@@ -27,6 +28,13 @@ final class RecipeFlags {
     /** Forward multiply-adds of a training that takes about a second. Sampling a shorter one saves nothing worth its risk. */
     private static final double MIN_SAMPLED_COST = 2e9;
 
+    /** The kind of terms that a job gets. */
+    enum Scaling {
+        /** For a network before rules version 3, or a run that began on one. */
+        OFF,
+        ON
+    }
+
     @Mixin
     SafeguardOptions safeguards = new SafeguardOptions();
 
@@ -44,7 +52,7 @@ final class RecipeFlags {
             names = "--learning-rate",
             paramLabel = "RATE",
             description =
-                    "The first round's rate, such as 0.003; it falls from round to round. Default: chosen for the model.")
+                    "The first round's rate, such as 0.003; it falls from round to round. Turns the outer optimiser off. Default: chosen for the model.")
     @Nullable
     Double learningRate;
 
@@ -52,12 +60,20 @@ final class RecipeFlags {
             names = "--samples",
             paramLabel = "N",
             description =
-                    "Segments of each training that coordinators replay; 0 replays all. Default: 2, or all of a short training.")
+                    "Have coordinators replay this many segments of each training; 0 replays all. Default: a checker repeats each training while the next round runs.")
     @Nullable
     Integer samples;
 
+    @Option(
+            names = "--search",
+            paramLabel = "N",
+            description =
+                    "Try N combinations of model and settings side by side, drop the weaker ones early, and save the best. Options that you give stay fixed.")
+    int trials = 1;
+
     /** Refuses numbers out of range before any data is read. */
     void check() {
+        requireRange("--search", trials, 1, SearchSpace.MAX_TRIALS);
         requireRange("--rounds", rounds, 1, ProjectTerms.MAX_ROUNDS);
         requireRange("--steps", training.steps, 1, Recipe.MAX_STEPS);
         requireRange("--batch", training.batch, 1, Recipe.MAX_BATCH);
@@ -76,33 +92,62 @@ final class RecipeFlags {
         }
     }
 
-    /** Fills in the family's defaults. Another batch size keeps the examples per round, and the rounds reach every shard. */
-    TrainingJob job(SavedModel initial, ImportedData data) {
+    /** Fills in the family's defaults. */
+    TrainingJob job(SavedModel initial, ImportedData data, Scaling scaling) {
         ModelManifest manifest = initial.manifest();
-        int roundsPerPass = data.shards().size() / training.solvers;
-        ModelFamily.Hyperparameters defaults = ModelFamily.named(manifest.family())
-                .defaults(manifest, data.trainingCount() / roundsPerPass, training.solvers);
+        ModelFamily family = ModelFamily.named(manifest.family());
+        long examples = data.trainingCount() / roundsPerPass(data);
+        ModelFamily.Hyperparameters plain = family.defaults(manifest, examples, training.solvers);
+        if (scaling == Scaling.OFF) {
+            return job(initial, data, scaling, plain);
+        }
+        ModelFamily.Hyperparameters scaled = family.scaledDefaults(manifest, examples, training.solvers);
+        // A given rate is that of standard Adam, and does not suit the outer optimiser.
+        var standard = new Optimization(0, 0, scaled.optimization().eightBit());
+        return job(initial, data, scaling, learningRate == null ? scaled : plain.withOptimization(standard));
+    }
+
+    /** Another batch size keeps the examples per round, and the rounds reach every shard. */
+    TrainingJob job(SavedModel initial, ImportedData data, Scaling scaling, ModelFamily.Hyperparameters defaults) {
+        ModelManifest manifest = initial.manifest();
         int batchSize = Objects.requireNonNullElse(training.batch, defaults.batch());
         int stepCount = Objects.requireNonNullElse(
                 training.steps,
                 Math.min(Recipe.MAX_STEPS, (defaults.steps() * defaults.batch() + batchSize - 1) / batchSize));
         int rate =
                 learningRate == null ? defaults.learningRateMicros() : (int) Math.round(learningRate * Recipe.MICROS);
-        long stepCost = batchSize * manifest.costPerExample();
-        int segmentSteps = Sampling.segmentSteps(stepCount, stepCost, manifest.parameterCount());
-        var plan = new TrainingPlan(manifest, training.seed, stepCount, batchSize, rate, segmentSteps);
-        boolean isShort = (double) stepCount * stepCost < MIN_SAMPLED_COST;
+        TrainingPlan plan = plan(manifest, stepCount, batchSize, rate).withOptimization(defaults.optimization());
+        TrainingJob.Mode mode = mode(scaling);
+        boolean replaysAll = mode == TrainingJob.Mode.CHECKED
+                || (double) stepCount * batchSize * manifest.costPerExample() < MIN_SAMPLED_COST;
         return new TrainingJob(
                 initial,
                 data,
                 plan,
-                Objects.requireNonNullElse(rounds, Math.max(roundsPerPass, defaults.rounds())),
+                Objects.requireNonNullElse(rounds, Math.max(roundsPerPass(data), defaults.rounds())),
                 training.solvers,
                 training.coordinators,
                 Objects.requireNonNullElse(
-                        samples, isShort ? 0 : defaultSamples(plan.toRecipe(), manifest.parameterCount())),
+                        samples, replaysAll ? 0 : defaultSamples(plan.toRecipe(), manifest.parameterCount())),
                 safeguards.forcedErrors(),
-                safeguards.aggregation());
+                safeguards.aggregation(),
+                mode);
+    }
+
+    TrainingPlan plan(ModelManifest manifest, int steps, int batch, int rateMicros) {
+        int segmentSteps = Sampling.segmentSteps(steps, batch * manifest.costPerExample(), manifest.parameterCount());
+        return new TrainingPlan(manifest, training.seed, steps, batch, rateMicros, segmentSteps);
+    }
+
+    private int roundsPerPass(ImportedData data) {
+        return data.shards().size() / training.solvers;
+    }
+
+    private TrainingJob.Mode mode(Scaling scaling) {
+        if (scaling == Scaling.OFF) {
+            return TrainingJob.Mode.PLAIN;
+        }
+        return samples != null || safeguards.namesCourt() ? TrainingJob.Mode.REPLAYED : TrainingJob.Mode.CHECKED;
     }
 
     /** Full replay if the samples of so large a model would not fit a blob. */

@@ -10,9 +10,7 @@ import computer.autonet.cli.progress.Stopping;
 import computer.autonet.ml.data.dataset.DataImporter;
 import computer.autonet.ml.data.folder.ModelFolder;
 import computer.autonet.ml.training.DispatchingTrainer;
-import computer.autonet.protocol.challenge.ChallengeTerms;
 import computer.autonet.protocol.crypto.SigningKey;
-import computer.autonet.protocol.project.PhaseTimes;
 import computer.autonet.service.settings.UserError;
 import computer.autonet.terminal.GatewayOptions;
 import computer.autonet.terminal.GrpcConnector;
@@ -51,6 +49,7 @@ import picocli.CommandLine.Spec;
             "         autonet train train.csv --text text --label category --test test.csv --out intents",
             "         autonet train corpus.txt --model HuggingFaceTB/SmolLM2-135M-Instruct --out tuned",
             "         autonet train photos/ --out photos-model",
+            "         autonet train data.csv --label y --search 16 --estimate",
             "         autonet train data.csv --label y --gateway HOST:PORT --as alice --budget 500 --publish-data"
         })
 public final class TrainCommand implements Callable<Integer> {
@@ -58,7 +57,15 @@ public final class TrainCommand implements Callable<Integer> {
     private static final int MAX_THREADS = 64;
     private static final int MAX_DEFAULT_THREADS = 8;
     private static final List<String> NETWORK_ONLY = List.of(
-            "--as", "--budget", "--member", "--detach", "--resume", "--phase-seconds", "--court", "--challenge-window");
+            "--as",
+            "--budget",
+            "--member",
+            "--detach",
+            "--resume",
+            "--phase-seconds",
+            "--court",
+            "--challenge-window",
+            "--wait-for-workers");
 
     @Spec
     CommandSpec spec = CommandSpec.create();
@@ -121,6 +128,12 @@ public final class TrainCommand implements Callable<Integer> {
             description = "Threads for training; the model does not depend on them. Default: one per core, at most 8.")
     int threads = Math.min(MAX_DEFAULT_THREADS, Runtime.getRuntime().availableProcessors());
 
+    @Option(
+            names = "--estimate",
+            description =
+                    "Only print the expected time here and on a network, the cost and the upload. Spends and uploads nothing.")
+    boolean estimate;
+
     @Override
     public Integer call() throws Exception {
         check();
@@ -144,8 +157,7 @@ public final class TrainCommand implements Callable<Integer> {
                                 Optional.ofNullable(test),
                                 Optional.ofNullable(dataDir),
                                 Optional.ofNullable(probe)));
-                Report result =
-                        isRemote() ? remote(workflow, screen) : workflow.embedded(Objects.requireNonNull(data), recipe);
+                Report result = run(workflow);
                 if (output.json()) {
                     output.print(result);
                 }
@@ -161,38 +173,33 @@ public final class TrainCommand implements Callable<Integer> {
         }
     }
 
-    private Report remote(TrainWorkflow workflow, Screen screen) throws IOException, InterruptedException {
+    private Report run(TrainWorkflow workflow) throws IOException, InterruptedException {
         if (network.resume != null) {
             try (Session session = gateway.open(new GrpcConnector())) {
                 return workflow.resume(session, session.process(Kind.PROJECT, network.resume));
             }
         }
+        if (!isRemote() && !estimate) {
+            return workflow.embedded(Objects.requireNonNull(data), recipe);
+        }
         var keyFiles = new Pkcs12KeyFiles();
-        SigningKey owner = keystore.signer(keyFiles, Objects.requireNonNull(network.owner));
         List<Identity> members = network.members.stream()
                 .map(member -> new Identity(keystore.owner(keyFiles, member)))
                 .distinct()
                 .sorted()
                 .toList();
+        var training = new NetworkTraining(workflow, Objects.requireNonNull(data), recipe, network, members);
+        if (!estimate) {
+            SigningKey owner = keystore.signer(keyFiles, Objects.requireNonNull(network.owner));
+            try (Session session = gateway.open(new GrpcConnector())) {
+                return training.run(session, owner, this::resumeCommand);
+            }
+        }
+        if (!isRemote() || !hasGateway()) {
+            return training.estimate(Optional.empty());
+        }
         try (Session session = gateway.open(new GrpcConnector())) {
-            Optional<ChallengeTerms> challenges =
-                    recipe.safeguards.challenges(session, false, warning -> screen.line("warning    %s", warning));
-            TrainWorkflow.Prepared prepared = workflow.prepare(Objects.requireNonNull(data), recipe);
-            PhaseTimes phases = network.phaseSeconds == null
-                    ? workflow.deadlines(prepared.job())
-                    : PhaseTimes.each(network.phaseSeconds * 1_000L);
-            ProcessId project = new ProjectLauncher(session, owner, screen)
-                    .launch(
-                            prepared.job(),
-                            new ProjectLauncher.Offer(network.budget(), members, phases, false, challenges));
-            screen.line(
-                    "funded     %s ATN; the data is %s",
-                    network.budget(),
-                    members.isEmpty() ? "public" : "encrypted to " + Report.count(members.size(), "member"));
-            screen.note("resume     " + resumeCommand(project));
-            return network.detach
-                    ? workflow.detach(session, project)
-                    : workflow.follow(session, project, prepared.inputs());
+            return training.estimate(Optional.of(session));
         }
     }
 
@@ -219,14 +226,24 @@ public final class TrainCommand implements Callable<Integer> {
         return isGiven("--gateway") || NETWORK_ONLY.stream().anyMatch(this::isGiven);
     }
 
+    private boolean hasGateway() {
+        return isGiven("--gateway") || System.getenv("AUTONET_GATEWAY") != null;
+    }
+
     private void check() {
+        if (network.detach && recipe.trials > 1) {
+            throw new UserError(
+                    "FLAG_INVALID",
+                    "--search needs this command to choose and fund the trials that go on",
+                    "leave out --detach; after Ctrl-C the trials wait, and the same command continues");
+        }
         if (data == null && network.resume == null) {
             throw new UserError(
                     "DATA_MISSING",
                     "no training data is named",
                     "give a file or folder, as in train examples/penguins.csv --label species");
         }
-        if (isRemote() && !isGiven("--gateway") && System.getenv("AUTONET_GATEWAY") == null) {
+        if (isRemote() && !hasGateway() && !estimate) {
             throw new UserError(
                     "FLAG_INVALID",
                     NETWORK_ONLY.stream().filter(this::isGiven).findFirst().orElseThrow() + " needs a network",
@@ -234,6 +251,7 @@ public final class TrainCommand implements Callable<Integer> {
         }
         if (network.resume != null) {
             boolean changesProject = data != null
+                    || estimate
                     || network.detach
                     || network.budget != null
                     || !network.members.isEmpty()
@@ -246,10 +264,10 @@ public final class TrainCommand implements Callable<Integer> {
                         "--resume follows a project whose data and options are fixed",
                         "give only --gateway, --out, --test and --probe with it");
             }
-        } else if (isRemote()) {
+        } else if (isRemote() && !estimate) {
             network.checkNewProject();
         }
-        if (network.publishData && !isRemote()) {
+        if (network.publishData && !isRemote() && !estimate) {
             throw new UserError(
                     "FLAG_INVALID",
                     "--publish-data has no effect on a local run",
@@ -257,7 +275,7 @@ public final class TrainCommand implements Callable<Integer> {
         }
         recipe.check();
         RecipeFlags.requireRange("--threads", threads, 1, MAX_THREADS);
-        if (!network.detach) {
+        if (!network.detach && !estimate) {
             ModelFolder.requireWritable(out);
         }
     }

@@ -11,7 +11,6 @@ import computer.autonet.port.training.BlobSource;
 import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.SavedModel;
 import computer.autonet.port.training.Trainer;
-import computer.autonet.protocol.project.PhaseTimes;
 import computer.autonet.protocol.project.ProjectState;
 import computer.autonet.protocol.project.ProjectTerms;
 import computer.autonet.service.settings.UserError;
@@ -36,9 +35,9 @@ record TrainWorkflow(Screen screen, DataImporter importer, Trainer trainer, Loca
         }
     }
 
-    record Prepared(TrainingJob job, ModelDelivery.LocalInputs inputs) {}
+    record Prepared(TrainingOrder order, ModelDelivery.LocalInputs inputs) {}
 
-    Prepared prepare(Path path, RecipeFlags flags) {
+    Prepared prepare(Path path, RecipeFlags flags, RecipeFlags.Scaling scaling) {
         screen.status("reading the data");
         var chooser = new InitialModel(flags.training.choice(), screen::note);
         DataAnalysis analysis = chooser.analyze(importer, path);
@@ -61,7 +60,7 @@ record TrainWorkflow(Screen screen, DataImporter importer, Trainer trainer, Loca
         screen.line(
                 "model      %s, %,d trainable parameters",
                 initial.manifest().family(), initial.manifest().parameterCount());
-        TrainingJob job = flags.job(initial, data);
+        TrainingJob job = flags.job(initial, data, scaling);
         if (job.rounds() * job.solvers() < data.shards().size()) {
             screen.line(
                     "warning    only %d of the shards will be used; --rounds %d uses all",
@@ -74,8 +73,15 @@ record TrainWorkflow(Screen screen, DataImporter importer, Trainer trainer, Loca
         if (LanguageModels.generatesText(initial.manifest()) && seen < data.trainingCount()) {
             screen.line("note       this run samples %,d of the examples; more --steps or --rounds learn more", seen);
         }
+        TrainingOrder order = flags.trials == 1
+                ? new TrainingOrder(job)
+                : SearchSpace.trials(
+                        flags.trials,
+                        job,
+                        chooser.variants(analysis, data.shards().get(0), data.trainingCount()),
+                        flags);
         return new Prepared(
-                job,
+                order,
                 new ModelDelivery.LocalInputs(
                         initial,
                         Stream.concat(analysis.description().stream(), Stream.of(split))
@@ -106,19 +112,18 @@ record TrainWorkflow(Screen screen, DataImporter importer, Trainer trainer, Loca
         return images.map(sample -> new EncoderMonitor(initial.open(1), seed, sample, probe));
     }
 
-    PhaseTimes deadlines(TrainingJob job) {
-        screen.status("timing a training step");
-        return job.deadlines(trainer.stepTime(job.plan()).toCompletableFuture().join());
-    }
-
     Report embedded(Path path, RecipeFlags flags) throws IOException, InterruptedException {
-        Prepared prepared = prepare(path, flags);
-        Path folder = locations.runFolder(prepared.job().fingerprint());
+        Prepared prepared = prepare(path, flags, RecipeFlags.Scaling.ON);
+        Path folder = locations.runFolder(prepared.order().fingerprint());
         screen.note("network    embedded, paid in test tokens; journal in " + folder);
         screen.status("starting the embedded network");
         var progress = new TrainingProgress(screen, System::currentTimeMillis);
-        try (var network = new EmbeddedNetwork(folder, prepared.job(), role -> trainer, progress)) {
-            ProcessId project = network.start(screen);
+        try (var network = new EmbeddedNetwork(folder, prepared.order(), role -> trainer, progress)) {
+            List<ProcessId> projects = network.start(screen);
+            if (prepared.order().isSearch()) {
+                return search(network.launcher(screen), prepared, projects, progress, folder);
+            }
+            ProcessId project = projects.get(0);
             Session session = network.session();
             var follower = new ProjectFollower(
                     session,
@@ -133,6 +138,30 @@ record TrainWorkflow(Screen screen, DataImporter importer, Trainer trainer, Loca
                     prepared.inputs(),
                     folder);
         }
+    }
+
+    /** Runs the launched trials to their end. Only the winner is measured on the test set. */
+    Report search(
+            ProjectLauncher launcher,
+            Prepared prepared,
+            List<ProcessId> projects,
+            TrainingProgress progress,
+            Path folder)
+            throws IOException, InterruptedException {
+        screen.line(
+                "search     %d trials, %d rounds in all",
+                projects.size(), prepared.order().schedule().totalRounds());
+        SearchResult search = new ModelSearch(launcher, prepared.order(), projects, progress).run();
+        search.print(screen);
+        SearchTrial winner = search.winner();
+        var unused = announce(launcher.session(), winner.project());
+        TrainingResult result = new ModelDelivery(launcher.session(), trainer, screen, locations.out(), folder)
+                .deliver(
+                        winner.history().finished(winner.rounds(), Optional.empty()),
+                        prepared.inputs().startingFrom(winner.job().initial()),
+                        projects);
+        result.print(screen);
+        return search.addTo(result.json());
     }
 
     Report detach(Session session, ProcessId project) {
@@ -198,8 +227,8 @@ record TrainWorkflow(Screen screen, DataImporter importer, Trainer trainer, Loca
 
     private Report deliver(Session session, ProjectFollower.Finished run, ModelDelivery.LocalInputs inputs, Path folder)
             throws IOException {
-        TrainingResult result =
-                new ModelDelivery(session, trainer, screen, locations.out(), folder).deliver(run, inputs);
+        TrainingResult result = new ModelDelivery(session, trainer, screen, locations.out(), folder)
+                .deliver(run, inputs, List.of(run.project()));
         result.print(screen);
         return result.json();
     }

@@ -1,13 +1,20 @@
 package computer.autonet.cli.train;
 
+import static computer.autonet.cli.train.RoundWork.MARGIN;
+import static computer.autonet.cli.train.RoundWork.MIN_PHASE_MILLIS;
+
 import computer.autonet.base.Commitment;
 import computer.autonet.base.Hash;
+import computer.autonet.engine.work.training.OpenedTrace;
 import computer.autonet.ml.data.dataset.ImportedData;
+import computer.autonet.ml.language.LanguageModels;
 import computer.autonet.port.training.SavedModel;
 import computer.autonet.port.training.TrainingPlan;
+import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.learning.Aggregation;
 import computer.autonet.protocol.project.PhaseTimes;
 import java.time.Duration;
+import java.util.List;
 
 /** Everything that {@code train} asks of a network: the initial model, the data and the schedule. */
 record TrainingJob(
@@ -19,19 +26,45 @@ record TrainingJob(
         int coordinators,
         int samples,
         boolean forcedErrors,
-        Aggregation aggregation) {
-    private static final long MIN_PHASE_MILLIS = 60_000;
-    /** Participants stake only if they need at most half of a phase, so this admits machines three times slower than the owner's. */
-    private static final int MARGIN = 6;
+        Aggregation aggregation,
+        Mode mode) {
+    /** Which of rules version 3's terms the project has. */
+    enum Mode {
+        /** None, as under earlier rules. */
+        PLAIN,
+        /** The family's optimiser and quorums; the committee replays. */
+        REPLAYED,
+        /** Also checkers, which replay instead of the committee. */
+        CHECKED
+    }
+
     /** Multiply-adds per millisecond of a slow machine. */
     private static final long EVALUATION_SPEED = 5_000_000;
 
+    boolean hasCheckers() {
+        return mode == Mode.CHECKED;
+    }
+
+    TrainingJob with(SavedModel model, TrainingPlan other) {
+        return new TrainingJob(
+                model, data, other, rounds, solvers, coordinators, samples, forcedErrors, aggregation, mode);
+    }
+
+    /** Reads every shard. */
+    List<Hash> shardHashes() {
+        return data.shards().stream().map(shard -> shard.id().hash()).toList();
+    }
+
     /** Identifies the job by content, so that the same command finds its project again. */
     Hash fingerprint() {
-        return Commitment.tagged("autonet/train/1")
+        return fingerprint(shardHashes());
+    }
+
+    Hash fingerprint(List<Hash> shards) {
+        Hash plain = Commitment.tagged("autonet/train/1")
                 .with(initial.manifest().id().hash())
                 .with(initial.id().hash())
-                .withAll(data.shards().stream().map(shard -> shard.id().hash()).toList())
+                .withAll(shards)
                 .with(data.validation().id().hash())
                 .with(Long.toString(plan.seed()))
                 .with(plan.steps())
@@ -44,15 +77,53 @@ record TrainingJob(
                 .with(forcedErrors ? 1 : 0)
                 .with(aggregation.label())
                 .hash();
+        return mode == Mode.PLAIN
+                ? plain
+                : Commitment.tagged("autonet/train/2")
+                        .with(plain)
+                        .with(hasCheckers() ? 1 : 0)
+                        .with(plan.optimization().momentumMicros())
+                        .with(plan.optimization().relativeEpsilonMicros())
+                        .with(plan.optimization().eightBit() ? 1 : 0)
+                        .hash();
     }
 
-    /**
-     * Deadlines that one machine meets even if it hosts all solvers. A training also includes one pass over its shard, in which a
-     * frozen encoder computes its features.
-     */
-    PhaseTimes deadlines(Duration step) {
-        long training = step.multipliedBy(plan.steps()).toMillis()
-                + evaluationMillis(data.trainingCount() / data.shards().size());
+    /** Such a model may compute each example's embedding once and cache it, which a timed step does not show. */
+    boolean hasFrozenEncoder() {
+        return !initial.frozen().isEmpty() && !LanguageModels.generatesText(initial.manifest());
+    }
+
+    /** A round's work from the time of a step, with a slow machine's time for forward passes. */
+    RoundWork work(Duration step) {
+        long embedded = hasFrozenEncoder() ? Math.min(shardSize(), (long) plan.steps() * plan.batch()) : 0;
+        return work(
+                step.multipliedBy(plan.steps()).toMillis() + evaluationMillis(embedded),
+                evaluationMillis(data.validation().count()));
+    }
+
+    RoundWork work(long trainingMillis, long validationMillis) {
+        int parameters = initial.manifest().parameterCount();
+        long trace = samples == 0 ? 0 : OpenedTrace.size(plan.toRecipe().segments(), samples, parameters);
+        return new RoundWork(
+                solvers,
+                trainingMillis,
+                validationMillis,
+                parameters,
+                plan.optimization().updateSize(parameters) + trace,
+                initial.manifest().maxBytes(shardSize()));
+    }
+
+    private int shardSize() {
+        return Math.toIntExact(data.trainingCount() / data.shards().size());
+    }
+
+    PhaseTimes deadlines(Duration step, int sharing, Law law) {
+        return mode == Mode.PLAIN ? plainDeadlines(step) : work(step).deadlines(sharing, law);
+    }
+
+    /** Workers of earlier releases stake only if the deadlines allow for a pass over each shard. */
+    private PhaseTimes plainDeadlines(Duration step) {
+        long training = step.multipliedBy(plan.steps()).toMillis() + evaluationMillis(shardSize());
         long commit = Math.max(MIN_PHASE_MILLIS, MARGIN * training * solvers);
         long vote = commit
                 + MARGIN * (solvers + 3L) * evaluationMillis(data.validation().count());

@@ -2,6 +2,7 @@ package computer.autonet.cli.train;
 
 import computer.autonet.base.Identity;
 import computer.autonet.cli.progress.Screen;
+import computer.autonet.cli.training.ProjectReport;
 import computer.autonet.engine.work.training.WorkEvent;
 import computer.autonet.engine.work.training.WorkListener;
 import computer.autonet.protocol.project.ProjectState;
@@ -29,6 +30,7 @@ final class TrainingProgress implements WorkListener {
     private Optional<String> refusal = Optional.empty();
     private int round;
     private int rounds;
+    private int pending;
     private int solvers = 1;
     private String stage = "";
     private String activity = "";
@@ -41,14 +43,20 @@ final class TrainingProgress implements WorkListener {
         this.clockMillis = clockMillis;
     }
 
-    /** Shows the project's state. Throws if an embedded participant has refused the project, which then could never start. */
-    synchronized void update(ProjectState.Founded project, String description) {
+    /** Throws if an embedded participant has refused a project, which then could never start. */
+    synchronized void requireWorkable() {
         if (refusal.isPresent()) {
             throw new UserError("WORK_IMPOSSIBLE", refusal.get(), "use fewer --steps or --samples, or a smaller model");
         }
-        rounds = project.terms().rounds();
+    }
+
+    /** Shows the project's state, after {@link #requireWorkable}. */
+    synchronized void update(ProjectState.Founded project, String description) {
+        requireWorkable();
+        pending = project.nonFinal().pending().size();
+        rounds = ProjectReport.lastRound(project);
         solvers = project.terms().solvers();
-        if (round == 0 || project.stage() instanceof Stage.Gathering) {
+        if (round == 0 || (project.stage() instanceof Stage.Gathering && !project.awaitsChecks())) {
             firstRound = project.round();
             beganMillis = clockMillis.getAsLong();
             expectedEndMillis = OptionalLong.empty();
@@ -110,6 +118,12 @@ final class TrainingProgress implements WorkListener {
         long seconds = (expectedEndMillis.orElse(0) - clockMillis.getAsLong()) / 1_000;
         String left = seconds < 120 ? seconds + " s" : seconds / 60 + " min";
         String scope = round == firstRound ? " left in this round" : " left";
-        screen.status("round %d of %d%s: %s", round, rounds, seconds > 0 ? ", about " + left + scope : "", activity);
+        screen.status(
+                "round %d of %d%s%s: %s",
+                Math.min(round, rounds),
+                rounds,
+                pending == 0 ? "" : ", " + pending + " pending",
+                seconds > 0 ? ", about " + left + scope : "",
+                activity);
     }
 }

@@ -8,6 +8,7 @@ import computer.autonet.port.training.Metric;
 import computer.autonet.port.training.SavedModel;
 import computer.autonet.protocol.law.Unit;
 import computer.autonet.protocol.learning.Aggregation;
+import computer.autonet.protocol.learning.Optimization;
 import computer.autonet.protocol.project.ProjectTerms;
 import computer.autonet.protocol.project.Recipe;
 import computer.autonet.protocol.project.RoundSummary;
@@ -16,6 +17,7 @@ import computer.autonet.terminal.Program;
 import computer.autonet.terminal.Report;
 import java.math.BigDecimal;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -50,10 +52,9 @@ record TrainingResult(
                         Report.count(terms.solvers(), "solver"),
                         Report.count(recipe.steps(), "step"),
                         recipe.batch(),
-                        BigDecimal.valueOf(recipe.learningRateMicros(), 6)
-                                .stripTrailingZeros()
-                                .toPlainString(),
+                        fromMicros(recipe.learningRateMicros()),
                         recipe.seed()));
+        optimiser(terms.scalingOrNone().optimization()).ifPresent(text -> lines.put("optimiser", text));
         lines.put("replay", replay(terms));
         if (terms.safeguardsOrNone().aggregation() != Aggregation.FEDAVG) {
             lines.put("aggregate", terms.aggregationRule().name());
@@ -66,7 +67,28 @@ record TrainingResult(
         return lines;
     }
 
+    private static Optional<String> optimiser(Optimization optimization) {
+        List<String> parts = new ArrayList<>();
+        if (optimization.momentumMicros() > 0) {
+            parts.add("outer momentum " + fromMicros(optimization.momentumMicros()));
+        }
+        if (optimization.relativeEpsilonMicros() > 0) {
+            parts.add("relative epsilon " + fromMicros(optimization.relativeEpsilonMicros()));
+        }
+        if (optimization.eightBit()) {
+            parts.add("eight-bit updates");
+        }
+        return parts.stream().reduce((left, right) -> left + ", " + right);
+    }
+
+    private static String fromMicros(int micros) {
+        return BigDecimal.valueOf(micros, 6).stripTrailingZeros().toPlainString();
+    }
+
     private static String replay(ProjectTerms terms) {
+        if (terms.scalingOrNone().checkers()) {
+            return "every step, by a checker while the next round runs; a round is pending until then";
+        }
         if (terms.privateData()) {
             return "none, because the solvers' data is private";
         }
@@ -169,6 +191,7 @@ record TrainingResult(
                                         .with("role", paid.getKey().role().label())
                                         .with("earned", paid.getValue()))
                                 .toList())
+                .with("withdrawn rounds", (Object) run.withdrawn())
                 .with("escape probability", run.terms().escapeProbability())
                 .with("project", run.project())
                 .with("out", out)

@@ -94,6 +94,15 @@ public final class ModelCommands implements Runnable {
         return !model.hasWithdrawnBy() && !model.getPending();
     }
 
+    static void warnUnlessFinal(Model model, OutputOptions output) {
+        if (!isFinal(model)) {
+            output.progress("warning: the model of round " + model.getRound()
+                    + (model.hasWithdrawnBy()
+                            ? " was withdrawn after a challenge or check; leave out --round for the latest good one"
+                            : " is pending, and can still be withdrawn"));
+        }
+    }
+
     static Report report(Model model) {
         return report(model, !isFinal(model));
     }
@@ -142,7 +151,7 @@ public final class ModelCommands implements Runnable {
                             names = "--round",
                             paramLabel = "N",
                             defaultValue = "0",
-                            description = "0, the default, is the latest.")
+                            description = "0, the default, is the latest; with checkers, the latest final one.")
                     int round,
             @Option(
                             names = "--layer",
@@ -168,6 +177,7 @@ public final class ModelCommands implements Runnable {
             Parse.readable(base);
         }
         Model model = model(gateway, project, round);
+        warnUnlessFinal(model, output);
         boolean named = out.toString().toLowerCase(Locale.ROOT).endsWith(".safetensors");
         if (layer != null && model.getRecipe().hasManifest() && !named) {
             throw CliException.users(

@@ -2,6 +2,7 @@ package computer.autonet.cli.training;
 
 import computer.autonet.base.Amount;
 import computer.autonet.base.Identity;
+import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
 import computer.autonet.codec.RefusalWording;
 import computer.autonet.port.training.ModelDefinition;
@@ -20,6 +21,7 @@ import computer.autonet.protocol.task.VoidReason;
 import computer.autonet.terminal.Report;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** Formats a project's state for display. */
 public final class ProjectReport {
@@ -30,10 +32,7 @@ public final class ProjectReport {
         return new Report()
                 .with("project", id.toString())
                 .with("name", state.terms().name())
-                .with(
-                        "round",
-                        Math.min(state.round(), state.terms().rounds()) + " of "
-                                + state.terms().rounds())
+                .with("round", position(state))
                 .with("published", state.models().size())
                 .with("training", training(state.terms()))
                 .with("test sets", state.terms().truths())
@@ -57,7 +56,7 @@ public final class ProjectReport {
                 .with("name", terms.name())
                 .with("owner", state.owner())
                 .with("stage", stage(state, law))
-                .with("round", Math.min(state.round(), terms.rounds()) + " of " + terms.rounds())
+                .with("round", position(state))
                 .with("attempt", state.attempt())
                 .with("published", state.models().size())
                 .with("reward", terms.reward())
@@ -70,8 +69,36 @@ public final class ProjectReport {
                 .with("members", members)
                 .with(
                         "rounds",
-                        state.summaries().stream().map(ProjectReport::round).toList());
+                        state.summaries().stream()
+                                .map(summary -> round(summary).with("status", status(state, summary)))
+                                .toList());
         return SafeguardReport.add(report, state);
+    }
+
+    private static String position(ProjectState.Founded state) {
+        return Math.min(state.round(), lastRound(state)) + " of " + lastRound(state);
+    }
+
+    /** The number of the project's last round. Each round that a check withdraws adds one. */
+    public static int lastRound(ProjectState.Founded state) {
+        return state.terms().rounds() + state.models().size() - state.countedRounds();
+    }
+
+    /** Why a round was withdrawn, given the court's trial or the task that failed its check. */
+    public static String withdrawal(ProcessId cause) {
+        return cause.kind() == Kind.TASK
+                ? "withdrawn and repeated: " + cause.brief() + " failed its check"
+                : "withdrawn by " + cause.brief();
+    }
+
+    private static Optional<String> status(ProjectState.Founded state, RoundSummary summary) {
+        if (summary.model().isEmpty() || state.finality().isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                state.isWithdrawn(summary.round())
+                        ? "withdrawn"
+                        : state.isPending(summary.round()) ? "pending" : "final");
     }
 
     /** Anybody can create a project, so its manifest may be malformed. */
@@ -114,7 +141,8 @@ public final class ProjectReport {
                             .map(named -> ", encrypted to "
                                     + Report.count(named.members().size(), "member"))
                             .orElse(", public")
-                    + "; committees replay " + (terms.samples() == 0 ? "all" : Report.count(terms.samples(), "segment"))
+                    + (terms.scalingOrNone().checkers() ? "; checkers replay " : "; committees replay ")
+                    + (terms.samples() == 0 ? "all" : Report.count(terms.samples(), "segment"))
                     + " of each training";
         }
         if (terms.isConsortium()) {
@@ -206,6 +234,9 @@ public final class ProjectReport {
                     + "project close";
         }
         int pending = state.nonFinal().pending().size();
+        if (stage instanceof Stage.Gathering && state.awaitsChecks()) {
+            return "waiting for the checks of " + Report.count(pending, "pending round");
+        }
         if (stage instanceof Stage.Gathering && pending >= ChallengeTerms.MAX_PENDING_ROUNDS) {
             return "waiting for the oldest of " + pending + " pending rounds to be settled";
         }
@@ -222,7 +253,7 @@ public final class ProjectReport {
         if (stage instanceof Stage.Funding) {
             return "setting the reward aside";
         }
-        return (state.models().size() < state.terms().rounds() ? "closed by its owner" : "complete")
+        return (state.countedRounds() < state.terms().rounds() ? "closed by its owner" : "complete")
                 + (pending == 0 ? "" : "; waiting for challenges of " + Report.count(pending, "round"));
     }
 

@@ -70,6 +70,10 @@ public final class SafeguardOptions {
         return !noForcedErrors;
     }
 
+    public boolean namesCourt() {
+        return court != null;
+    }
+
     public Aggregation aggregation() {
         return aggregation;
     }

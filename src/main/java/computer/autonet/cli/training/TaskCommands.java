@@ -136,8 +136,9 @@ public final class TaskCommands implements Runnable {
 
     private static String data(TaskTerms terms) {
         return terms.hasOwnerData()
-                ? "supplied by the owner; the committee replays "
-                        + (terms.isSampled() ? Report.count(terms.samples(), "segment") : "all") + " of each training"
+                ? "supplied by the owner; " + (terms.scalingOrNone().checkers() ? "a checker" : "the committee")
+                        + " replays " + (terms.isSampled() ? Report.count(terms.samples(), "segment") : "all")
+                        + " of each training"
                 : ProjectReport.data(!terms.isPublic(), terms.weight(), terms.samples());
     }
 

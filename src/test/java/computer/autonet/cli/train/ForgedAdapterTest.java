@@ -2,10 +2,16 @@ package computer.autonet.cli.train;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import computer.autonet.adapter.work.WorkFolder;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
+import computer.autonet.base.ProcessId;
 import computer.autonet.cli.progress.Screen;
+import computer.autonet.cli.training.ProjectReport;
 import computer.autonet.client.Subscription;
+import computer.autonet.engine.work.Stake;
+import computer.autonet.engine.work.WorkEngine;
+import computer.autonet.engine.work.training.Duties;
 import computer.autonet.engine.work.training.WorkListener;
 import computer.autonet.ml.data.dataset.DataImporter;
 import computer.autonet.ml.data.dataset.ReadOptions;
@@ -16,11 +22,14 @@ import computer.autonet.port.training.Trainer;
 import computer.autonet.port.training.TrainingPlan;
 import computer.autonet.port.training.TrainingPoint;
 import computer.autonet.protocol.crypto.Ed25519Key;
+import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.project.MemberKey;
 import computer.autonet.protocol.project.ProjectEvent;
 import computer.autonet.protocol.project.RoundSummary;
 import computer.autonet.protocol.role.Role;
+import computer.autonet.terminal.Session;
 import computer.autonet.testkit.TinyLlama;
+import java.io.ByteArrayOutputStream;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.lang.reflect.Proxy;
@@ -33,13 +42,16 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
-/** One of three solvers changes the last bit of one LoRA weight in the middle of an otherwise honest training. */
+/** A solver changes the last bit of one weight in the middle of an otherwise honest training. */
 @Tag("integration")
 class ForgedAdapterTest {
     private final Trainer honest = DispatchingTrainer.withThreads(1);
@@ -72,6 +84,52 @@ class ForgedAdapterTest {
     }
 
     @Test
+    @Timeout(300)
+    void aCheckerWithdrawsTheForgedRoundAndOnlyItsRepetitionIsDelivered(@TempDir Path folder) throws Exception {
+        var joined = new AtomicBoolean();
+        var text = new ByteArrayOutputStream();
+        var screen = new Screen(new PrintStream(text, true, StandardCharsets.UTF_8), false, () -> {});
+        Queue<Trainer> forgers = new ArrayDeque<>(List.of(forger()));
+        try (var penguins = new PenguinOrders();
+                var network = new EmbeddedNetwork(
+                        folder,
+                        penguins.order("--rounds=1", "--solvers=1"),
+                        role -> role == Role.SOLVER && !forgers.isEmpty() ? forgers.remove() : honest,
+                        WorkListener.NONE)) {
+            ProcessId project = network.start(screen).get(0);
+            Session session = network.session();
+            SigningKey newcomer = network.launcher(screen).owner();
+            try (var engine = new WorkEngine(
+                            session.client(),
+                            honest,
+                            new WorkFolder(folder.resolve("newcomer")),
+                            ForkJoinPool.commonPool(),
+                            () -> true,
+                            WorkListener.NONE);
+                    Subscription watch = session.client().watch(project, 0, entry -> {
+                        if (entry.draft().events().stream().anyMatch(ProjectEvent.TaskCreated.class::isInstance)
+                                && joined.compareAndSet(false, true)) {
+                            var unused = engine.solver(newcomer, project, Stake.USUAL, Duties.OWED);
+                        }
+                    })) {
+                ProjectFollower.Finished run = new ProjectFollower(
+                                session, project, screen, new TrainingProgress(screen, () -> 0), "")
+                        .follow(session.project(project).terms(), Optional.empty());
+
+                assertThat(run.withdrawn()).startsWith(1);
+                assertThat(run.rounds())
+                        .extracting(RoundSummary::accepted)
+                        .containsExactly(List.of(newcomer.identity()));
+                assertThat(ProjectReport.lastRound(session.project(project)))
+                        .isEqualTo(run.rounds().get(0).round());
+                assertThat(text.toString(StandardCharsets.UTF_8))
+                        .contains("is forged", "1  withdrawn and repeated")
+                        .doesNotContain("warning");
+            }
+        }
+    }
+
+    @Test
     void replayConvictsTheForgerAndAcceptsTheOthers(@TempDir Path folder) throws Exception {
         var flags = new RecipeFlags();
         new CommandLine(flags)
@@ -88,18 +146,18 @@ class ForgedAdapterTest {
         var ended = new CompletableFuture<RoundSummary>();
         try (var importer = new DataImporter(ReadOptions.DEFAULTS, note -> {})) {
             var locations = new TrainWorkflow.Locations(folder, Optional.empty(), Optional.empty(), Optional.empty());
-            TrainingJob job = new TrainWorkflow(screen, importer, honest, locations)
-                    .prepare(text, flags)
-                    .job();
+            TrainingOrder order = new TrainWorkflow(screen, importer, honest, locations)
+                    .prepare(text, flags, RecipeFlags.Scaling.ON)
+                    .order();
             try (var network = new EmbeddedNetwork(
                             folder.resolve("run"),
-                            job,
+                            order,
                             role -> role == Role.SOLVER && !forgers.isEmpty() ? forgers.remove() : honest,
                             WorkListener.NONE);
                     Subscription watch = network.session()
                             .client()
                             .watch(
-                                    network.start(screen),
+                                    network.start(screen).get(0),
                                     0,
                                     entry -> entry.draft().events().forEach(event -> {
                                         if (event instanceof ProjectEvent.AttemptEnded attempt) {

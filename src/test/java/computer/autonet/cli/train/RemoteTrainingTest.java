@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import computer.autonet.app.Main;
 import computer.autonet.base.Identity;
 import computer.autonet.ml.weights.OnnxGraphBuilder;
 import computer.autonet.ml.weights.OnnxTensor;
@@ -88,7 +89,8 @@ class RemoteTrainingTest {
                     500,
                     gateway(node),
                     TrainRuns.identity(network(), "owner", "owner"));
-            String project = runs.train("model", job, "--solvers", 4, "--publish-data", "--detach")
+            String project = runs.train(
+                            "model", job, "--solvers", 4, "--publish-data", "--detach", "--wait-for-workers")
                     .get("project")
                     .asText();
 
@@ -116,6 +118,43 @@ class RemoteTrainingTest {
             JsonNode encrypted = runs.train("members", job, "--from", folder.resolve("model"), "--member", members);
             assertThat(encrypted.get("participants").findValuesAsText("identity"))
                     .containsExactlyInAnyOrderElementsOf(members);
+        }
+    }
+
+    @Test
+    void oneNodeTrainsAndSearchesWithTheDefaultsAndRefusesWhatItCannotStaff() throws Exception {
+        var runs = new TrainRuns(folder);
+        try (Forked node = node("--auto")) {
+            List<Object> job = List.of(
+                    TrainRuns.PENGUINS,
+                    "--label=species",
+                    "--budget=500",
+                    "--publish-data",
+                    gateway(node),
+                    TrainRuns.identity(network(), "owner", "owner"));
+
+            JsonNode single = runs.train("model", job);
+            assertThat(single.get("rounds").findValuesAsText("accepted")).containsOnly("3");
+            assertThat(Printed.by(TrainRuns.words(
+                            "project", "show", single.get("project").asText(), gateway(node))))
+                    .contains("checkers replay all", "final");
+
+            assertThat(runs.train("none", job, "--solvers=8", "--estimate")
+                            .get("refusal")
+                            .asText())
+                    .contains("use --solvers 3");
+            assertThat(Main.run(runs.command("none", job, "--solvers=8"))).isNotZero();
+
+            JsonNode search = runs.train("best", job, "--search=3", "--rounds=2");
+            assertThat(search.get("trials").findValuesAsText("rounds")).containsExactlyInAnyOrder("1", "2", "2");
+            assertThat(search.get("paid").asDouble()).isPositive().isLessThanOrEqualTo(500);
+            assertThat(Main.run("verify", search.get("export").asText())).isZero();
+            assertThat(runs.train("again", job, "--search=3", "--rounds=2").get("trials"))
+                    .isEqualTo(search.get("trials"));
+            assertThat(Printed.by(TrainRuns.words("project", "list", gateway(node)))
+                            .lines())
+                    .filteredOn(line -> line.contains("project:"))
+                    .hasSize(4);
         }
     }
 

@@ -51,6 +51,17 @@ class TrainCommandTest {
                 .isEqualTo(result.get("model"));
     }
 
+    @Test
+    void anEstimateWritesNothingAndAdvisesAgainstANetworkForAShortJob() throws IOException {
+        JsonNode estimate = new TrainRuns(folder)
+                .train("model", TrainRuns.PENGUINS, "--label=species", "--estimate", "--budget=60");
+
+        assertThat(estimate.get("cost").asText()).isEqualTo("60");
+        assertThat(estimate.get("uploadBytes").asLong()).isBetween(10_000L, 100_000L);
+        assertThat(estimate.get("advice").asText()).contains("too short");
+        assertThat(folder).isEmptyDirectory();
+    }
+
     @ParameterizedTest
     @CsvSource({
         "--gateway 127.0.0.1:1 --as a --budget 5, CONSENT_MISSING",
@@ -58,6 +69,10 @@ class TrainCommandTest {
         "--detach, FLAG_INVALID",
         "--publish-data, FLAG_INVALID",
         "--gateway 127.0.0.1:1 --phase-seconds 2m, CONSENT_MISSING",
+        "--search 0, FLAG_INVALID",
+        "--search 65, FLAG_INVALID",
+        "--search 4 --detach --gateway 127.0.0.1:1, FLAG_INVALID",
+        "--solvers 65, FLAG_INVALID",
         "--rounds 0, FLAG_INVALID",
         "--coordinators 2, FLAG_INVALID",
         "--learning-rate NaN, FLAG_INVALID",

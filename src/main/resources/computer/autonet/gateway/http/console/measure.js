@@ -96,8 +96,9 @@ function reported(summaries) {
 }
 
 /** Curves over the published rounds, as far as they are measured: all on the same examples. */
-export function measured(project, { terms, models, summaries }) {
-  if (terms.recipe.manifest || terms.ownerData) return reported(summaries ?? []);
+export function measured(project, { terms, models, summaries, finality }) {
+  const stands = ({ round }) => !finality?.withdrawn.some(each => each.round === round);
+  if (terms.recipe.manifest || terms.ownerData) return reported((summaries ?? []).filter(stands));
   const { rows, cols, classes } = terms.recipe;
   const first = summaries?.find(({ model }) => model);
   if (!models.length || !first) return undefined;

@@ -25,6 +25,9 @@ async function listed(all, kind, tableOf) {
   return [ids.length > MOST_ASKED ? more : undefined, tableOf(await states(ids.slice(0, MOST_ASKED)))];
 }
 
+/** With checkers, each withdrawn round is repeated under a new number. */
+const lastRound = ({ terms, finality }) => terms.rounds + (terms.ownerData?.scaling?.checkers ? finality?.withdrawn.length ?? 0 : 0);
+
 const stage = state => words(Object.keys(state.stage ?? { unfounded: {} })[0]);
 
 /** In the words of project show. The weight is in millionths. */
@@ -39,7 +42,7 @@ const truth = sets => !sets ? "the owner's validation set measures each round"
   : sets === 1 ? "one party's held-out set evaluates each round" : `held-out sets of ${sets} proposers evaluate each round`;
 
 const projectRow = ({ id, state }) => [
-  link(id, state.terms?.name || brief(id)), `${Math.min(state.round, state.terms.rounds)} of ${state.terms.rounds}`,
+  link(id, state.terms?.name || brief(id)), `${Math.min(state.round, lastRound(state))} of ${lastRound(state)}`,
   String(state.models.length), stage(state), atn(state.terms.reward), projectData(state.terms), truth(state.terms.truths)];
 
 const projectTable = found => table('Projects', ['name', 'round', '#published', 'stage', '#reward in ATN', 'data', 'evaluation'],
@@ -214,12 +217,13 @@ const reasons = {
 /** The attempts that a log tells of, the newest first: who was paid and charged, and why. */
 function attempts(entries) {
   const found = [];
+  const checked = eventsOf(entries).some(({ name }) => name === 'CheckChanged');
   let drawn = 0;
   let result;
   let charges = [];
   const explained = [];
   const explanation = member => {
-    const index = explained.findLastIndex(each => same(each, member));
+    const index = explained.findLastIndex(each => same({ role: member.role, ...each }, member));
     return index < 0 ? undefined : explained.splice(index, 1)[0].why;
   };
   const penalties = wrong => charges.map(({ member, amount }) => [named(member), el('span', { class: 'bad' }, `−${atn(amount)}`),
@@ -230,10 +234,13 @@ function attempts(entries) {
     else if (name === 'Charged') charges.push(body);
     else if (name === 'StampSlashed') explained.push({ role: 'ROLE_COORDINATOR', identity: body.seat, why: 'slashed for copying a forced error' });
     else if (name === 'ChallengeEnded') explained.push(...body.convicted.map(member => ({ ...member, why: 'convicted by a challenge' })));
+    else if (name === 'CheckRuled') explained.push(body.forged ? { identity: body.solver, why: 'convicted by a check' } : { identity: body.accuser, why: 'fined for a false accusation' });
+    else if (name === 'DamagesAssigned') explained.push({ ...body.forger, why: 'convicted by a check' });
+    else if (name === 'RewardSpent') Object.assign(found.find(({ summary }) => summary.task && processId(summary.task) === processId(body.task))?.summary ?? {}, { earned: body.amount });
     else if (name === 'PayHeld') explained.push(...body.pending.liability.dissenters.map(member => ({ ...member, why: 'slashed for signing a false result' })));
     else if (name === 'RoundSettled') {
       found.find(({ summary }) => summary.model && summary.round === body.round)?.moved.push(
-        ...body.earnings.map(({ member, amount }) => [named(member), atn(amount), 'paid after the challenge window']));
+        ...body.earnings.map(({ member, amount }) => [named(member), atn(amount), checked ? 'paid after the checks' : 'paid after the challenge window']));
     } else if (name === 'AttemptEnded') {
       const { summary, earnings } = body;
       const paid = earnings.map(({ member, amount }) => [named(member), atn(amount),
@@ -264,6 +271,10 @@ function published({ round, model }, finality) {
   if (withdrawn) return el('span', { class: 'bad' }, `${name} withdrawn by `, link(processId(withdrawn.trial)));
   const pending = finality?.pending.find(each => each.round === round);
   if (!pending) return el('span', { class: 'good' }, name);
+  if (pending.checks) {
+    const { updates } = pending.checks;
+    return `${name}, pending: ${updates.filter(each => each.step.closed).length} of ${updates.length} updates checked`;
+  }
   return `${name}, ${pending.openChallenges ? 'challenged' : `open to challenges until ${time(pending.closesMillis)}`}`;
 }
 

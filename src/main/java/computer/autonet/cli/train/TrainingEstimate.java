@@ -1,0 +1,145 @@
+package computer.autonet.cli.train;
+
+import computer.autonet.base.Amount;
+import computer.autonet.cli.progress.Screen;
+import computer.autonet.service.settings.UserError;
+import computer.autonet.terminal.Report;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
+
+/** The result of {@code train --estimate}. It assumes that each worker has its own machine, as fast as the owner's. */
+final class TrainingEstimate {
+    /** Assumed time to start the embedded network, or for workers to find and join a project. */
+    private static final long START_MILLIS = 10_000;
+    /** Assumed time for a round's messages and beacons on the embedded network. */
+    private static final long LOCAL_ROUND_MILLIS = 1_000;
+    /** A smaller predicted speed-up is within the error of the assumptions. */
+    private static final double MIN_GAIN = 1.2;
+
+    private final TrainingQuote quote;
+    private final TrainingJob job;
+    private final SuccessiveHalving schedule;
+    private final RoundWork round;
+    private final long embeddingMillis;
+    private final long uploadBytes;
+
+    TrainingEstimate(TrainingQuote quote, MachineSpeed speed) {
+        this.quote = quote;
+        this.job = quote.order().first();
+        this.schedule = quote.order().schedule();
+        long validation =
+                speed.example().multipliedBy(job.data().validation().count()).toMillis();
+        this.round = job.work(speed.step().multipliedBy(job.plan().steps()).toMillis(), validation);
+        this.embeddingMillis = speed.embedding()
+                .multipliedBy(
+                        job.data().trainingCount() + job.data().validation().count())
+                .toMillis();
+        var bytes = new AtomicLong(job.data().validation().toBytes().length);
+        job.data().shards().forEach(shard -> bytes.addAndGet(shard.toBytes().length));
+        quote.order().forEachModelBlob((model, blob) -> bytes.addAndGet(blob.length));
+        this.uploadBytes = bytes.get();
+    }
+
+    /** Embedded participants share their results, so nothing is computed twice. */
+    long localMillis() {
+        return START_MILLIS
+                + embeddingMillis
+                + schedule.totalRounds()
+                        * (job.solvers() * round.trainingMillis() + round.validationMillis() + LOCAL_ROUND_MILLIS);
+    }
+
+    /** The last check overlaps with nothing. */
+    long networkMillis() {
+        long total = setupMillis();
+        int done = 0;
+        for (SuccessiveHalving.Rung rung : schedule.rungs()) {
+            double turns = Math.max(1, (double) busyMachines(rung.trials()) / machines());
+            total += (rung.lastRound() - done) * round.expectedMillis(turns + replayedTrainings());
+            done = rung.lastRound();
+        }
+        return total + (job.hasCheckers() ? round.trainingMillis() : 0);
+    }
+
+    /** Shards rotate, so every solver ends up computing all of a frozen encoder's embeddings. */
+    private long setupMillis() {
+        return START_MILLIS
+                + RoundWork.uploadMillis(uploadBytes)
+                + RoundWork.downloadMillis(uploadBytes)
+                + embeddingMillis;
+    }
+
+    /** How many trainings a committee replays before its round can end. */
+    private double replayedTrainings() {
+        return job.hasCheckers()
+                ? 0
+                : (double) quote.draft(job).repeatedSteps() / job.plan().steps();
+    }
+
+    private int busyMachines(int trials) {
+        return trials * job.solvers() * (job.hasCheckers() ? 2 : 1);
+    }
+
+    private int machines() {
+        int known = quote.workers().solvers().size();
+        int useful = busyMachines(schedule.trials());
+        return known == 0 ? useful : Math.min(known, useful);
+    }
+
+    private double speedup() {
+        return (double) localMillis() / networkMillis();
+    }
+
+    String advice() {
+        if (speedup() >= MIN_GAIN) {
+            return String.format(Locale.ROOT, "the network should be about %.1f times as fast", speedup());
+        }
+        long computing = round.trainingMillis() * schedule.rounds();
+        if (computing < setupMillis() + schedule.rounds() * round.expectedMillis(0)) {
+            return "this job is too short to gain from a network; train it on this machine";
+        }
+        return machines() < busyMachines(schedule.trials())
+                ? "this network has too few solvers to be faster; the job could use " + busyMachines(schedule.trials())
+                : "a network is no faster with these options; it gains from more --solvers or --search, without --samples";
+    }
+
+    /** Prints the estimate, and returns it for JSON. */
+    Report report(Screen screen, boolean hasBudget, Optional<UserError> refusal) {
+        long updates = (long) schedule.totalRounds() * job.solvers();
+        Amount pay = quote.draft(job).updatePay(quote.law());
+        screen.line("local      about %s on this machine", duration(localMillis()));
+        screen.line(
+                "network    about %s, if %s as fast as this one work on 20/100 Mbit links",
+                duration(networkMillis()), Report.count(machines(), "solver machine"));
+        screen.line(
+                "cost       at most %s ATN, of which a solver gets %s for each of %s%s",
+                quote.cost().toTokens(4),
+                pay.toTokens(4),
+                Report.count(updates, "update"),
+                hasBudget ? "" : "; this is an example, and --budget sets the price");
+        screen.line("upload     %,d bytes", uploadBytes);
+        screen.line("advice     %s", advice());
+        refusal.map(UserError::getMessage)
+                .ifPresent(why -> screen.line("warning    the network would refuse this job: %s", why));
+        screen.endStatus();
+        return new Report()
+                .with("local seconds", localMillis() / 1_000)
+                .with("network seconds", networkMillis() / 1_000)
+                .with("machines", machines())
+                .with("cost", quote.cost())
+                .with("updates", updates)
+                .with("update pay", pay)
+                .with("upload bytes", uploadBytes)
+                .with("network gains", speedup() >= MIN_GAIN)
+                .with("advice", advice())
+                .with("refusal", refusal.map(UserError::getMessage));
+    }
+
+    private static String duration(long millis) {
+        long seconds = millis / 1_000;
+        if (seconds < 120) {
+            return seconds + " s";
+        }
+        return seconds < 7_200 ? seconds / 60 + " min" : String.format(Locale.ROOT, "%.1f h", seconds / 3_600.0);
+    }
+}

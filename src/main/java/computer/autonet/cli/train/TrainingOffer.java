@@ -1,0 +1,125 @@
+package computer.autonet.cli.train;
+
+import computer.autonet.base.Amount;
+import computer.autonet.base.BlobId;
+import computer.autonet.base.Commitment;
+import computer.autonet.base.Hash;
+import computer.autonet.base.Identity;
+import computer.autonet.port.training.TrainingPlan;
+import computer.autonet.protocol.challenge.ChallengeTerms;
+import computer.autonet.protocol.law.Law;
+import computer.autonet.protocol.project.CheckBond;
+import computer.autonet.protocol.project.NamedMembers;
+import computer.autonet.protocol.project.OwnerData;
+import computer.autonet.protocol.project.PhaseTimes;
+import computer.autonet.protocol.project.ProjectBudget;
+import computer.autonet.protocol.project.ProjectTerms;
+import computer.autonet.protocol.project.SamplingBond;
+import computer.autonet.protocol.task.Safeguards;
+import computer.autonet.protocol.task.ScalingTerms;
+import java.math.BigInteger;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.function.Predicate;
+
+/**
+ * The conditions under which jobs are offered to a network, and the project terms that follow from them.
+ *
+ * @param members empty if the data is public
+ * @param phases deadlines that replace those derived from the work
+ * @param stepTime the owner's time for a step. Empty on the embedded network, where the models must not depend on time or chance.
+ */
+record TrainingOffer(
+        Amount budget,
+        List<Identity> members,
+        Optional<PhaseTimes> phases,
+        Optional<Function<TrainingPlan, Duration>> stepTime,
+        Optional<ChallengeTerms> challenges) {
+    private static final int ATTEMPTS = 3;
+    private static final int FINGERPRINT_DIGITS = 16;
+
+    boolean isLocal() {
+        return stepTime.isEmpty();
+    }
+
+    /** The end of a project's name, by which the same command finds the project again. */
+    String tag(Hash work) {
+        return Commitment.tagged("autonet/train-offer/1")
+                .with(work)
+                .with(budget.toString())
+                .with(challenges
+                        .map(terms -> terms.court() + " " + terms.windowMillis())
+                        .orElse(""))
+                .withAll(members.stream().map(Identity::address).toList())
+                .hash()
+                .toHex()
+                .substring(0, FINGERPRINT_DIGITS);
+    }
+
+    /** Stands for the job's data before it is uploaded. The rules do not look at the ids. */
+    OwnerData placeholder(TrainingJob job) {
+        BlobId id = job.initial().id();
+        return new OwnerData(
+                Collections.nCopies(job.data().shards().size(), id),
+                id,
+                members.isEmpty() ? Optional.empty() : Optional.of(new NamedMembers(members, id)),
+                false,
+                false);
+    }
+
+    /**
+     * Forging must not pay, so a large budget raises the samples (OWNED-19). With checkers it limits the reward instead,
+     * and reserves the part of a rollback that a forger's bond would not cover (CHECK-10).
+     *
+     * @param paidRounds the rounds among which the budget is divided
+     * @param sharing how many projects compete for each machine
+     */
+    ProjectTerms terms(String name, TrainingJob job, OwnerData data, int paidRounds, int sharing, Law law) {
+        Optional<Duration> step = stepTime.map(timer -> timer.apply(job.plan()));
+        PhaseTimes deadlines = phases.orElseGet(() -> job.deadlines(step.orElseThrow(), sharing, law));
+        OwnerData scheduled = data.withSchedule(isLocal(), true);
+        OwnerData complete = job.mode() == TrainingJob.Mode.PLAIN
+                ? scheduled
+                : scheduled.with(new ScalingTerms(
+                        job.plan().optimization(),
+                        job.hasCheckers(),
+                        step.map(time -> job.work(time).quorum(sharing, deadlines, law))));
+        BiFunction<Amount, Integer, ProjectTerms> priced = (reward, samples) -> ProjectTerms.withOwnerData(
+                        name,
+                        job.plan().toRecipe(),
+                        job.initial().id(),
+                        job.rounds(),
+                        reward,
+                        job.solvers(),
+                        job.coordinators(),
+                        ATTEMPTS,
+                        deadlines,
+                        samples,
+                        complete)
+                .with(new Safeguards(job.forcedErrors(), job.aggregation(), challenges, List.of()));
+        ProjectTerms asked = priced.apply(budget.share(1, paidRounds), job.samples());
+        if (!job.hasCheckers()) {
+            return priced.apply(asked.reward(), new SamplingBond(asked, law).sufficientSamples());
+        }
+        Amount reward = largest(
+                asked.reward().min(new CheckBond(asked, law).largestReward()),
+                candidate -> budget.covers(ProjectBudget.needed(priced.apply(candidate, 0), law)));
+        return priced.apply(reward, 0);
+    }
+
+    /** Bisects for the largest amount up to {@code limit} that fits. */
+    private static Amount largest(Amount limit, Predicate<Amount> fits) {
+        BigInteger units = BigInteger.ZERO;
+        for (int bit = limit.units().bitLength() - 1; bit >= 0; bit--) {
+            var candidate = new Amount(units.setBit(bit));
+            if (limit.covers(candidate) && fits.test(candidate)) {
+                units = candidate.units();
+            }
+        }
+        return new Amount(units);
+    }
+}

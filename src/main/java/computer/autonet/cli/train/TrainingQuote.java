@@ -1,0 +1,112 @@
+package computer.autonet.cli.train;
+
+import computer.autonet.base.Amount;
+import computer.autonet.codec.RefusalWording;
+import computer.autonet.protocol.law.Law;
+import computer.autonet.protocol.law.Parameter;
+import computer.autonet.protocol.process.Code;
+import computer.autonet.protocol.project.CheckBond;
+import computer.autonet.protocol.project.OwnerData;
+import computer.autonet.protocol.project.ProjectBudget;
+import computer.autonet.protocol.project.ProjectTerms;
+import computer.autonet.protocol.project.RoundPolicies;
+import computer.autonet.protocol.rewards.Payout;
+import computer.autonet.service.settings.UserError;
+import computer.autonet.terminal.Report;
+import java.util.Comparator;
+import java.util.Optional;
+import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
+
+/** An order priced for one network. It is checked before any data or money leaves the owner. */
+record TrainingQuote(TrainingOrder order, TrainingOffer offer, KnownWorkers workers, Law law) {
+    ProjectTerms terms(String name, TrainingJob job, OwnerData data) {
+        return offer.terms(name, job, data, order.schedule().totalRounds(), workers.sharing(order), law);
+    }
+
+    /** A job's terms with placeholders for its name and data. */
+    ProjectTerms draft(TrainingJob job) {
+        return terms("draft", job, offer.placeholder(job));
+    }
+
+    /** The most that the order costs. */
+    Amount cost() {
+        if (!isCapped()) {
+            return offer.budget();
+        }
+        ProjectTerms terms = draft(order.first());
+        return order.isSearch()
+                ? terms.reward().share(order.schedule().totalRounds(), 1)
+                : ProjectBudget.needed(terms, law);
+    }
+
+    /** Whether the reward is the largest that a solver's bond allows. */
+    boolean isCapped() {
+        ProjectTerms terms = draft(order.first());
+        return order.first().hasCheckers() && terms.reward().covers(new CheckBond(terms, law).largestReward());
+    }
+
+    /** The first reason why the order cannot be filled. */
+    Optional<UserError> refusal(boolean waitsForWorkers) {
+        if (order.first().mode() == TrainingJob.Mode.PLAIN) {
+            return unfitTerms();
+        }
+        ProjectTerms terms = draft(order.first());
+        return tooFewMembers(terms)
+                .or(() -> tooLittlePay(terms))
+                .or(this::unfitTerms)
+                .or(() -> waitsForWorkers
+                        ? Optional.empty()
+                        : workers.shortage(terms, order.jobs().size(), law));
+    }
+
+    private Optional<UserError> unfitTerms() {
+        return order.jobs().stream()
+                .flatMap(job -> draft(job).unfit(law).stream())
+                .findFirst()
+                .map(refusal -> new UserError(
+                        refusal.code().name(),
+                        RefusalWording.plain(refusal.detail()),
+                        RefusalWording.plain(refusal.remedy())));
+    }
+
+    private Optional<UserError> tooFewMembers(ProjectTerms terms) {
+        int fit = offer.members().size() - terms.coordinators();
+        return fit < 1 || fit >= terms.solvers()
+                ? Optional.empty()
+                : Optional.of(new UserError(
+                        Code.INVALID_ARGUMENT.name(),
+                        offer.members().size() + " members cannot be " + terms.solvers() + " solvers and "
+                                + terms.coordinators() + " coordinators",
+                        "use --solvers " + fit + ", or name more members"));
+    }
+
+    /** An update must earn at least the smallest amount that can be sent to a new account. */
+    private Optional<UserError> tooLittlePay(ProjectTerms terms) {
+        int trials = order.jobs().size();
+        if (pays(terms, trials, terms.solvers())) {
+            return Optional.empty();
+        }
+        Optional<String> fewer = largest(trials, count -> pays(terms, count, terms.solvers()))
+                .map(SearchSpace::remedy)
+                .or(() -> largest(terms.solvers(), count -> pays(terms, trials, count))
+                        .map(fit -> "use --solvers " + fit));
+        return Optional.of(new UserError(
+                "BUDGET_TOO_SMALL",
+                "--budget " + offer.budget() + " pays less than " + law.amount(Parameter.FIRST_PAYMENT)
+                        + " ATN for each of "
+                        + Report.count((long) order.schedule().totalRounds() * terms.solvers(), "update"),
+                fewer.map(remedy -> remedy + ", or raise --budget").orElse("raise --budget")));
+    }
+
+    private boolean pays(ProjectTerms terms, int trials, int solvers) {
+        Amount reward = offer.budget().share(1, new SuccessiveHalving(trials, terms.rounds()).totalRounds());
+        Amount pay =
+                Payout.perUpdate(law, reward, RoundPolicies.verification(terms).paidTrainings(solvers));
+        return !pay.isZero() && pay.covers(law.amount(Parameter.FIRST_PAYMENT));
+    }
+
+    private static Optional<Integer> largest(int below, IntPredicate fits) {
+        return IntStream.range(1, below).filter(fits).boxed().max(Comparator.naturalOrder());
+    }
+}
