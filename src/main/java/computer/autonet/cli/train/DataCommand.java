@@ -1,5 +1,11 @@
 package computer.autonet.cli.train;
 
+import java.util.Optional;
+import computer.autonet.ml.data.dataset.ImportedData;
+import computer.autonet.ml.data.dataset.DataInspection;
+import computer.autonet.port.training.ModelDesigner;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
 import computer.autonet.ml.data.dataset.DataImporter;
 import computer.autonet.ml.data.dataset.DataSummary;
 import computer.autonet.terminal.OutputOptions;
@@ -27,25 +33,40 @@ public final class DataCommand implements Runnable {
     @Command(
             name = "inspect",
             mixinStandardHelpOptions = true,
-            description = "Check a table or an image folder, and show how train will read it.",
+            description = "Check a table, a corpus or an image folder, and show how train will read and split it.",
             footer = "Example: autonet data inspect examples/penguins.csv --label species")
     int inspect(
             @Mixin OutputOptions output,
             @Mixin ReadingFlags reading,
+            @Mixin SplitFlags splitting,
+            @Option(names = "--test", paramLabel = "DATA", description = "Also check this test data, and look for its rows in PATH.") @Nullable Path test,
+            @Option(names = "--model", paramLabel = "NAME", description = "Read the data for this model, as train does. Default: count words in place of tokens.") @Nullable String model,
+            @Option(names = "--seed", paramLabel = "N", defaultValue = "1", description = "Seeds the split (default: ${DEFAULT-VALUE}).") long seed,
             @Parameters(
                             paramLabel = "PATH",
-                            description = "A CSV, TSV or JSON Lines file, or a folder of images or IDX files.")
+                            description = "A table, a text file, a folder of images or IDX files, or a zip of these.")
                     Path path) {
-        try (var importer = new DataImporter(reading.options(), output::progress)) {
-            DataSummary summary = importer.inspect(path);
-            List<Report> columns = summary.columns().stream()
-                    .map(column -> new Report()
-                            .with("name", column.name())
-                            .with("role", column.role())
-                            .with("detail", column.detail()))
-                    .toList();
-            output.print(new Report().with("data", summary.overview()).with("columns", columns));
+        try (var importer = new DataImporter(reading.options(), splitting.options(), output::progress)) {
+            var choice = new ModelDesigner.Choice(Optional.ofNullable(model), 0, Optional.empty(), seed, List.of());
+            DataInspection inspection = model == null
+                    ? importer.inspect(path, Optional.ofNullable(test), seed)
+                    : importer.inspect(new InitialModel(choice, output::progress).analyze(importer, path), Optional.ofNullable(test), seed);
+            Report report = report(inspection);
+            output.print(output.json() ? report.with("notes", importer.notes()) : report);
         }
         return 0;
+    }
+
+    private static Report report(DataInspection inspection) {
+        List<Report> columns = inspection.summary().columns().stream()
+                .map(column -> new Report().with("name", column.name()).with("role", column.role()).with("detail", column.detail()))
+                .toList();
+        Optional<ImportedData> split = inspection.split();
+        return new Report()
+                .with("data", inspection.summary().overview())
+                .with("training examples", split.map(ImportedData::trainingCount))
+                .with("validation examples", split.map(data -> data.validation().count()))
+                .with("test examples", split.map(ImportedData::testCount).filter(count -> count > 0))
+                .with("columns", columns);
     }
 }

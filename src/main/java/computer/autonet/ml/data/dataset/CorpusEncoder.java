@@ -1,5 +1,12 @@
 package computer.autonet.ml.data.dataset;
 
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Collectors;
+import computer.autonet.ml.data.table.TableFile;
+import computer.autonet.base.Hash;
+import computer.autonet.ml.data.table.CorpusRecord;
+import computer.autonet.ml.data.table.TableRow;
 import computer.autonet.ml.data.table.CorpusFile;
 import computer.autonet.ml.data.text.ChatTokenizer;
 import computer.autonet.port.language.ChatTurn;
@@ -18,9 +25,16 @@ final class CorpusEncoder implements CorpusFile.Visitor {
     private final Consumer<RawExample> sink;
     private final IntBuffer window;
     private final int startTokens;
-    private long truncated;
+    private final Optional<TableFile> table;
+    private final LineTally truncated = new LineTally();
 
-    private CorpusEncoder(ChatTokenizer tokenizer, Preprocessing.CorpusInput input, Consumer<RawExample> sink) {
+    // The origin of the examples that are being cut.
+    private long line;
+    private Optional<TableRow> row = Optional.empty();
+    private Optional<Hash> prompts = Optional.empty();
+
+    private CorpusEncoder(ChatTokenizer tokenizer, Preprocessing.CorpusInput input, Optional<TableFile> table, Consumer<RawExample> sink) {
+this.table = table;
         this.tokenizer = tokenizer;
         this.input = input;
         this.sink = sink;
@@ -30,18 +44,19 @@ final class CorpusEncoder implements CorpusFile.Visitor {
                 IntBuffer.allocate(Math.max(2, input.schema().maxLength())).put(start, 0, startTokens);
     }
 
-    static ExampleSource source(
-            CorpusFile file, Map<String, byte[]> files, Preprocessing.CorpusInput input, Consumer<String> progress) {
-        return sink -> {
+    /** @param table present if examples must carry their rows */
+    record Source(CorpusFile file, Optional<TableFile> table, Map<String, byte[]> files, Preprocessing.CorpusInput input, Consumer<String> progress) implements ExampleSource {
+        @Override
+        public void forEach(Consumer<RawExample> sink) {
             try (var tokenizer = new ChatTokenizer(files, input.vocabulary())) {
-                var encoder = new CorpusEncoder(tokenizer, input, sink);
+                var encoder = new CorpusEncoder(tokenizer, input, table, sink);
                 file.read(encoder);
-                if (encoder.truncated > 0) {
-                    progress.accept("note: " + encoder.truncated + " of the examples in " + file.name()
-                            + " were cut to " + input.maxTokens() + " tokens; see --max-tokens");
+                if (encoder.truncated.count() > 0) {
+                    progress.accept("note: " + encoder.truncated.count() + " of the examples in " + file.name() + " ("
+                            + encoder.truncated.lines() + ") were cut to " + input.maxTokens() + " tokens; see --max-tokens");
                 }
             }
-        };
+        }
     }
 
     @Override
@@ -66,7 +81,29 @@ final class CorpusEncoder implements CorpusFile.Visitor {
     }
 
     @Override
-    public void chat(List<ChatTurn> turns, String place) {
+    public void record(CorpusRecord record) {
+        List<ChatTurn> turns = record.chat();
+        line = record.line();
+        row = table.map(known -> record.asRow(known.columns()));
+        prompts = turns.isEmpty() ? Optional.empty() : Optional.of(Hash.digest(turns.stream()
+                .filter(turn -> !turn.role().equals("assistant")).map(ChatTurn::content).collect(Collectors.joining("\0"))));
+        if (turns.isEmpty()) {
+            text(record.text(), true);
+        } else if (record.isPair() && !tokenizer.hasTemplate()) {
+            completion(turns.get(0).content(), turns.get(1).content());
+        } else {
+            chat(turns, record.place());
+        }
+    }
+
+    /** The prompt is tokenized on its own, as it will be when the model generates. */
+    private void completion(String prompt, String completion) {
+        int[] start = tokenizer.encode(prompt, true);
+        IntStream rest = IntStream.concat(Arrays.stream(tokenizer.encode(completion, false)), input.endTokens().stream().limit(1).mapToInt(Integer::intValue));
+        reply(start, IntStream.concat(Arrays.stream(start), rest).toArray());
+    }
+
+    private void chat(List<ChatTurn> turns, String place) {
         try {
             for (int i = 1; i < turns.size(); i++) {
                 if (turns.get(i).role().equals("assistant")) {
@@ -94,13 +131,17 @@ final class CorpusEncoder implements CorpusFile.Visitor {
         int[] kept = Arrays.copyOfRange(whole, from, Math.min(whole.length, from + limit));
         // Models rely on their start token, so it survives the cut.
         kept[0] = whole[0];
-        truncated += whole.length > limit ? 1 : 0;
+        if (whole.length > limit) {
+truncated.add(line);
+}
         emit(kept, first - from);
     }
 
     private void emit(int[] ids, int firstScored) {
         ByteBuffer bytes = ByteBuffer.allocate(Integer.BYTES * ids.length);
         bytes.asIntBuffer().put(ids);
-        sink.accept(new RawExample("", () -> "", Integer.toString(firstScored - 1), bytes.array()));
+        var example = new RawExample(line == 0 ? "" : Long.toString(line), () -> "", Integer.toString(firstScored - 1), bytes.array());
+        RawExample located = row.map(example::from).orElse(example);
+        sink.accept(prompts.map(located::within).orElse(located));
     }
 }

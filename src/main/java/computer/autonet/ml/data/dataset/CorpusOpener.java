@@ -1,5 +1,6 @@
 package computer.autonet.ml.data.dataset;
 
+import java.util.Optional;
 import computer.autonet.ml.data.DataException;
 import computer.autonet.ml.data.hub.PretrainedDecoder;
 import computer.autonet.ml.data.table.CorpusFile;
@@ -9,10 +10,10 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /** Opens text or chats for a new or an existing language model. */
-record CorpusOpener(ReadOptions options, Consumer<String> progress) {
+record CorpusOpener(ReadOptions options, Optional<String> splitColumn, Consumer<String> progress) {
     DataAnalysis infer(Path path, DataPath data, Supplier<PretrainedDecoder> pretrained) {
         CorpusFile file = file(data);
-        var profile = new CorpusProfile(file);
+        CorpusProfile profile = profile(file);
         PretrainedDecoder model = pretrained.get();
         int context = model.shape().positions();
         int maxTokens = options.maxTokens().orElse(Math.min(context, profile.defaultMaxTokens()));
@@ -33,12 +34,18 @@ record CorpusOpener(ReadOptions options, Consumer<String> progress) {
                     "use predict MODEL --prompt TEXT");
         }
         CorpusFile file = file(data);
-        return analysis(path, file, new CorpusProfile(file), files);
+        return analysis(path, file, profile(file), files);
     }
 
     DataSummary inspect(DataPath data) {
-        var profile = new CorpusProfile(file(data));
+        CorpusProfile profile = profile(file(data));
         return profile.summary(options.maxTokens().orElse(profile.defaultMaxTokens()));
+    }
+
+    private CorpusProfile profile(CorpusFile file) {
+        var profile = new CorpusProfile(file);
+        profile.notes().forEach(note -> progress.accept("note: " + file.name() + ": " + note));
+        return profile;
     }
 
     private CorpusFile file(DataPath data) {
@@ -59,12 +66,12 @@ record CorpusOpener(ReadOptions options, Consumer<String> progress) {
                     "a language model learns from text alone",
                     "leave out --label, --task, --ignore, --categorical, --decimal and --image-size");
         }
-        return new CorpusFile(data.file(), data.name(), options.text());
+        return new CorpusFile(options.file(data.file(), data.name(), progress), options.text());
     }
 
     private DataAnalysis analysis(Path path, CorpusFile file, CorpusProfile profile, Map<String, byte[]> files) {
         var input = (Preprocessing.CorpusInput) Preprocessing.from(files).input();
         return new DataAnalysis(
-                path, CorpusEncoder.source(file, files, input, progress), files, profile.summary(input.maxTokens()));
+                path, new CorpusEncoder.Source(file, splitColumn.flatMap(column -> file.asTable()), files, input, progress), files, profile.summary(input.maxTokens()));
     }
 }

@@ -1,5 +1,10 @@
 package computer.autonet.ml.data.dataset;
 
+import java.util.LinkedHashMap;
+import computer.autonet.ml.data.table.CorpusRecord;
+import java.util.ArrayList;
+import computer.autonet.ml.data.table.Cells;
+import java.util.Map;
 import computer.autonet.ml.data.DataException;
 import computer.autonet.ml.data.table.CorpusFile;
 import computer.autonet.port.language.ChatTurn;
@@ -12,6 +17,15 @@ final class CorpusProfile implements CorpusFile.Visitor {
     private static final int TEXT_TOKENS = 64;
     private static final int CHAT_TOKENS = 512;
 
+    /** Keys can be data, and so have no bound of their own. */
+    private static final int MAX_FIELDS = 200;
+
+    private static final int MAX_NAME_CHARS = 100;
+
+    private final Map<String, LineTally> read = new LinkedHashMap<>();
+    private final Map<String, LineTally> unread = new LinkedHashMap<>();
+    private final LineTally empty = new LineTally();
+    private long records;
     private long documents;
     private long characters;
     private long chats;
@@ -33,8 +47,33 @@ final class CorpusProfile implements CorpusFile.Visitor {
     }
 
     @Override
-    public void chat(List<ChatTurn> turns, String place) {
-        chats++;
+    public void record(CorpusRecord record) {
+        records++;
+        record.fields().forEach((name, isRead) -> tally(isRead ? read : unread, name).add(record.line()));
+        if (!record.chat().isEmpty()) {
+            chats++;
+        } else if (record.text().isEmpty()) {
+            empty.add(record.line());
+        } else {
+            text(record.text(), true);
+        }
+    }
+
+    private static LineTally tally(Map<String, LineTally> fields, String name) {
+        boolean listed = name.length() <= MAX_NAME_CHARS && (fields.size() < MAX_FIELDS || fields.containsKey(name));
+        return fields.computeIfAbsent(listed ? name : "(other fields)", key -> new LineTally());
+    }
+
+    /** What the file has and the model will not see. */
+    List<String> notes() {
+        List<String> notes = new ArrayList<>();
+        if (!unread.isEmpty()) {
+            notes.add("fields that are not learned: " + Cells.list(unread.keySet()));
+        }
+        if (empty.count() > 0) {
+            notes.add(empty.outOf(records, "records") + " have no text or reply, and are left out");
+        }
+        return notes;
     }
 
     /** Text fills every window, but a short chat costs only its own length. */
@@ -61,6 +100,9 @@ final class CorpusProfile implements CorpusFile.Visitor {
                     chats == 1 ? "chat" : "chats",
                     maxTokens));
         }
-        return new DataSummary(parts.toString(), List.of());
+        List<DataSummary.ColumnUse> uses = new ArrayList<>();
+        read.forEach((name, tally) -> uses.add(new DataSummary.ColumnUse(name, "text", String.format(Locale.ROOT, "read in %,d of %,d records", tally.count(), records))));
+        unread.forEach((name, tally) -> uses.add(new DataSummary.ColumnUse(name, "ignored", "in " + tally.outOf(records, "records"))));
+        return new DataSummary(parts.toString(), uses);
     }
 }

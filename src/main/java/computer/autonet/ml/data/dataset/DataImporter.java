@@ -1,5 +1,9 @@
 package computer.autonet.ml.data.dataset;
 
+import java.util.Set;
+import computer.autonet.ml.data.table.TableFile;
+import java.util.HashSet;
+import java.util.List;
 import computer.autonet.ml.data.DataException;
 import computer.autonet.ml.data.DataException.Reason;
 import computer.autonet.ml.data.DataLimits;
@@ -23,25 +27,47 @@ import java.util.function.Supplier;
  * Imports a table, an image folder, an IDX folder or a built-in set as encoded examples. Data is streamed through temporary files,
  * which {@link #close} deletes, so the heap does not limit its size. Bad input causes a {@link DataException}.
  */
-public final class DataImporter implements AutoCloseable {
-    private static final int MIN_EXAMPLES = 10;
+public sealed class DataImporter implements AutoCloseable permits LegacyImporter {
     private static final int SMALL_VALIDATION = 200;
     private static final int MAX_VALIDATION = 2_000;
-    private static final int MAX_SHARD_BYTES = 16 << 20;
 
-    private static final int SORT_MEMORY = 64 << 20;
+    final SourceOpener sources;
+    private final ScratchFolder scratch;
+    private final DataNotes progress;
 
-    /** Each has many scored tokens, and takes a language model about a second. */
-    private static final int MAX_VALIDATION_TEXTS = 32;
+    /** The split options are about the training data, and do not apply to these. */
+    private final Set<DataAnalysis> probes = new HashSet<>();
 
-    private final ScratchFolder scratch = ScratchFolder.create();
-    private final SourceOpener sources;
-    private final Consumer<String> progress;
+    public DataImporter(ReadOptions options, Consumer<String> progress) {
+        this(options, SplitOptions.RANDOM, progress);
+    }
 
     /** Reports long steps and notes about the data to {@code progress}, one line at a time. */
-    public DataImporter(ReadOptions options, Consumer<String> progress) {
-        this.sources = new SourceOpener(scratch, options, progress);
+    public DataImporter(ReadOptions options, SplitOptions splitting, Consumer<String> progress) {
+        this.scratch = ScratchFolder.create();
+        this.progress = new DataNotes(progress);
+        this.sources = new SourceOpener(scratch, options, splitting, this.progress);
+    }
+
+    DataImporter(ScratchFolder scratch, SourceOpener sources, DataNotes progress) {
+        this.scratch = scratch;
+        this.sources = sources;
         this.progress = progress;
+    }
+
+    /**
+     * A silent importer that gives the examples of a run of release aea9c0ea, and is valid until this one is closed. It throws a
+     * {@link DataException} if the data or the options cannot be that run's.
+     *
+     * @param preprocessing the run's {@link Preprocessing#FILE}
+     */
+    public DataImporter legacy(byte[] preprocessing) {
+        return new LegacyImporter(scratch, sources.legacy(), preprocessing);
+    }
+
+    /** The lines reported so far that start with {@code note:} or {@code warning:}. */
+    public List<String> notes() {
+        return progress.all();
     }
 
     /** Whether {@code path} is an IDX folder or names a built-in set. */
@@ -51,7 +77,25 @@ public final class DataImporter implements AutoCloseable {
 
     /** Checks every row or image and says how it would be read. Needs neither a label nor a pretrained model. */
     public DataSummary inspect(Path path) {
-        return sources.inspect(path);
+        return inspect(path, Optional.empty(), 1).summary();
+    }
+
+    /** Also splits the data, with the same notes as in training. */
+    public DataInspection inspect(Path path, Optional<Path> test, long seed) {
+        return sources.inspect(path, test.isPresent(), data -> inspect(data, test, seed));
+    }
+
+    /** Inspects data that was analyzed for a particular model. */
+    public DataInspection inspect(DataAnalysis data, Optional<Path> test, long seed) {
+        try {
+            return new DataInspection(data.summary(), Optional.of(split(data, test, seed, 1)));
+        } catch (DataException e) {
+            if (e.reason() != Reason.DATASET_TOO_SMALL) {
+                throw e;
+            }
+            progress.accept("note: train will refuse this data: " + e.problem());
+            return new DataInspection(data.summary(), Optional.empty());
+        }
     }
 
     /** Infers the preprocessing for a new model. Only valid text data asks {@code pretrained} for a model's folder. */
@@ -86,45 +130,37 @@ public final class DataImporter implements AutoCloseable {
 
     /** Opens labelled images at the size that an encoder with these preprocessing files reads. */
     public DataAnalysis analyzeProbe(Path path, Map<String, byte[]> preprocessing) {
-        return sources.openProbe(path, Preprocessing.from(preprocessing).input());
+        DataAnalysis probe = sources.openProbe(path, Preprocessing.from(preprocessing).input());
+probes.add(probe);
+return probe;
     }
 
     /** Encodes and shuffles the data, holds out a validation set, and cuts the rest into a multiple of {@code solvers} shards. */
     public ImportedData split(DataAnalysis data, Optional<Path> test, long seed, int solvers) {
-        ExampleSchema schema = data.schema();
-        long capacity = Math.min(
-                EncodedExamples.MAX_COUNT,
-                (MAX_SHARD_BYTES - EncodedExamples.maxBytes(schema, 0))
-                        / (Float.BYTES + schema.input().maxBytes()));
-        var testSets = new SpooledSets(scratch, schema, index -> capacity);
-        long testCount = sources.test(data, test)
-                .map(source -> encode(test.orElse(data.path), source, data.preprocessing(), testSets::append))
-                .orElse(0L);
-        testSets.flush();
+        SplitOptions splitting = probes.contains(data) ? SplitOptions.RANDOM : sources.splitting();
+        DataSplitter splitter = splitter(data, test, seed, solvers);
+        return splitting.validation()
+                .map(path -> splitter.validateOn(sources.open(path, data.files(), SourceOpener.Purpose.TESTING)))
+                .orElseGet(() -> splitter.splitBy(rule(data, splitting, seed)));
+    }
 
-        var shuffle = new SeededShuffle(scratch, seed, SORT_MEMORY);
-        long count = encode(data.path, data.source, data.preprocessing(), shuffle::add);
-        int minimum = Math.max(MIN_EXAMPLES, 2 * solvers);
-        if (count < minimum && schema.target() instanceof ExampleSchema.NextToken) {
-            throw new DataException(
-                    Reason.DATASET_TOO_SMALL,
-                    data.path + " gives only " + count + " of the " + minimum + " examples that training needs",
-                    "add text or chats, or cut text into more examples with a lower --max-tokens");
+    final DataSplitter splitter(DataAnalysis data, Optional<Path> test, long seed, int solvers) {
+        var splitter = new DataSplitter(scratch, data, seed, solvers, progress);
+        sources.test(data, test).ifPresent(source -> splitter.addTest(test.orElse(data.path), source));
+        return splitter;
+    }
+
+    private SplitRule rule(DataAnalysis data, SplitOptions splitting, long seed) {
+        if (splitting.column().isEmpty()) {
+            return new RandomSplit(data, seed, progress);
         }
-        requireExamples(data.path, count, minimum);
-        long heldOut = Math.min(
-                schema.target() instanceof ExampleSchema.NextToken ? MAX_VALIDATION_TEXTS : capacity,
-                validationSize(count));
-        long training = count - heldOut;
-        long shards = ((training - 1) / (capacity * solvers) + 1) * solvers;
-        if (shards > OwnerData.MAX_SHARDS) {
-            throw DataLimits.exceeded(
-                    data.path, OwnerData.MAX_SHARDS, "shards of 16 MiB once encoded", "use a sample of it");
-        }
-        var sets =
-                new SpooledSets(scratch, schema, index -> index == 0 ? heldOut : (training + shards - index) / shards);
-        shuffle.drain(sets::append, progress);
-        return new ImportedData(sets.subList(1, sets.size()), training, sets.get(0), testSets, testCount);
+        TableFile table = data.source.table().orElseThrow(() -> new DataException(Reason.OPTIONS_INVALID,
+                ScratchFolder.nameOf(data.path) + " has no columns for --split-by or --split-time",
+                "set the validation data aside yourself, and name it with --validation"));
+        int column = table.require(splitting.column().get());
+        return splitting.groupColumn().isPresent()
+                ? new GroupSplit(table, column, seed, progress)
+                : new TimeSplit(table, column, TimeOrder.of(table, column, sources.options()), progress);
     }
 
     /** A fifth of a small data set and a tenth of a larger one, up to a size that coordinators can measure in every round. */
@@ -136,9 +172,9 @@ public final class DataImporter implements AutoCloseable {
     public EncodedExamples whole(DataAnalysis data) {
         ExampleSchema schema = data.schema();
         int capacity = EncodedExamples.maxCount(schema);
-        var shuffle = new SeededShuffle(scratch, 0, SORT_MEMORY);
+        var shuffle = new SeededShuffle(scratch, 0);
         var count = new AtomicInteger();
-        encode(data.path, data.source, data.preprocessing(), record -> {
+        new RecordEncoder(data.preprocessing(), progress).encode(data.path, data.source, (example, record) -> {
             if (count.incrementAndGet() > capacity) {
                 throw DataLimits.exceeded(
                         data.path,
@@ -151,54 +187,6 @@ public final class DataImporter implements AutoCloseable {
         var set = EncodedExamples.builder(schema);
         shuffle.drain(record -> RawExample.append(record, schema.input(), set), progress);
         return set.build();
-    }
-
-    private long encode(Path path, ExampleSource source, Preprocessing preprocessing, Consumer<byte[]> records) {
-        Map<String, Integer> classes = Preprocessing.indexOf(preprocessing.labels());
-        var counter = new ProgressCounter("encoding " + path, progress);
-        var bytes = new AtomicLong();
-        source.forEach(example -> {
-            byte[] record = example.toRecord(target(example, preprocessing, classes));
-            if (bytes.addAndGet(record.length) > DataLimits.MAX_BYTES) {
-                throw DataLimits.exceeded(path, DataLimits.MAX_BYTES, "bytes once encoded", "use a sample of it");
-            }
-            records.accept(record);
-            counter.increment();
-        });
-        requireExamples(path, counter.count(), 1);
-        return counter.count();
-    }
-
-    private static float target(RawExample example, Preprocessing preprocessing, Map<String, Integer> classes) {
-        if (preprocessing.input() instanceof Preprocessing.CorpusInput) {
-            return Float.parseFloat(example.label);
-        }
-        if (preprocessing.target() instanceof NumberTarget number) {
-            return (float) ((Float.parseFloat(example.label) - number.mean()) / number.scale());
-        }
-        if (preprocessing.target() instanceof Preprocessing.NoTarget) {
-            return 0;
-        }
-        Integer index = classes.get(example.label);
-        if (index == null) {
-            throw new DataException(
-                    Reason.DATA_MISMATCH,
-                    example.place.get()
-                            + (example.label.isEmpty()
-                                    ? " is not in a class folder"
-                                    : ": the model has no class " + Cells.quote(example.label)),
-                    "use one of " + Cells.list(preprocessing.labels()));
-        }
-        return index.floatValue();
-    }
-
-    private static void requireExamples(Path path, long count, int minimum) {
-        if (count < minimum) {
-            throw new DataException(
-                    Reason.DATASET_TOO_SMALL,
-                    path + " has " + count + " labelled examples",
-                    "give at least " + minimum);
-        }
     }
 
     @Override

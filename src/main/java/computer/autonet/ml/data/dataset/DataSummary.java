@@ -7,7 +7,7 @@ import java.util.Locale;
 
 /** How data is read, for people: an overview, and the use of each column. */
 public record DataSummary(String overview, List<ColumnUse> columns) {
-    /** A column whose {@code role} is label, numeric, categorical, text or ignored. */
+    /** A column whose {@code role} is label, numeric, categorical, date, text or ignored. */
     public record ColumnUse(String name, String role, String detail) {}
 
     private static final int LISTED_COLUMNS = 20;
@@ -18,6 +18,13 @@ public record DataSummary(String overview, List<ColumnUse> columns) {
 
     static String firstFew(List<String> values) {
         return Cells.list(values.stream().limit(4).toList()) + (values.size() > 4 ? ", ..." : "");
+    }
+
+    /** Says of an ignored column that it decides the split. */
+    DataSummary splitBy(String name) {
+        return new DataSummary(overview, columns.stream()
+                .map(column -> column.role().equals("ignored") && Cells.columnKey(column.name()).equals(Cells.columnKey(name))
+                        ? new ColumnUse(column.name(), column.role(), "decides the split") : column).toList());
     }
 
     /** Aligned lines; a wide table is abridged. */

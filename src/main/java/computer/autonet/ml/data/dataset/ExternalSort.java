@@ -64,6 +64,19 @@ final class ExternalSort {
 
     /** Passes on all records in order, and forgets them. */
     void drain(Consumer<byte[]> sink) {
+        forEach(sink);
+        try {
+            for (Path run : runs) {
+                Files.delete(run);
+            }
+        } catch (IOException e) {
+            throw DataException.scratchFailed(e);
+        }
+        runs.clear();
+    }
+
+    /** Passes on all records in order, and keeps them for another pass. */
+    void forEach(Consumer<byte[]> sink) {
         spill();
         try {
             merge(sink);
@@ -79,7 +92,7 @@ final class ExternalSort {
         try {
             for (Path run : runs) {
                 var in = new DataInputStream(
-                        new BufferedInputStream(Files.newInputStream(run, StandardOpenOption.DELETE_ON_CLOSE), BUFFER));
+                        new BufferedInputStream(Files.newInputStream(run), BUFFER));
                 streams.add(in);
                 next(in).ifPresent(heads::add);
             }
@@ -89,7 +102,6 @@ final class ExternalSort {
                 next(head.getValue()).ifPresent(heads::add);
             }
         } finally {
-            runs.clear();
             for (DataInputStream in : streams) {
                 in.close();
             }

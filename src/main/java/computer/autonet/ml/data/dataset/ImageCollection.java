@@ -1,5 +1,6 @@
 package computer.autonet.ml.data.dataset;
 
+import computer.autonet.ml.data.image.SplitFolders;
 import computer.autonet.ml.data.DataException;
 import computer.autonet.ml.data.DataSets;
 import computer.autonet.ml.data.image.ImageDecoder;
@@ -21,19 +22,18 @@ sealed interface ImageCollection {
     int DEFAULT_SIDE = 32;
 
     /** The training part of {@code path}, which is all of it unless it has a {@code train} folder or IDX files. */
-    static ImageCollection training(Path path) {
+    static ImageCollection training(Path path, boolean legacy) {
         return DataSets.isIdx(path)
                 ? new Idx(path, DataSets.at(path).examples())
-                : new Photos(ImageFolder.list(ImageFolder.isSplit(path) ? path.resolve("train") : path));
+                : new Photos(ImageFolder.list(SplitFolders.of(path, legacy).training()));
     }
 
     /** The test part of {@code path}, if it has one. */
-    static Optional<ImageCollection> test(Path path) {
+    static Optional<ImageCollection> test(Path path, boolean legacy) {
         if (DataSets.isIdx(path)) {
             return DataSets.at(path).test().map(images -> new Idx(path, images));
         }
-        return ImageFolder.heldOut(path).stream()
-                .map(path::resolve)
+        return SplitFolders.of(path, legacy).heldOut().stream()
                 .map(ImageFolder::list)
                 .filter(part -> part.images().stream()
                         .noneMatch(image -> part.classOf(image).isEmpty()))
@@ -43,7 +43,7 @@ sealed interface ImageCollection {
 
     /** The test part of {@code path}, or else all of it. */
     static ImageCollection forTesting(Path path) {
-        return test(path).orElseGet(() -> training(path));
+        return test(path, false).orElseGet(() -> training(path, false));
     }
 
     /** The names of the classes; throws if an image has none. */

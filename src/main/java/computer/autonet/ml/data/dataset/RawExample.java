@@ -23,7 +23,7 @@ final class RawExample {
     /** The table row that it was read from, if any. */
     final Optional<TableRow> row;
 
-    /** Identifies the chat or document of a language model's example. Examples of one passage are not split up. */
+    /** Identifies the chat of a language model's example. Examples of one passage are not split up. */
     final Optional<Hash> passage;
 
     private final byte[] input;
@@ -54,6 +54,15 @@ final class RawExample {
 
     RawExample within(Hash source) {
         return new RawExample(name, place, label, input, row, Optional.of(source));
+    }
+
+    byte[] input() {
+        return input;
+    }
+
+    /** Equal for examples that must stay on one side of a random split. */
+    byte[] identity() {
+        return passage.map(Hash::toArray).orElse(input);
     }
 
     /** The bytes by which examples are shuffled on disk. */

@@ -12,12 +12,17 @@ import java.util.function.Consumer;
  */
 final class SeededShuffle {
     private static final int KEY_BYTES = 8;
+    private static final int SORT_MEMORY = 48 << 20;
 
     private final long seed;
     private final ExternalSort byContent;
     private final ExternalSort byHash;
     private byte[] previous = {};
     private long copy;
+
+    SeededShuffle(ScratchFolder scratch, long seed) {
+        this(scratch, seed, SORT_MEMORY);
+    }
 
     /** Uses about {@code memory} bytes of heap. */
     SeededShuffle(ScratchFolder scratch, long seed, long memory) {

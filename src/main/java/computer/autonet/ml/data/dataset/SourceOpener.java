@@ -1,5 +1,9 @@
 package computer.autonet.ml.data.dataset;
 
+import java.util.function.Function;
+import computer.autonet.ml.data.image.SplitFolders;
+import computer.autonet.ml.data.text.TextTokenizer;
+import computer.autonet.ml.data.image.PixelGrid;
 import computer.autonet.ml.data.DataException;
 import computer.autonet.ml.data.DataException.Reason;
 import computer.autonet.ml.data.ScratchFolder;
@@ -32,43 +36,76 @@ final class SourceOpener {
         PREDICTION
     }
 
-    private final ScratchFolder scratch;
     private final ReadOptions options;
     private final Consumer<String> progress;
-    private final Map<Path, DataPath> resolved = new HashMap<>();
-
-    SourceOpener(ScratchFolder scratch, ReadOptions options, Consumer<String> progress) {
-        this.scratch = scratch;
-        this.options = options;
-        this.progress = progress;
-    }
+    private final SplitOptions splitting;
 
     /** Spools a pipe or unpacks an archive, once for each path. */
-    private DataPath resolve(Path path) {
-        return resolved.computeIfAbsent(path, key -> DataPath.of(options.file(path, progress), scratch));
+    private final Function<Path, DataPath> resolver;
+
+    SourceOpener(ScratchFolder scratch, ReadOptions options, Consumer<String> progress) {
+        this(scratch, options, SplitOptions.RANDOM, progress);
     }
 
-    DataSummary inspect(Path path) {
+    SourceOpener(ScratchFolder scratch, ReadOptions options, SplitOptions splitting, Consumer<String> progress) {
+        this.options = options;
+        this.splitting = splitting;
+        this.progress = progress;
+        Map<Path, DataPath> resolved = new HashMap<>();
+        this.resolver = path -> resolved.computeIfAbsent(path, key -> DataPath.of(options.file(path, progress), scratch));
+    }
+
+    private SourceOpener(SourceOpener current) {
+        this.options = current.options.asLegacy();
+        this.splitting = current.splitting;
+        this.progress = line -> {};
+        this.resolver = current.resolver;
+    }
+
+    /** Reads the same files and pipes silently, as release aea9c0ea did. */
+    SourceOpener legacy() {
+        return new SourceOpener(this);
+    }
+
+    ReadOptions options() {
+        return options;
+    }
+
+    SplitOptions splitting() {
+        return splitting;
+    }
+
+    private DataPath resolve(Path path) {
+        return resolver.apply(path);
+    }
+
+    private CorpusOpener corpora() {
+        return new CorpusOpener(options, splitting.column(), progress);
+    }
+
+    /** Goes as far as the options allow without a model, and passes data that can be encoded to {@code split}. */
+    DataInspection inspect(Path path, boolean hasTest, Function<DataAnalysis, DataInspection> split) {
         DataPath data = resolve(path);
+        boolean needsSplit = hasTest || !splitting.equals(SplitOptions.RANDOM);
         if (options.task().equals(Optional.of(LearningTask.GENERATION))) {
-            return new CorpusOpener(options, progress).inspect(data);
+            refuseIf(needsSplit, "the split of a corpus depends on the tokenizer", "name the language model with --model");
+            return new DataInspection(corpora().inspect(data), Optional.empty());
         }
         if (data.hasImages()) {
-            DataAnalysis images = inferImages(data.file());
-            var counter = new ProgressCounter("checking " + path, progress);
-            images.source.forEach(image -> counter.increment());
-            return images.summary();
+            return split.apply(inferImages(data.file()));
         }
-        var inference = new SchemaInference(openTable(data), options, progress);
+        refuseIf(needsSplit && options.label().isEmpty(), "the split of a table depends on its label", "give --label");
+        SchemaInference inference = inferSchema(openTable(data));
+        var unsplit = new DataInspection(inference.summary(), Optional.empty());
+        Preprocessing.InputEncoding input;
         try {
-            if (options.text().isEmpty()) {
-                inference.features();
-            }
+            input = options.text().isPresent() ? textInput(TextEncoder.WORD_CODES, TextTokenizer.MAX_TOKENS) : inference.features();
         } catch (DataException e) {
             // The summary explains this error, so it is still shown.
             progress.accept("note: train will refuse this table: " + e.problem());
+            return unsplit;
         }
-        return inference.summary();
+        return options.label().isEmpty() ? unsplit : split.apply(analysis(path, inference, input, Map.of(ModelHub.TOKENIZER, TextEncoder.WORDS)));
     }
 
     DataAnalysis infer(Path path, Supplier<Path> pretrained) {
@@ -85,23 +122,38 @@ final class SourceOpener {
                 options.label().isEmpty(),
                 "no column of " + data.name() + " is named as the one to predict",
                 "give --label with one of " + Cells.list(table.columns()) + ", or a language model with --model");
-        var inference = new SchemaInference(table, options, progress);
-        Map<String, byte[]> files = new HashMap<>();
-        Preprocessing.InputEncoding input;
-        if (options.text().isPresent()) {
-            var model = new PretrainedModel(pretrained.get());
-            files.put(ModelHub.TOKENIZER, model.tokenizer());
-            int maxTokens = options.maxTokens().orElse(Math.min(DEFAULT_MAX_TOKENS, model.maxTokens()));
-            refuseIf(
-                    maxTokens > model.maxTokens(),
-                    "the model reads at most " + model.maxTokens() + " tokens",
-                    "lower --max-tokens");
-            input = new TextInput(Cells.columnKey(options.text().get()), model.vocabulary(), maxTokens);
-        } else {
-            input = inference.features();
+        SchemaInference inference = inferSchema(table);
+        if (options.text().isEmpty()) {
+            return analysis(path, inference, inference.features(), Map.of());
         }
+        var model = new PretrainedModel(pretrained.get());
+        Map<String, byte[]> tokenizer = Map.of(ModelHub.TOKENIZER, model.tokenizer());
+        return analysis(path, inference, textInput(model.vocabulary(), model.maxTokens()), tokenizer);
+    }
+
+    /** The group column is no feature: new data comes from new groups. */
+    private SchemaInference inferSchema(TableFile table) {
+        Optional<Integer> column = splitting.column().map(table::require);
+        refuseIf(column.isPresent() && column.equals(options.label().flatMap(table::find)),
+                "the label cannot decide the split", "give --split-by or --split-time another column");
+        return new SchemaInference(table, splitting.groupColumn().filter(name -> options.text().isEmpty()).map(options::ignoring).orElse(options), progress);
+    }
+
+    private TextInput textInput(int vocabulary, int modelTokens) {
+        return new TextInput(Cells.columnKey(options.text().orElseThrow()), vocabulary, maxTokens(modelTokens));
+    }
+
+    int maxTokens(int modelTokens) {
+        int maxTokens = options.maxTokens().orElse(Math.min(DEFAULT_MAX_TOKENS, modelTokens));
+        refuseIf(maxTokens > modelTokens, "the model reads at most " + modelTokens + " tokens", "lower --max-tokens");
+        return maxTokens;
+    }
+
+    private DataAnalysis analysis(Path path, SchemaInference inference, Preprocessing.InputEncoding input, Map<String, byte[]> tokenizer) {
+        Map<String, byte[]> files = new HashMap<>(tokenizer);
         files.put(Preprocessing.FILE, inference.preprocessing(input).toBytes());
-        return new DataAnalysis(path, inference.source(files), files, inference.summary());
+        DataSummary summary = inference.summary();
+        return new DataAnalysis(path, inference.source(files), files, splitting.column().map(summary::splitBy).orElse(summary));
     }
 
     boolean isCorpus(Path path) {
@@ -109,7 +161,7 @@ final class SourceOpener {
     }
 
     DataAnalysis inferCorpus(Path path, Supplier<PretrainedDecoder> pretrained) {
-        return new CorpusOpener(options, progress).infer(path, resolve(path), pretrained);
+        return corpora().infer(path, resolve(path), pretrained);
     }
 
     private void refuseLanguageOptions() {
@@ -141,8 +193,35 @@ final class SourceOpener {
     DataAnalysis openProbe(Path path, Preprocessing.InputEncoding input) {
         Path images = requireImages(path);
         ClassTarget target =
-                ClassTarget.of("class", ImageCollection.training(images).classes(), path.toString());
+                ClassTarget.of("class", trainingImages(images).classes(), path.toString());
         return open(images, Map.of(Preprocessing.FILE, new Preprocessing(input, target).toBytes()), Purpose.TRAINING);
+    }
+
+    private ImageCollection trainingImages(Path root) {
+        SplitFolders parts = SplitFolders.of(root, options.legacy());
+        if (!parts.doubtfulClasses().isEmpty()) {
+            progress.accept("warning: these folders look like parts of a split, but are read as classes: "
+                    + Cells.list(parts.doubtfulClasses()) + "; if they are parts, name the one that holds the class folders");
+        }
+        if (parts.heldOut().size() > 1 && splitting.validation().isEmpty()) {
+            progress.accept("note: the validation set comes from the training folder, unless --validation names another such as "
+                    + ScratchFolder.nameOf(parts.heldOut().get(1)));
+        }
+        return ImageCollection.training(root, options.legacy());
+    }
+
+    private ImageCollection testImages(Path root) {
+        ImageCollection images = ImageCollection.test(root, options.legacy()).orElseGet(() -> ImageCollection.training(root, options.legacy()));
+        if (images instanceof ImageCollection.Photos photos && !photos.folder().root().equals(root)) {
+            progress.accept("note: " + ScratchFolder.nameOf(root) + " is split into parts, and only "
+                    + ScratchFolder.nameOf(photos.folder().root()) + " is read");
+        }
+        return images;
+    }
+
+    /** The size at which a new model would read these images. */
+    PixelGrid imageGrid(Path path) {
+        return trainingImages(requireImages(path)).grid(options.imageSize());
     }
 
     private Path requireImages(Path path) {
@@ -159,7 +238,7 @@ final class SourceOpener {
 
     private DataAnalysis inferImages(Path path, boolean labelled) {
         refuseLanguageOptions();
-        ImageCollection images = ImageCollection.training(path);
+        ImageCollection images = trainingImages(path);
         refuseIf(
                 !options.columns().isEmpty()
                         || options.decimal().isPresent()
@@ -169,7 +248,7 @@ final class SourceOpener {
         Preprocessing.TargetEncoding target =
                 labelled ? ClassTarget.of("class", images.classes(), path.toString()) : new Preprocessing.NoTarget();
         var input = new ImageInput(images.grid(options.imageSize()));
-        List<String> heldOut = ImageFolder.heldOut(path);
+        List<String> heldOut = SplitFolders.of(path, options.legacy()).untrained();
         return new DataAnalysis(
                 path,
                 images.scaledTo(input.size()),
@@ -188,7 +267,7 @@ final class SourceOpener {
         DataPath data = resolve(path);
         Preprocessing.InputEncoding input = Preprocessing.from(files).input();
         if (input instanceof Preprocessing.CorpusInput) {
-            return new CorpusOpener(options, progress).open(path, data, files, purpose);
+            return corpora().open(path, data, files, purpose);
         }
         refuseLanguageOptions();
         if (input instanceof ImageInput image) {
@@ -196,8 +275,8 @@ final class SourceOpener {
                 throw mismatch(data.name() + " is not an image", "images, or a folder of IDX files");
             }
             ImageCollection images = purpose == Purpose.TRAINING
-                    ? ImageCollection.training(data.file())
-                    : ImageCollection.forTesting(data.file());
+                    ? trainingImages(data.file())
+                    : testImages(data.file());
             return new DataAnalysis(
                     path, images.scaledTo(image.size()), files, new DataSummary(images.summary(), List.of()));
         }
@@ -234,7 +313,7 @@ final class SourceOpener {
     /** The named test data, or else the test part of a training folder. */
     Optional<ExampleSource> test(DataAnalysis training, Optional<Path> named) {
         if (named.isEmpty() && training.preprocessing().input() instanceof ImageInput image) {
-            return ImageCollection.test(training.path).map(images -> images.scaledTo(image.size()));
+            return ImageCollection.test(resolve(training.path).file(), options.legacy()).map(images -> images.scaledTo(image.size()));
         }
         return named.map(path -> open(path, training.files(), Purpose.TESTING).source);
     }

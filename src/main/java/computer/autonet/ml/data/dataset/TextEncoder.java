@@ -1,5 +1,8 @@
 package computer.autonet.ml.data.dataset;
 
+import java.util.Locale;
+import java.util.Arrays;
+import java.util.regex.Pattern;
 import computer.autonet.ml.data.dataset.Preprocessing.TextInput;
 import computer.autonet.ml.data.hub.ModelHub;
 import computer.autonet.ml.data.text.TextTokenizer;
@@ -9,35 +12,54 @@ import java.util.Optional;
 
 /** Tokenizes the texts of one file for an encoder, and counts those that are too long for it. */
 final class TextEncoder implements AutoCloseable {
-    private final TextTokenizer tokenizer;
+    /**
+     * Stands in for a tokenizer while data is inspected without a model: each word is one token. It is recognized by identity, so
+     * no model's file can select it.
+     */
+    static final byte[] WORDS = {};
+
+    static final int WORD_CODES = 1 << 20;
+    private static final Pattern WORD = Pattern.compile("(?U)\\w+|\\S");
+
+    private final Optional<TextTokenizer> tokenizer;
     private final int maxTokens;
     private final LineTally cut = new LineTally();
     private long texts;
 
     TextEncoder(Map<String, byte[]> files, TextInput input) {
         this.maxTokens = input.maxTokens();
-        this.tokenizer = new TextTokenizer(files.getOrDefault(ModelHub.TOKENIZER, new byte[0]), maxTokens);
+        byte[] definition = files.getOrDefault(ModelHub.TOKENIZER, new byte[0]);
+this.tokenizer = definition == WORDS ? Optional.empty() : Optional.of(new TextTokenizer(definition, maxTokens));
     }
 
     /** The token ids as big-endian ints. */
     byte[] encode(String text, long line) {
         texts++;
-        int[] ids = tokenizer.encode(text, () -> cut.add(line));
+        int[] ids = tokenizer.map(known -> known.encode(text, () -> cut.add(line))).orElseGet(() -> words(text, line));
         byte[] bytes = new byte[Integer.BYTES * ids.length];
         ByteBuffer.wrap(bytes).asIntBuffer().put(ids);
         return bytes;
+    }
+
+    private int[] words(String text, long line) {
+        int[] ids = WORD.matcher(text.toLowerCase(Locale.ROOT)).results().limit(maxTokens + 1L)
+                .mapToInt(word -> Math.floorMod(word.group().hashCode(), WORD_CODES)).toArray();
+        if (ids.length > maxTokens) {
+            cut.add(line);
+        }
+        return Arrays.copyOf(ids, Math.max(1, Math.min(maxTokens, ids.length)));
     }
 
     /** Empty if every text so far was read whole. */
     Optional<String> cutNote(String file) {
         return cut.count() == 0
                 ? Optional.empty()
-                : Optional.of("note: " + file + ": " + cut.outOf(texts, "texts") + " are cut to their first "
+                : Optional.of("note: " + file + (tokenizer.isPresent() ? ": " : ": at least ") + cut.outOf(texts, "texts") + " are cut to their first "
                         + maxTokens + " tokens; --max-tokens sets that length for a new model");
     }
 
     @Override
     public void close() {
-        tokenizer.close();
+        tokenizer.ifPresent(TextTokenizer::close);
     }
 }

@@ -24,38 +24,12 @@ import java.util.stream.Stream;
  * @param skipped the number of files that are not images, not counting hidden and system files
  */
 public record ImageFolder(Path root, List<Path> images, int skipped) {
-    /** The usual names of the folders beside {@code train}, in the order of preference for testing. */
-    private static final List<String> HELD_OUT = List.of("test", "validation", "valid", "val");
-
     private static final Set<String> SYSTEM_FILES =
             Set.of("thumbs.db", "ehthumbs.db", "desktop.ini", "__macosx", "@eadir");
 
     /** Includes formats that cannot be decoded, so that they are refused rather than silently left out. */
     private static final Pattern IMAGE_NAME =
             Pattern.compile("(?is).*\\.(png|jpe?g|jfif|gif|bmp|tiff?|webp|hei[cf]|avif|jxl)");
-
-    /** Whether the subfolders are {@code train} and held-out parts, rather than classes. */
-    public static boolean isSplit(Path root) {
-        if (!Files.isDirectory(root.resolve("train"))) {
-            return false;
-        }
-        try (Stream<Path> entries = Files.list(root)) {
-            return entries.filter(Files::isDirectory)
-                    .map(root::relativize)
-                    .filter(name -> !isHidden(name))
-                    .map(Path::toString)
-                    .allMatch(name -> name.equals("train") || HELD_OUT.contains(name));
-        } catch (IOException e) {
-            throw DataException.unreadable(root.toString(), e);
-        }
-    }
-
-    /** The names of the folders beside {@code train}; empty unless {@code root} is split. */
-    public static List<String> heldOut(Path root) {
-        return HELD_OUT.stream()
-                .filter(name -> Files.isDirectory(root.resolve(name)) && isSplit(root))
-                .toList();
-    }
 
     /** Lists a folder, or takes a single image. */
     public static ImageFolder list(Path root) {
@@ -95,7 +69,7 @@ public record ImageFolder(Path root, List<Path> images, int skipped) {
         }
     }
 
-    private static boolean isHidden(Path relative) {
+    static boolean isHidden(Path relative) {
         return IntStream.range(0, relative.getNameCount())
                 .mapToObj(i -> relative.getName(i).toString().toLowerCase(Locale.ROOT))
                 .anyMatch(name -> name.startsWith(".") || SYSTEM_FILES.contains(name));

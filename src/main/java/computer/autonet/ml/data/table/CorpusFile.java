@@ -1,5 +1,8 @@
 package computer.autonet.ml.data.table;
 
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import computer.autonet.ml.data.DataFile;
+import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
@@ -18,59 +21,96 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Training data for a language model (LLAMA-06): plain text, JSON Lines with {@code messages} or {@code text}, or one column
- * of a table. Encoding, compression and line ends are handled as for tables.
- *
- * @param name what messages call the file
+ * Training data for a language model (LLAMA-06): plain text, records in JSON or in a table, or one column of a table. Encoding,
+ * compression and line ends are handled as for tables.
  */
-public record CorpusFile(Path file, String name, Optional<String> column) {
+public final class CorpusFile {
     private static final ObjectMapper JSON = JsonMapper.builder()
             .enable(JsonParser.Feature.STRICT_DUPLICATE_DETECTION)
+            .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
+            .disable(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES)
             .build();
     private static final Pattern JSON_START = Pattern.compile("\\s*+(\\[\\s*+)?\\{\\s*+[\"'}]");
 
     /** Records below a comment or a code fence must be refused as JSON, not learned as text. */
-    private static final Pattern JSON_BELOW_TITLE = Pattern.compile("(.*+\\n){1,3}\\s*+\\{\\s*+\"(messages|text)\"");
-
-    private static final List<String> ROLES = List.of("system", "user", "assistant");
-    private static final String REMEDY =
-            "write one object per line, such as {\"messages\": [{\"role\": \"user\", \"content\": \"...\"}, {\"role\": \"assistant\", \"content\": \"...\"}]} or {\"text\": \"...\"}";
+    private static final Pattern JSON_BELOW_TITLE = Pattern.compile("(.*+\\n){1,3}\\s*+\\{\\s*+\"(?i:" + String.join("|", CorpusRecord.FIELDS) + "|id|system)\"");
 
     /** Plain text is tokenized in pieces of about this many characters. */
     private static final int PIECE_CHARS = 1 << 16;
 
-    /** Each reply is tokenized with all that precedes it, so the work is quadratic. */
-    private static final int MAX_MESSAGES = 256;
-
     /** Receives the file's content in order. */
     public interface Visitor {
-        /** The next piece of a document, which ends with it if {@code last}. */
+        /** The next piece of a plain text, which ends with it if {@code last}. */
         void text(String piece, boolean last);
 
-        /** A chat with at least one assistant message after its first message. */
-        void chat(List<ChatTurn> turns, String place);
+        void record(CorpusRecord record);
+    }
+
+    private final DataFile file;
+    private final Optional<String> column;
+    private final Optional<TableFile> table;
+    private final boolean isJson;
+
+    /** Detects the file's form. With {@code column} it is a table, of which only that column is learned. */
+    public CorpusFile(DataFile file, Optional<String> column) {
+        this.file = file;
+        this.column = column;
+        if (column.isPresent() || !file.isText()) {
+            isJson = false;
+            table = Optional.of(TableFile.open(file, column.map(List::of).orElse(CorpusRecord.FIELDS)));
+            return;
+        }
+        try {
+            String sample = TableFile.sample(file);
+            boolean legacy = file.options().legacy();
+            isJson = JSON_START.matcher(sample).lookingAt() || (!legacy && JSON_BELOW_TITLE.matcher(sample).lookingAt());
+            table = isJson || legacy ? Optional.empty() : CorpusTables.open(file, sample);
+        } catch (IOException e) {
+            throw DataException.unreadable(name(), e);
+        }
+    }
+
+    public String name() {
+        return file.name();
+    }
+
+    /** The records as a table; empty for plain text. */
+    public Optional<TableFile> asTable() {
+        return isJson ? Optional.of(TableFile.open(file, List.of())) : table;
     }
 
     public void read(Visitor visitor) {
-        if (column.isPresent()) {
-            TableFile table = TableFile.open(file, name, List.of(column.get()));
-            int index = table.require(column.get());
-            table.forEach(row -> visitor.text(row.cell(index), true));
+        if (table.isPresent()) {
+            readTable(table.get(), visitor);
             return;
         }
-        try (TableText text = TableText.open(file, name)) {
-            String sample = TableFile.sample(file, name);
-            if (JSON_START.matcher(sample).lookingAt()
-                    || JSON_BELOW_TITLE.matcher(sample).lookingAt()) {
+        try (TableText text = TableText.open(file)) {
+            if (isJson) {
                 readJson(text, visitor);
             } else {
                 readPlain(text, visitor);
             }
         } catch (JsonProcessingException e) {
-            throw JsonTable.syntaxError(name, e, REMEDY);
+            throw JsonTable.syntaxError(name(), e, CorpusRecord.REMEDY);
         } catch (IOException e) {
-            throw DataException.unreadable(name, e);
+            throw DataException.unreadable(name(), e);
         }
+    }
+
+    private void readTable(TableFile rows, Visitor visitor) {
+        if (column.isPresent()) {
+            int index = rows.require(column.get());
+            rows.forEach(row -> visitor.record(CorpusRecord.of(rows, row, index)));
+        } else {
+            List<String> keys = rows.columns().stream().map(Cells::columnKey).toList();
+            if (file.isText() && !CorpusRecord.namesPair(keys) && !keys.contains("text")) {
+                throw new DataException(DataException.Reason.OPTIONS_INVALID,
+                        name() + " is a table with the columns " + Cells.list(rows.columns()),
+                        "name the column to learn with --text, or call two columns prompt and completion; to learn it as running text, rename it to .txt");
+            }
+            rows.forEachRecord((record, line) -> visitor.record(CorpusRecord.of(record, file, line)));
+        }
+        rows.skipped().forEach(skipped -> file.note(name() + ": " + skipped.describe()));
     }
 
     /** Cuts between a letter and a space where it can, because no token spans that place. */
@@ -102,48 +142,10 @@ public record CorpusFile(Path file, String name, Optional<String> column) {
                 if (token != JsonToken.END_ARRAY) {
                     int line = json.currentTokenLocation().getLineNr();
                     text.startRow(line);
-                    readRow(JSON.readTree(json), name + ", line " + line, visitor);
+                    visitor.record(CorpusRecord.of(JSON.readTree(json), file, line));
                 }
             }
         }
     }
 
-    private static void readRow(JsonNode row, String place, Visitor visitor) {
-        if (row.path("messages").isArray()) {
-            if (row.path("messages").size() > MAX_MESSAGES) {
-                throw DataLimits.exceeded(place + ": the chat", MAX_MESSAGES, "messages", "split it");
-            }
-            List<ChatTurn> turns = row.path("messages")
-                    .valueStream()
-                    .map(message -> turn(message, place))
-                    .toList();
-            require(
-                    turns.stream().skip(1).anyMatch(turn -> turn.role().equals("assistant")),
-                    place,
-                    "the chat has no reply of the assistant to learn from");
-            visitor.chat(turns, place);
-        } else {
-            require(row.path("text").isTextual(), place, "there is neither a list \"messages\" nor a string \"text\"");
-            visitor.text(row.path("text").asText(), true);
-        }
-    }
-
-    private static ChatTurn turn(JsonNode message, String place) {
-        String role = message.path("role").asText().strip().toLowerCase(Locale.ROOT);
-        require(ROLES.contains(role), place, "the role " + Cells.quote(role) + " is not one of " + Cells.list(ROLES));
-        require(message.path("tool_calls").isEmpty(), place, "tool calls are not supported");
-        require(message.path("weight").asDouble(1) == 1, place, "message weights are not supported");
-        JsonNode content = message.path("content");
-        List<JsonNode> parts = content.isArray()
-                ? content.valueStream().map(part -> part.path("text")).toList()
-                : List.of(content);
-        require(parts.stream().allMatch(JsonNode::isTextual), place, "the content of a message is not text");
-        return new ChatTurn(role, parts.stream().map(JsonNode::asText).collect(Collectors.joining("\n")));
-    }
-
-    private static void require(boolean condition, String place, String problem) {
-        if (!condition) {
-            throw DataException.malformed(place + ": " + problem, REMEDY);
-        }
-    }
 }

@@ -1,0 +1,152 @@
+package computer.autonet.ml.data.dataset;
+
+import java.util.Locale;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.stream.IntStream;
+import java.nio.file.Path;
+import java.util.function.Consumer;
+import java.util.List;
+import computer.autonet.ml.data.table.Cells;
+import computer.autonet.ml.data.ScratchFolder;
+import computer.autonet.ml.data.dataset.OverlapCheck.Part;
+
+/** Divides one data set into shards and a validation set (DATA-10), and warns of what would make a score misleading. */
+final class DataSplitter {
+    private final ScratchFolder scratch;
+    private final DataAnalysis data;
+    private final long seed;
+    private final Consumer<String> notes;
+    private final List<String> classes;
+    private final SetSizes sizes;
+    private final long validationLimit;
+    private final RecordEncoder encoder;
+    private final OverlapCheck overlap;
+    private final LabelLeakCheck leaks;
+    private final SpooledSets validation;
+    private final SpooledSets test;
+    private long validationCount;
+    private long testCount;
+
+    DataSplitter(ScratchFolder scratch, DataAnalysis data, long seed, int solvers, Consumer<String> notes) {
+        this.scratch = scratch;
+        this.data = data;
+        this.seed = seed;
+        this.notes = notes;
+        this.classes = data.preprocessing().labels();
+        this.sizes = new SetSizes(data, solvers);
+        this.validationLimit = sizes.validationLimit();
+        this.encoder = new RecordEncoder(data.preprocessing(), notes);
+        this.overlap = new OverlapCheck(scratch);
+        this.leaks = new LabelLeakCheck(data.preprocessing());
+        long capacity = sizes.capacity();
+        this.validation = new SpooledSets(scratch, data.schema(), index -> capacity);
+        this.test = new SpooledSets(scratch, data.schema(), index -> capacity);
+    }
+
+    void addTest(Path path, ExampleSource source) {
+        testCount = encoder.encode(path, source, (example, record) -> {
+            test.append(record);
+            overlap.add(Part.TEST, record, example.name);
+        });
+        test.flush();
+    }
+
+    /** Trains on all the data, and validates on {@code other}. */
+    ImportedData validateOn(DataAnalysis other) {
+        var sample = new SeededShuffle(scratch, seed);
+        encoder.encode(other.path, other.source, (example, record) -> {
+            sample.add(record);
+            overlap.add(Part.VALIDATION, record, example.name);
+        });
+        sample.drain(this::addValidation, notes);
+        var shuffle = new SeededShuffle(scratch, seed);
+        long count = encoder.encode(data.path, data.source, (example, record) -> shuffle.add(record));
+        sizes.requireEnough(count);
+        var shards = new SpooledSets(scratch, data.schema(), sizes.shards(count));
+        shuffle.drain(record -> addTraining(record, shards), notes);
+        return finish(shards, count);
+    }
+
+    /** Validates on the examples that {@code rule} holds out. Each record carries its group's key through the shuffle. */
+    ImportedData splitBy(SplitRule rule) {
+        var shuffle = new SeededShuffle(scratch, seed);
+        var index = new GroupIndex(scratch, Math.max(1, classes.size()));
+        long count = encoder.encode(data.path, data.source, (example, record) -> {
+            long group = rule.group(example);
+            index.add(group, classOf(record));
+            shuffle.add(ByteBuffer.allocate(Long.BYTES + record.length).putLong(group).put(record).array());
+        });
+        sizes.requireEnough(count);
+        Holdout holdout = rule.choose(index, sizes.validationTarget(count), validationLimit);
+        noteUnvalidatedClasses(holdout);
+        long training = count - holdout.size();
+        var shards = new SpooledSets(scratch, data.schema(), sizes.shards(training));
+        shuffle.drain(keyed -> {
+            byte[] record = Arrays.copyOfRange(keyed, Long.BYTES, keyed.length);
+            if (holdout.take(ByteBuffer.wrap(keyed).getLong(), classOf(record))) {
+                addValidation(record);
+                overlap.add(Part.HELD_OUT, record, "");
+                leaks.add(record);
+            } else {
+                addTraining(record, shards);
+            }
+        }, notes);
+        return finish(shards, training);
+    }
+
+    /** The split of release aea9c0ea, which knew neither groups nor classes. */
+    ImportedData splitOffFirst() {
+        var shuffle = new SeededShuffle(scratch, seed);
+        long count = encoder.encode(data.path, data.source, (example, record) -> shuffle.add(record));
+        sizes.requireEnough(count);
+        long heldOut = sizes.validationTarget(count);
+        var shards = new SpooledSets(scratch, data.schema(), sizes.shards(count - heldOut));
+        shuffle.drain(record -> (validationCount++ < heldOut ? validation : shards).append(record), notes);
+        validation.flush();
+        return new ImportedData(shards, count - heldOut, validation.get(0), test, testCount);
+    }
+
+    private int classOf(byte[] record) {
+        return classes.isEmpty() ? 0 : (int) ByteBuffer.wrap(record).getFloat();
+    }
+
+    private void addTraining(byte[] record, SpooledSets shards) {
+        shards.append(record);
+        overlap.add(Part.TRAINING, record, "");
+        leaks.add(record);
+    }
+
+    private void addValidation(byte[] record) {
+        if (validationCount++ < validationLimit) {
+            validation.append(record);
+        }
+    }
+
+    private void noteUnvalidatedClasses(Holdout holdout) {
+        List<String> absent = IntStream.range(0, classes.size()).filter(label -> holdout.size(label) == 0).mapToObj(classes::get).toList();
+        if (!absent.isEmpty()) {
+            notes.accept("note: validation does not measure " + absent.size() + " of " + classes.size()
+                    + " classes, of which no example could be held out: " + DataSummary.firstFew(absent));
+        }
+    }
+
+    private ImportedData finish(SpooledSets shards, long training) {
+        validation.flush();
+        if (validationCount > validationLimit) {
+            notes.accept(String.format(Locale.ROOT, "note: validation uses a random %,d of the %,d held-out examples; the other %,d are left out",
+                    validationLimit, validationCount, validationCount - validationLimit));
+        }
+        overlap.report(notes);
+        List<String> leaking = leaks.columns().stream().map(this::spelling).toList();
+        if (!leaking.isEmpty()) {
+            notes.accept("warning: " + (leaking.size() == 1 ? "the column " : "each of the columns ") + Cells.list(leaking)
+                    + " alone gives the label away; if that is a leak, and unknown when you predict, leave it out with --ignore");
+        }
+        return new ImportedData(shards, training, validation.get(0), test, testCount);
+    }
+
+    private String spelling(String column) {
+        return data.source.table().flatMap(table -> table.find(column).map(table.columns()::get)).orElse(column);
+    }
+}

@@ -1,0 +1,50 @@
+package computer.autonet.ml.data.dataset;
+
+import computer.autonet.port.training.ExampleSchema;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.ArrayList;
+import java.util.Set;
+import java.util.HashSet;
+/**
+ * Recognizes a table whose few, discrete columns make equal rows inevitable. New rows will be copies too, and holding out a
+ * combination of values would only keep the model from learning it.
+ */
+final class InputGrid {
+    private static final int MAX_COMBINATIONS = 1_000;
+
+    /** A model can interpolate in a numeric column with more values. */
+    private static final int MAX_NUMBERS = 12;
+
+    private static final int MIN_COPIES = 5;
+
+    private final List<Set<Integer>> values = new ArrayList<>();
+    private int numeric;
+    private boolean discrete;
+    private long combinations;
+
+    InputGrid(ExampleSchema.Input shape) {
+        if (shape instanceof ExampleSchema.Features features) {
+            discrete = true;
+            numeric = features.numeric();
+            IntStream.range(0, numeric + features.categories().size()).forEach(i -> values.add(new HashSet<>()));
+        }
+    }
+
+    void add(byte[] input) {
+        ByteBuffer in = ByteBuffer.wrap(input);
+        combinations = 1;
+        for (int i = 0; discrete && i < values.size(); i++) {
+            Set<Integer> seen = values.get(i);
+            seen.add(in.getInt());
+            combinations *= seen.size();
+            discrete = combinations <= MAX_COMBINATIONS && (i >= numeric || seen.size() <= MAX_NUMBERS);
+        }
+    }
+
+    /** Whether at least half of the possible combinations occur, several times each on average. */
+    boolean isCovered(long distinct, long count) {
+        return discrete && 2 * distinct >= combinations && count >= MIN_COPIES * distinct;
+    }
+}

@@ -1,0 +1,62 @@
+package computer.autonet.ml.data.dataset;
+
+import computer.autonet.ml.data.DataException;
+import java.nio.file.Path;
+import java.util.function.Consumer;
+import java.util.function.BiConsumer;
+import computer.autonet.ml.data.DataLimits;
+import java.util.concurrent.atomic.AtomicLong;
+import computer.autonet.ml.data.table.Cells;
+import java.util.Map;
+import computer.autonet.ml.data.ScratchFolder;
+import computer.autonet.ml.data.DataException.Reason;
+import computer.autonet.ml.data.dataset.Preprocessing.NumberTarget;
+
+/** Encodes the labels of examples, which turns them into records: the target as a float, followed by the input. */
+record RecordEncoder(Preprocessing preprocessing, Consumer<String> progress) {
+    /** Returns the number of examples, which is at least one. */
+long encode(Path path, ExampleSource source, BiConsumer<RawExample, byte[]> records) {
+        Map<String, Integer> classes = Preprocessing.indexOf(preprocessing.labels());
+        var counter = new ProgressCounter("encoding " + ScratchFolder.nameOf(path), progress);
+        var bytes = new AtomicLong();
+        source.forEach(example -> {
+            byte[] record = example.toRecord(target(example, classes));
+            if (bytes.addAndGet(record.length) > DataLimits.MAX_BYTES) {
+                throw DataLimits.exceeded(path, DataLimits.MAX_BYTES, "bytes once encoded", "use a sample of it");
+            }
+            records.accept(example, record);
+            counter.increment();
+        });
+        if (counter.count() == 0) {
+throw tooFew(path, 0, "give at least 1");
+}
+        return counter.count();
+    }
+
+    private float target(RawExample example, Map<String, Integer> classes) {
+        if (preprocessing.input() instanceof Preprocessing.CorpusInput) {
+            return Float.parseFloat(example.label);
+        }
+        if (preprocessing.target() instanceof NumberTarget number) {
+            return (float) ((Float.parseFloat(example.label) - number.mean()) / number.scale());
+        }
+        if (preprocessing.target() instanceof Preprocessing.NoTarget) {
+            return 0;
+        }
+        Integer index = classes.get(example.label);
+        if (index == null) {
+            throw new DataException(
+                    Reason.DATA_MISMATCH,
+                    example.place.get()
+                            + (example.label.isEmpty()
+                                    ? " is not in a class folder"
+                                    : ": the model has no class " + Cells.quote(example.label)),
+                    "use one of " + Cells.list(preprocessing.labels()));
+        }
+        return index.floatValue();
+    }
+
+static DataException tooFew(Path path, long count, String remedy) {
+return new DataException(Reason.DATASET_TOO_SMALL, ScratchFolder.nameOf(path) + " has " + count + " labelled examples", remedy);
+}
+}

@@ -1,0 +1,65 @@
+package computer.autonet.ml.data.dataset;
+
+import computer.autonet.port.training.EncodedExamples;
+import computer.autonet.port.training.ExampleSchema;
+import java.util.function.IntToLongFunction;
+import computer.autonet.ml.data.DataLimits;
+import computer.autonet.ml.data.DataException;
+import computer.autonet.protocol.project.OwnerData;
+/** How many examples go into the validation set and into each shard (DATA-10). */
+record SetSizes(DataAnalysis data, int solvers) {
+    private static final int MIN_EXAMPLES = 10;
+    private static final int MAX_SHARD_BYTES = 16 << 20;
+
+    /** Coordinators measure every update on the whole validation set. */
+    private static final int MAX_VALIDATION = 10_000;
+
+    /** Each has many scored tokens, and takes a language model about a second. */
+    private static final int MAX_VALIDATION_TEXTS = 32;
+
+    /** The most examples in one set. */
+    long capacity() {
+        ExampleSchema schema = data.schema();
+        return Math.min(EncodedExamples.MAX_COUNT,
+                (MAX_SHARD_BYTES - EncodedExamples.maxBytes(schema, 0)) / (Float.BYTES + schema.input().maxBytes()));
+    }
+
+    long validationLimit() {
+        return isCorpus() ? MAX_VALIDATION_TEXTS : Math.min(MAX_VALIDATION, capacity());
+    }
+
+    long validationTarget(long count) {
+        return Math.min(validationLimit(), DataImporter.validationSize(count));
+    }
+
+    void requireEnough(long count) {
+        int minimum = Math.max(MIN_EXAMPLES, 2 * solvers);
+String fewerSolvers = count < MIN_EXAMPLES ? "" : ", or use --solvers " + count / 2;
+        if (count < minimum && isCorpus()) {
+            throw new DataException(DataException.Reason.DATASET_TOO_SMALL,
+                    data.path + " gives only " + count + " of the " + minimum + " examples that training needs",
+                    "add text or chats, or cut text into more examples with a lower --max-tokens" + fewerSolvers);
+        }
+        if (count < minimum) {
+throw RecordEncoder.tooFew(data.path, count, "give at least " + minimum + fewerSolvers);
+}
+    }
+
+    /** The size of each shard by its index. Their number is a multiple of the solvers. */
+    IntToLongFunction shards(long training) {
+        if (training < solvers) {
+            throw new DataException(DataException.Reason.DATASET_TOO_SMALL,
+                    "the split of " + data.path + " leaves fewer training examples than the " + solvers + " solvers",
+                    "split by another column, or use --solvers " + training);
+        }
+        long shards = ((training - 1) / (capacity() * solvers) + 1) * solvers;
+        if (shards > OwnerData.MAX_SHARDS) {
+            throw DataLimits.exceeded(data.path, OwnerData.MAX_SHARDS, "shards of 16 MiB once encoded", "use a sample of it");
+        }
+        return index -> (training + shards - 1 - index) / shards;
+    }
+
+    private boolean isCorpus() {
+        return data.preprocessing().task() == LearningTask.GENERATION;
+    }
+}

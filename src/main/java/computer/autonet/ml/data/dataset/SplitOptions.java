@@ -1,0 +1,28 @@
+package computer.autonet.ml.data.dataset;
+
+import java.util.Optional;
+import computer.autonet.ml.data.DataException;
+import java.util.stream.Stream;
+import java.nio.file.Path;
+/**
+ * A user's choice of the validation set. With none, it is drawn at random (DATA-10).
+ *
+ * @param validation separate data to validate on
+ * @param groupColumn rows with the same value in it stay on one side
+ * @param timeColumn the latest rows by it are held out
+ */
+public record SplitOptions(Optional<Path> validation, Optional<String> groupColumn, Optional<String> timeColumn) {
+    public static final SplitOptions RANDOM = new SplitOptions(Optional.empty(), Optional.empty(), Optional.empty());
+
+    public SplitOptions {
+        if (Stream.of(validation, groupColumn, timeColumn).filter(Optional::isPresent).count() > 1) {
+            throw new DataException(DataException.Reason.OPTIONS_INVALID,
+                    "--validation, --split-by and --split-time each choose the validation set", "give only one of them");
+        }
+    }
+
+    /** The column that decides the split. */
+    Optional<String> column() {
+        return groupColumn.or(() -> timeColumn);
+    }
+}
