@@ -1,20 +1,19 @@
 package computer.autonet.cli.train;
 
-import java.util.Optional;
-import computer.autonet.ml.data.dataset.ImportedData;
-import computer.autonet.ml.data.dataset.DataInspection;
-import computer.autonet.port.training.ModelDesigner;
-import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.Option;
 import computer.autonet.ml.data.dataset.DataImporter;
-import computer.autonet.ml.data.dataset.DataSummary;
+import computer.autonet.ml.data.dataset.DataInspection;
+import computer.autonet.ml.data.dataset.ImportedData;
+import computer.autonet.port.training.ModelDesigner;
 import computer.autonet.terminal.OutputOptions;
 import computer.autonet.terminal.Report;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
@@ -39,9 +38,25 @@ public final class DataCommand implements Runnable {
             @Mixin OutputOptions output,
             @Mixin ReadingFlags reading,
             @Mixin SplitFlags splitting,
-            @Option(names = "--test", paramLabel = "DATA", description = "Also check this test data, and look for its rows in PATH.") @Nullable Path test,
-            @Option(names = "--model", paramLabel = "NAME", description = "Read the data for this model, as train does. Default: count words in place of tokens.") @Nullable String model,
-            @Option(names = "--seed", paramLabel = "N", defaultValue = "1", description = "Seeds the split (default: ${DEFAULT-VALUE}).") long seed,
+            @Option(
+                            names = "--test",
+                            paramLabel = "DATA",
+                            description = "Also check this test data, and look for its rows in PATH.")
+                    @Nullable
+                    Path test,
+            @Option(
+                            names = "--model",
+                            paramLabel = "NAME",
+                            description =
+                                    "Read the data for this model, as train does. Default: count words in place of tokens.")
+                    @Nullable
+                    String model,
+            @Option(
+                            names = "--seed",
+                            paramLabel = "N",
+                            defaultValue = "1",
+                            description = "Seeds the split (default: ${DEFAULT-VALUE}).")
+                    long seed,
             @Parameters(
                             paramLabel = "PATH",
                             description = "A table, a text file, a folder of images or IDX files, or a zip of these.")
@@ -50,7 +65,10 @@ public final class DataCommand implements Runnable {
             var choice = new ModelDesigner.Choice(Optional.ofNullable(model), 0, Optional.empty(), seed, List.of());
             DataInspection inspection = model == null
                     ? importer.inspect(path, Optional.ofNullable(test), seed)
-                    : importer.inspect(new InitialModel(choice, output::progress).analyze(importer, path), Optional.ofNullable(test), seed);
+                    : importer.inspect(
+                            new InitialModel(choice, output::progress).analyze(importer, path),
+                            Optional.ofNullable(test),
+                            seed);
             Report report = report(inspection);
             output.print(output.json() ? report.with("notes", importer.notes()) : report);
         }
@@ -59,7 +77,10 @@ public final class DataCommand implements Runnable {
 
     private static Report report(DataInspection inspection) {
         List<Report> columns = inspection.summary().columns().stream()
-                .map(column -> new Report().with("name", column.name()).with("role", column.role()).with("detail", column.detail()))
+                .map(column -> new Report()
+                        .with("name", column.name())
+                        .with("role", column.role())
+                        .with("detail", column.detail()))
                 .toList();
         Optional<ImportedData> split = inspection.split();
         return new Report()

@@ -1,33 +1,35 @@
 package computer.autonet.cli.train;
 
-import computer.autonet.ml.data.dataset.Preprocessing;
-import java.util.Optional;
-import computer.autonet.protocol.process.Input;
-import java.util.Set;
-import java.util.Arrays;
-import java.io.InputStream;
-import computer.autonet.client.RefusedException;
-import java.io.IOException;
-import computer.autonet.port.training.ModelManifest;
-import computer.autonet.base.Identity;
-import computer.autonet.port.training.BlobRef;
-import computer.autonet.protocol.account.AccountCommand;
 import computer.autonet.base.Bytes;
-import computer.autonet.protocol.project.ProjectCommand;
-import java.nio.file.Path;
-import java.nio.charset.StandardCharsets;
-import java.util.List;
-import java.util.LinkedHashSet;
-import java.util.regex.Pattern;
-import java.nio.file.Files;
-import computer.autonet.port.training.ModelDefinition;
-import computer.autonet.terminal.Session;
-import java.util.stream.Stream;
+import computer.autonet.base.Identity;
+import computer.autonet.client.RefusedException;
 import computer.autonet.codec.SealedEntry;
+import computer.autonet.ml.data.dataset.Preprocessing;
+import computer.autonet.port.training.BlobRef;
+import computer.autonet.port.training.ModelDefinition;
+import computer.autonet.port.training.ModelManifest;
+import computer.autonet.protocol.account.AccountCommand;
+import computer.autonet.protocol.process.Input;
+import computer.autonet.protocol.project.ProjectCommand;
+import computer.autonet.terminal.Session;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
 /** Finds the preprocessing of runs that release aea9c0ea may have started, for {@link DataImporter#legacy}. */
 final class LegacyRuns {
-    static final String NOTE = "note: an earlier version started this run, so it keeps that version's reading and split of the data;"
-            + " another --seed starts a new run";
+    static final String NOTE =
+            "note: an earlier version started this run, so it keeps that version's reading and split of the data;"
+                    + " another --seed starts a new run";
 
     private static final Pattern MARKER = Pattern.compile("job-\\p{XDigit}+");
     private static final byte[] PREPROCESSING_START = "{\"input\":{\"type\":".getBytes(StandardCharsets.US_ASCII);
@@ -37,11 +39,15 @@ final class LegacyRuns {
     /** Looks in {@code --data-dir}, or else in the default run folders. It reads their blobs, because a journal needs a node. */
     static List<byte[]> inFolders(Optional<Path> dataDir) {
         return dataDir.map(List::of).orElseGet(() -> entries(Path.of(".autonet"))).stream()
-                .filter(run -> entries(run).stream().anyMatch(file -> MARKER.matcher(String.valueOf(file.getFileName())).matches()))
+                .filter(run -> entries(run).stream()
+                        .anyMatch(file -> MARKER.matcher(String.valueOf(file.getFileName()))
+                                .matches()))
                 .flatMap(run -> entries(run.resolve("blobs")).stream())
                 .flatMap(folder -> entries(folder).stream())
                 .flatMap(blob -> preprocessing(blob).stream())
-                .distinct().map(Bytes::toArray).toList();
+                .distinct()
+                .map(Bytes::toArray)
+                .toList();
     }
 
     /** Looks at the projects that {@code train} has created for the owner. */
@@ -53,7 +59,8 @@ final class LegacyRuns {
                     && create.founding() instanceof ProjectCommand.Found project
                     && project.terms().name().startsWith("train ")
                     && ModelDefinition.of(project.terms().recipe()) instanceof ModelManifest manifest) {
-                Optional.ofNullable(manifest.preprocessing().get(Preprocessing.FILE)).ifPresent(found::add);
+                Optional.ofNullable(manifest.preprocessing().get(Preprocessing.FILE))
+                        .ifPresent(found::add);
             }
         }
         return found.stream().flatMap(blob -> download(session, blob).stream()).toList();
@@ -74,7 +81,8 @@ final class LegacyRuns {
     private static Optional<Bytes> preprocessing(Path blob) {
         try (InputStream in = Files.newInputStream(blob)) {
             return Arrays.equals(in.readNBytes(PREPROCESSING_START.length), PREPROCESSING_START)
-                    ? Optional.of(Bytes.of(Files.readAllBytes(blob))) : Optional.empty();
+                    ? Optional.of(Bytes.of(Files.readAllBytes(blob)))
+                    : Optional.empty();
         } catch (IOException unreadable) {
             return Optional.empty();
         }

@@ -1,30 +1,40 @@
 package computer.autonet.cli.train;
 
-import computer.autonet.terminal.Topic;
-import java.util.Optional;
 import computer.autonet.ml.data.dataset.SplitOptions;
-import org.jspecify.annotations.Nullable;
+import computer.autonet.terminal.Topic;
 import java.nio.file.Path;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** The flags that choose the validation set. */
 @Topic("Validation")
 final class SplitFlags {
-    @Option(names = "--validation", paramLabel = "DATA",
-            description = "Validate each round on this data, which is uploaded like the training data. Default: a stratified part of the training data.")
+    @Option(
+            names = "--validation",
+            paramLabel = "DATA",
+            description =
+                    "Validate each round on this data, which is uploaded like the training data. Default: a stratified part of the training data.")
     @Nullable
     Path validation;
 
-    @Option(names = "--split-by", paramLabel = "COLUMN",
-            description = "Keep rows with the same value, such as one patient's, on one side of the split. The column is not learned from.")
+    @Option(
+            names = "--split-by",
+            paramLabel = "COLUMN",
+            description =
+                    "Keep rows with the same value, such as one patient's, on one side of the split. The column is not learned from.")
     @Nullable
     String groupColumn;
 
-    @Option(names = "--split-time", paramLabel = "COLUMN", description = "Validate on the latest rows by this column of dates, times or numbers.")
+    @Option(
+            names = "--split-time",
+            paramLabel = "COLUMN",
+            description = "Validate on the latest rows by this column of dates, times or numbers.")
     @Nullable
     String timeColumn;
 
     SplitOptions options() {
-        return new SplitOptions(Optional.ofNullable(validation), Optional.ofNullable(groupColumn), Optional.ofNullable(timeColumn));
+        return new SplitOptions(
+                Optional.ofNullable(validation), Optional.ofNullable(groupColumn), Optional.ofNullable(timeColumn));
     }
 }

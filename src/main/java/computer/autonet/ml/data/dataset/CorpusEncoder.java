@@ -1,13 +1,10 @@
 package computer.autonet.ml.data.dataset;
 
-import java.util.Optional;
-import java.util.stream.IntStream;
-import java.util.stream.Collectors;
-import computer.autonet.ml.data.table.TableFile;
 import computer.autonet.base.Hash;
-import computer.autonet.ml.data.table.CorpusRecord;
-import computer.autonet.ml.data.table.TableRow;
 import computer.autonet.ml.data.table.CorpusFile;
+import computer.autonet.ml.data.table.CorpusRecord;
+import computer.autonet.ml.data.table.TableFile;
+import computer.autonet.ml.data.table.TableRow;
 import computer.autonet.ml.data.text.ChatTokenizer;
 import computer.autonet.port.language.ChatTurn;
 import computer.autonet.port.language.GenerationException;
@@ -16,7 +13,10 @@ import java.nio.IntBuffer;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /** Cuts documents and chats into next-token examples (LLAMA-06). An example's label is its number of unscored predictions. */
 final class CorpusEncoder implements CorpusFile.Visitor {
@@ -33,8 +33,12 @@ final class CorpusEncoder implements CorpusFile.Visitor {
     private Optional<TableRow> row = Optional.empty();
     private Optional<Hash> prompts = Optional.empty();
 
-    private CorpusEncoder(ChatTokenizer tokenizer, Preprocessing.CorpusInput input, Optional<TableFile> table, Consumer<RawExample> sink) {
-this.table = table;
+    private CorpusEncoder(
+            ChatTokenizer tokenizer,
+            Preprocessing.CorpusInput input,
+            Optional<TableFile> table,
+            Consumer<RawExample> sink) {
+        this.table = table;
         this.tokenizer = tokenizer;
         this.input = input;
         this.sink = sink;
@@ -45,7 +49,13 @@ this.table = table;
     }
 
     /** @param table present if examples must carry their rows */
-    record Source(CorpusFile file, Optional<TableFile> table, Map<String, byte[]> files, Preprocessing.CorpusInput input, Consumer<String> progress) implements ExampleSource {
+    record Source(
+            CorpusFile file,
+            Optional<TableFile> table,
+            Map<String, byte[]> files,
+            Preprocessing.CorpusInput input,
+            Consumer<String> progress)
+            implements ExampleSource {
         @Override
         public void forEach(Consumer<RawExample> sink) {
             try (var tokenizer = new ChatTokenizer(files, input.vocabulary())) {
@@ -53,7 +63,8 @@ this.table = table;
                 file.read(encoder);
                 if (encoder.truncated.count() > 0) {
                     progress.accept("note: " + encoder.truncated.count() + " of the examples in " + file.name() + " ("
-                            + encoder.truncated.lines() + ") were cut to " + input.maxTokens() + " tokens; see --max-tokens");
+                            + encoder.truncated.lines() + ") were cut to " + input.maxTokens()
+                            + " tokens; see --max-tokens");
                 }
             }
         }
@@ -85,8 +96,12 @@ this.table = table;
         List<ChatTurn> turns = record.chat();
         line = record.line();
         row = table.map(known -> record.asRow(known.columns()));
-        prompts = turns.isEmpty() ? Optional.empty() : Optional.of(Hash.digest(turns.stream()
-                .filter(turn -> !turn.role().equals("assistant")).map(ChatTurn::content).collect(Collectors.joining("\0"))));
+        prompts = turns.isEmpty()
+                ? Optional.empty()
+                : Optional.of(Hash.digest(turns.stream()
+                        .filter(turn -> !turn.role().equals("assistant"))
+                        .map(ChatTurn::content)
+                        .collect(Collectors.joining("\0"))));
         if (turns.isEmpty()) {
             text(record.text(), true);
         } else if (record.isPair() && !tokenizer.hasTemplate()) {
@@ -99,7 +114,9 @@ this.table = table;
     /** The prompt is tokenized on its own, as it will be when the model generates. */
     private void completion(String prompt, String completion) {
         int[] start = tokenizer.encode(prompt, true);
-        IntStream rest = IntStream.concat(Arrays.stream(tokenizer.encode(completion, false)), input.endTokens().stream().limit(1).mapToInt(Integer::intValue));
+        IntStream rest = IntStream.concat(
+                Arrays.stream(tokenizer.encode(completion, false)),
+                input.endTokens().stream().limit(1).mapToInt(Integer::intValue));
         reply(start, IntStream.concat(Arrays.stream(start), rest).toArray());
     }
 
@@ -132,15 +149,16 @@ this.table = table;
         // Models rely on their start token, so it survives the cut.
         kept[0] = whole[0];
         if (whole.length > limit) {
-truncated.add(line);
-}
+            truncated.add(line);
+        }
         emit(kept, first - from);
     }
 
     private void emit(int[] ids, int firstScored) {
         ByteBuffer bytes = ByteBuffer.allocate(Integer.BYTES * ids.length);
         bytes.asIntBuffer().put(ids);
-        var example = new RawExample(line == 0 ? "" : Long.toString(line), () -> "", Integer.toString(firstScored - 1), bytes.array());
+        var example = new RawExample(
+                line == 0 ? "" : Long.toString(line), () -> "", Integer.toString(firstScored - 1), bytes.array());
         RawExample located = row.map(example::from).orElse(example);
         sink.accept(prompts.map(located::within).orElse(located));
     }

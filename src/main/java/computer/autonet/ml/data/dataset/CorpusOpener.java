@@ -1,11 +1,11 @@
 package computer.autonet.ml.data.dataset;
 
-import java.util.Optional;
 import computer.autonet.ml.data.DataException;
 import computer.autonet.ml.data.hub.PretrainedDecoder;
 import computer.autonet.ml.data.table.CorpusFile;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -72,6 +72,9 @@ record CorpusOpener(ReadOptions options, Optional<String> splitColumn, Consumer<
     private DataAnalysis analysis(Path path, CorpusFile file, CorpusProfile profile, Map<String, byte[]> files) {
         var input = (Preprocessing.CorpusInput) Preprocessing.from(files).input();
         return new DataAnalysis(
-                path, new CorpusEncoder.Source(file, splitColumn.flatMap(column -> file.asTable()), files, input, progress), files, profile.summary(input.maxTokens()));
+                path,
+                new CorpusEncoder.Source(file, splitColumn.flatMap(column -> file.asTable()), files, input, progress),
+                files,
+                profile.summary(input.maxTokens()));
     }
 }

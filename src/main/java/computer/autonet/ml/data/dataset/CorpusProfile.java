@@ -1,15 +1,14 @@
 package computer.autonet.ml.data.dataset;
 
-import java.util.LinkedHashMap;
+import computer.autonet.ml.data.DataException;
+import computer.autonet.ml.data.table.Cells;
+import computer.autonet.ml.data.table.CorpusFile;
 import computer.autonet.ml.data.table.CorpusRecord;
 import java.util.ArrayList;
-import computer.autonet.ml.data.table.Cells;
-import java.util.Map;
-import computer.autonet.ml.data.DataException;
-import computer.autonet.ml.data.table.CorpusFile;
-import computer.autonet.port.language.ChatTurn;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.StringJoiner;
 
 /** Checks a whole corpus and counts its content, which needs no model. */
@@ -49,7 +48,8 @@ final class CorpusProfile implements CorpusFile.Visitor {
     @Override
     public void record(CorpusRecord record) {
         records++;
-        record.fields().forEach((name, isRead) -> tally(isRead ? read : unread, name).add(record.line()));
+        record.fields()
+                .forEach((name, isRead) -> tally(isRead ? read : unread, name).add(record.line()));
         if (!record.chat().isEmpty()) {
             chats++;
         } else if (record.text().isEmpty()) {
@@ -101,8 +101,10 @@ final class CorpusProfile implements CorpusFile.Visitor {
                     maxTokens));
         }
         List<DataSummary.ColumnUse> uses = new ArrayList<>();
-        read.forEach((name, tally) -> uses.add(new DataSummary.ColumnUse(name, "text", String.format(Locale.ROOT, "read in %,d of %,d records", tally.count(), records))));
-        unread.forEach((name, tally) -> uses.add(new DataSummary.ColumnUse(name, "ignored", "in " + tally.outOf(records, "records"))));
+        read.forEach((name, tally) -> uses.add(new DataSummary.ColumnUse(
+                name, "text", String.format(Locale.ROOT, "read in %,d of %,d records", tally.count(), records))));
+        unread.forEach((name, tally) ->
+                uses.add(new DataSummary.ColumnUse(name, "ignored", "in " + tally.outOf(records, "records"))));
         return new DataSummary(parts.toString(), uses);
     }
 }

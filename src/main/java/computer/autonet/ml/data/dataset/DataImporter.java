@@ -1,25 +1,21 @@
 package computer.autonet.ml.data.dataset;
 
-import java.util.Set;
-import computer.autonet.ml.data.table.TableFile;
-import java.util.HashSet;
-import java.util.List;
 import computer.autonet.ml.data.DataException;
 import computer.autonet.ml.data.DataException.Reason;
 import computer.autonet.ml.data.DataLimits;
 import computer.autonet.ml.data.DataSets;
 import computer.autonet.ml.data.ScratchFolder;
-import computer.autonet.ml.data.dataset.Preprocessing.NumberTarget;
 import computer.autonet.ml.data.hub.PretrainedDecoder;
-import computer.autonet.ml.data.table.Cells;
+import computer.autonet.ml.data.table.TableFile;
 import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.ExampleSchema;
-import computer.autonet.protocol.project.OwnerData;
 import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -130,16 +126,18 @@ public sealed class DataImporter implements AutoCloseable permits LegacyImporter
 
     /** Opens labelled images at the size that an encoder with these preprocessing files reads. */
     public DataAnalysis analyzeProbe(Path path, Map<String, byte[]> preprocessing) {
-        DataAnalysis probe = sources.openProbe(path, Preprocessing.from(preprocessing).input());
-probes.add(probe);
-return probe;
+        DataAnalysis probe =
+                sources.openProbe(path, Preprocessing.from(preprocessing).input());
+        probes.add(probe);
+        return probe;
     }
 
     /** Encodes and shuffles the data, holds out a validation set, and cuts the rest into a multiple of {@code solvers} shards. */
     public ImportedData split(DataAnalysis data, Optional<Path> test, long seed, int solvers) {
         SplitOptions splitting = probes.contains(data) ? SplitOptions.RANDOM : sources.splitting();
         DataSplitter splitter = splitter(data, test, seed, solvers);
-        return splitting.validation()
+        return splitting
+                .validation()
                 .map(path -> splitter.validateOn(sources.open(path, data.files(), SourceOpener.Purpose.TESTING)))
                 .orElseGet(() -> splitter.splitBy(rule(data, splitting, seed)));
     }
@@ -154,9 +152,12 @@ return probe;
         if (splitting.column().isEmpty()) {
             return new RandomSplit(data, seed, progress);
         }
-        TableFile table = data.source.table().orElseThrow(() -> new DataException(Reason.OPTIONS_INVALID,
-                ScratchFolder.nameOf(data.path) + " has no columns for --split-by or --split-time",
-                "set the validation data aside yourself, and name it with --validation"));
+        TableFile table = data.source
+                .table()
+                .orElseThrow(() -> new DataException(
+                        Reason.OPTIONS_INVALID,
+                        ScratchFolder.nameOf(data.path) + " has no columns for --split-by or --split-time",
+                        "set the validation data aside yourself, and name it with --validation"));
         int column = table.require(splitting.column().get());
         return splitting.groupColumn().isPresent()
                 ? new GroupSplit(table, column, seed, progress)

@@ -1,6 +1,7 @@
 package computer.autonet.ml.data.dataset;
 
 import java.util.Optional;
+
 /**
  * How {@code train} would read and split data.
  *

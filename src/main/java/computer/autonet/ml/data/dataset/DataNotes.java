@@ -1,9 +1,10 @@
 package computer.autonet.ml.data.dataset;
 
-import java.util.function.Consumer;
-import java.util.List;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
+
 /** Passes on progress lines, and keeps the notes and warnings among them. Data is read several times, so repeats are dropped. */
 final class DataNotes implements Consumer<String> {
     private final Consumer<String> progress;

@@ -1,15 +1,15 @@
 package computer.autonet.ml.data.dataset;
 
-import java.util.Locale;
-import java.nio.ByteBuffer;
-import java.util.Arrays;
-import java.util.stream.IntStream;
-import java.nio.file.Path;
-import java.util.function.Consumer;
-import java.util.List;
-import computer.autonet.ml.data.table.Cells;
 import computer.autonet.ml.data.ScratchFolder;
 import computer.autonet.ml.data.dataset.OverlapCheck.Part;
+import computer.autonet.ml.data.table.Cells;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
 
 /** Divides one data set into shards and a validation set (DATA-10), and warns of what would make a score misleading. */
 final class DataSplitter {
@@ -75,23 +75,28 @@ final class DataSplitter {
         long count = encoder.encode(data.path, data.source, (example, record) -> {
             long group = rule.group(example);
             index.add(group, classOf(record));
-            shuffle.add(ByteBuffer.allocate(Long.BYTES + record.length).putLong(group).put(record).array());
+            shuffle.add(ByteBuffer.allocate(Long.BYTES + record.length)
+                    .putLong(group)
+                    .put(record)
+                    .array());
         });
         sizes.requireEnough(count);
         Holdout holdout = rule.choose(index, sizes.validationTarget(count), validationLimit);
         noteUnvalidatedClasses(holdout);
         long training = count - holdout.size();
         var shards = new SpooledSets(scratch, data.schema(), sizes.shards(training));
-        shuffle.drain(keyed -> {
-            byte[] record = Arrays.copyOfRange(keyed, Long.BYTES, keyed.length);
-            if (holdout.take(ByteBuffer.wrap(keyed).getLong(), classOf(record))) {
-                addValidation(record);
-                overlap.add(Part.HELD_OUT, record, "");
-                leaks.add(record);
-            } else {
-                addTraining(record, shards);
-            }
-        }, notes);
+        shuffle.drain(
+                keyed -> {
+                    byte[] record = Arrays.copyOfRange(keyed, Long.BYTES, keyed.length);
+                    if (holdout.take(ByteBuffer.wrap(keyed).getLong(), classOf(record))) {
+                        addValidation(record);
+                        overlap.add(Part.HELD_OUT, record, "");
+                        leaks.add(record);
+                    } else {
+                        addTraining(record, shards);
+                    }
+                },
+                notes);
         return finish(shards, training);
     }
 
@@ -124,7 +129,10 @@ final class DataSplitter {
     }
 
     private void noteUnvalidatedClasses(Holdout holdout) {
-        List<String> absent = IntStream.range(0, classes.size()).filter(label -> holdout.size(label) == 0).mapToObj(classes::get).toList();
+        List<String> absent = IntStream.range(0, classes.size())
+                .filter(label -> holdout.size(label) == 0)
+                .mapToObj(classes::get)
+                .toList();
         if (!absent.isEmpty()) {
             notes.accept("note: validation does not measure " + absent.size() + " of " + classes.size()
                     + " classes, of which no example could be held out: " + DataSummary.firstFew(absent));
@@ -134,19 +142,27 @@ final class DataSplitter {
     private ImportedData finish(SpooledSets shards, long training) {
         validation.flush();
         if (validationCount > validationLimit) {
-            notes.accept(String.format(Locale.ROOT, "note: validation uses a random %,d of the %,d held-out examples; the other %,d are left out",
-                    validationLimit, validationCount, validationCount - validationLimit));
+            notes.accept(String.format(
+                    Locale.ROOT,
+                    "note: validation uses a random %,d of the %,d held-out examples; the other %,d are left out",
+                    validationLimit,
+                    validationCount,
+                    validationCount - validationLimit));
         }
         overlap.report(notes);
         List<String> leaking = leaks.columns().stream().map(this::spelling).toList();
         if (!leaking.isEmpty()) {
-            notes.accept("warning: " + (leaking.size() == 1 ? "the column " : "each of the columns ") + Cells.list(leaking)
-                    + " alone gives the label away; if that is a leak, and unknown when you predict, leave it out with --ignore");
+            notes.accept(
+                    "warning: " + (leaking.size() == 1 ? "the column " : "each of the columns ") + Cells.list(leaking)
+                            + " alone gives the label away; if that is a leak, and unknown when you predict, leave it out with --ignore");
         }
         return new ImportedData(shards, training, validation.get(0), test, testCount);
     }
 
     private String spelling(String column) {
-        return data.source.table().flatMap(table -> table.find(column).map(table.columns()::get)).orElse(column);
+        return data.source
+                .table()
+                .flatMap(table -> table.find(column).map(table.columns()::get))
+                .orElse(column);
     }
 }

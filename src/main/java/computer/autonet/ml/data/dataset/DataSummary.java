@@ -22,9 +22,14 @@ public record DataSummary(String overview, List<ColumnUse> columns) {
 
     /** Says of an ignored column that it decides the split. */
     DataSummary splitBy(String name) {
-        return new DataSummary(overview, columns.stream()
-                .map(column -> column.role().equals("ignored") && Cells.columnKey(column.name()).equals(Cells.columnKey(name))
-                        ? new ColumnUse(column.name(), column.role(), "decides the split") : column).toList());
+        return new DataSummary(
+                overview,
+                columns.stream()
+                        .map(column -> column.role().equals("ignored")
+                                        && Cells.columnKey(column.name()).equals(Cells.columnKey(name))
+                                ? new ColumnUse(column.name(), column.role(), "decides the split")
+                                : column)
+                        .toList());
     }
 
     /** Aligned lines; a wide table is abridged. */

@@ -9,7 +9,6 @@ import java.io.DataOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -91,8 +90,7 @@ final class ExternalSort {
                 Map.Entry.comparingByKey(Arrays::compareUnsigned));
         try {
             for (Path run : runs) {
-                var in = new DataInputStream(
-                        new BufferedInputStream(Files.newInputStream(run), BUFFER));
+                var in = new DataInputStream(new BufferedInputStream(Files.newInputStream(run), BUFFER));
                 streams.add(in);
                 next(in).ifPresent(heads::add);
             }

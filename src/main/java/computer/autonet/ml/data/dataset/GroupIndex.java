@@ -1,13 +1,14 @@
 package computer.autonet.ml.data.dataset;
 
+import computer.autonet.ml.data.ScratchFolder;
 import java.nio.ByteBuffer;
-import java.util.TreeMap;
-import java.util.SortedMap;
-import java.util.function.Consumer;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Deque;
-import computer.autonet.ml.data.ScratchFolder;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+
 /** The size of each group of examples by class, kept on disk. Data without classes has the single class 0. */
 final class GroupIndex {
     private static final int SORT_MEMORY = 16 << 20;
@@ -29,7 +30,10 @@ final class GroupIndex {
 
     void add(long key, int label) {
         classSizes[label]++;
-        entries.add(ByteBuffer.allocate(Long.BYTES + Integer.BYTES).putLong(key).putInt(label).array());
+        entries.add(ByteBuffer.allocate(Long.BYTES + Integer.BYTES)
+                .putLong(key)
+                .putInt(label)
+                .array());
     }
 
     long[] classSizes() {

@@ -1,12 +1,13 @@
 package computer.autonet.ml.data.dataset;
 
-import java.util.Locale;
-import java.util.function.Consumer;
-import computer.autonet.ml.data.table.TableRow;
-import computer.autonet.ml.data.table.TableFile;
 import computer.autonet.ml.data.DataException;
 import computer.autonet.ml.data.table.Cells;
+import computer.autonet.ml.data.table.TableFile;
+import computer.autonet.ml.data.table.TableRow;
 import java.nio.charset.StandardCharsets;
+import java.util.Locale;
+import java.util.function.Consumer;
+
 /** {@code --split-by}: stratified, with the rows of each value of a column on one side. */
 final class GroupSplit implements SplitRule {
     private final String place;
@@ -37,14 +38,24 @@ final class GroupSplit implements SplitRule {
         var groups = new StratifiedGroups(index);
         Holdout holdout = groups.choose(target, limit);
         if (holdout.size() == 0) {
-            throw new DataException(DataException.Reason.SPLIT_INVALID,
-                    place + (groups.groups() == 1 ? " has a single group" : ": holding out a group would take a whole class or most rows from training"),
+            throw new DataException(
+                    DataException.Reason.SPLIT_INVALID,
+                    place
+                            + (groups.groups() == 1
+                                    ? " has a single group"
+                                    : ": holding out a group would take a whole class or most rows from training"),
                     "give --split-by a column with more groups, or use --validation");
         }
         if (ungrouped.count() > 0) {
-            notes.accept("note: " + place + ": " + ungrouped.outOf(index.size(), "examples") + " have no value, and form one group");
+            notes.accept("note: " + place + ": " + ungrouped.outOf(index.size(), "examples")
+                    + " have no value, and form one group");
         }
-        notes.accept(String.format(Locale.ROOT, "note: %s: %,d of %,d groups are held out for validation", place, groups.heldGroups(), groups.groups()));
+        notes.accept(String.format(
+                Locale.ROOT,
+                "note: %s: %,d of %,d groups are held out for validation",
+                place,
+                groups.heldGroups(),
+                groups.groups()));
         return holdout;
     }
 }

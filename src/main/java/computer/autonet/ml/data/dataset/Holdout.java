@@ -1,7 +1,8 @@
 package computer.autonet.ml.data.dataset;
 
-import java.util.function.LongPredicate;
 import java.util.Arrays;
+import java.util.function.LongPredicate;
+
 /** The examples that are kept out of training: a number of each class, from certain groups. */
 final class Holdout {
     private final long[] sizes;

@@ -1,11 +1,11 @@
 package computer.autonet.ml.data.dataset;
 
-import computer.autonet.ml.data.image.SplitFolders;
 import computer.autonet.ml.data.DataException;
 import computer.autonet.ml.data.DataSets;
 import computer.autonet.ml.data.image.ImageDecoder;
 import computer.autonet.ml.data.image.ImageFolder;
 import computer.autonet.ml.data.image.PixelGrid;
+import computer.autonet.ml.data.image.SplitFolders;
 import computer.autonet.port.training.GreyImages;
 import java.nio.file.Path;
 import java.util.Arrays;

@@ -2,11 +2,12 @@ package computer.autonet.ml.data.dataset;
 
 import computer.autonet.port.training.ExampleSchema;
 import java.nio.ByteBuffer;
-import java.util.List;
-import java.util.stream.IntStream;
 import java.util.ArrayList;
-import java.util.Set;
 import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.IntStream;
+
 /**
  * Recognizes a table whose few, discrete columns make equal rows inevitable. New rows will be copies too, and holding out a
  * combination of values would only keep the model from learning it.

@@ -1,13 +1,14 @@
 package computer.autonet.ml.data.dataset;
 
 import java.nio.ByteBuffer;
-import java.util.TreeMap;
-import java.util.stream.IntStream;
-import java.util.List;
-import java.util.SortedMap;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+
 /**
  * Finds columns that predict the label almost perfectly on their own, in a sample of the rows. A category or a frequent number
  * predicts its own typical label. Any other number is judged by its two neighbours, so copies of a row prove nothing.
@@ -44,7 +45,9 @@ final class LabelLeakCheck {
 
     /** The keys of the leaking columns. A table's only input column is expected to predict its label. */
     List<String> columns() {
-        if (!(preprocessing.input() instanceof Preprocessing.TableInput table) || table.columns().size() < 2 || sample.size() < MIN_ROWS) {
+        if (!(preprocessing.input() instanceof Preprocessing.TableInput table)
+                || table.columns().size() < 2
+                || sample.size() < MIN_ROWS) {
             return List.of();
         }
         List<Float> labels = sample.stream().map(record -> record.getFloat(0)).toList();
@@ -58,7 +61,9 @@ final class LabelLeakCheck {
         int numeric = table.schema().numeric();
         return IntStream.range(0, sources.size())
                 .filter(feature -> featureError(feature, feature < numeric, constant) < tolerated)
-                .mapToObj(sources::get).distinct().toList();
+                .mapToObj(sources::get)
+                .distinct()
+                .toList();
     }
 
     private double featureError(int feature, boolean numeric, float constant) {
@@ -78,7 +83,8 @@ final class LabelLeakCheck {
                 float guess = labels.size() > 1 ? typical.get(i) : constant;
                 error += error(labels, guess, guess);
             } else {
-                error += error(labels, typical.get(Math.max(0, i - 1)), typical.get(Math.min(groups.size() - 1, i + 1)));
+                error +=
+                        error(labels, typical.get(Math.max(0, i - 1)), typical.get(Math.min(groups.size() - 1, i + 1)));
             }
         }
         return error;

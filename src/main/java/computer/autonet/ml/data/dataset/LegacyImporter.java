@@ -1,18 +1,18 @@
 package computer.autonet.ml.data.dataset;
 
-import java.util.Optional;
 import computer.autonet.ml.data.DataException;
-import java.util.Arrays;
-import java.nio.file.Path;
-import computer.autonet.ml.data.hub.PretrainedDecoder;
-import computer.autonet.ml.data.hub.PretrainedModel;
-import java.util.HashMap;
-import java.util.function.Supplier;
-import computer.autonet.ml.data.hub.ModelHub;
-import java.util.Map;
 import computer.autonet.ml.data.ScratchFolder;
 import computer.autonet.ml.data.dataset.Preprocessing.CorpusInput;
 import computer.autonet.ml.data.dataset.Preprocessing.TextInput;
+import computer.autonet.ml.data.hub.ModelHub;
+import computer.autonet.ml.data.hub.PretrainedDecoder;
+import computer.autonet.ml.data.hub.PretrainedModel;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * Rebuilds the examples of a run that release aea9c0ea started, so that the run is found again by its fingerprint. It infers
@@ -81,8 +81,10 @@ final class LegacyImporter extends DataImporter {
 
     private static void require(boolean sameRun) {
         if (!sameRun) {
-            throw new DataException(DataException.Reason.DATA_MISMATCH,
-                    "the earlier run read other data, or had other options", "repeat its command unchanged");
+            throw new DataException(
+                    DataException.Reason.DATA_MISMATCH,
+                    "the earlier run read other data, or had other options",
+                    "repeat its command unchanged");
         }
     }
 

@@ -1,16 +1,16 @@
 package computer.autonet.ml.data.dataset;
 
-import java.util.Optional;
-import java.util.Set;
-import java.util.stream.IntStream;
-import java.util.stream.Collectors;
-import java.util.HashSet;
-import java.util.List;
-import java.util.regex.Pattern;
+import computer.autonet.ml.data.dataset.Preprocessing.TableInput;
+import computer.autonet.ml.data.table.Cells;
 import computer.autonet.ml.data.table.TableRow;
 import java.util.Collections;
-import computer.autonet.ml.data.table.Cells;
-import computer.autonet.ml.data.dataset.Preprocessing.TableInput;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /** Tells whether a command's options could have led release aea9c0ea to a stored preprocessing. Runs do not record options. */
 record LegacyOptions(ReadOptions options, Preprocessing stored) {
@@ -21,8 +21,16 @@ record LegacyOptions(ReadOptions options, Preprocessing stored) {
 
     /** Whether that release had every option that is given. */
     boolean existed() {
-        return options.equals(new ReadOptions(options.label(), options.text(), options.task(), options.ignored(),
-                options.categorical(), options.decimal(), options.imageSize(), options.maxTokens()).asLegacy());
+        return options.equals(new ReadOptions(
+                        options.label(),
+                        options.text(),
+                        options.task(),
+                        options.ignored(),
+                        options.categorical(),
+                        options.decimal(),
+                        options.imageSize(),
+                        options.maxTokens())
+                .asLegacy());
     }
 
     boolean matchColumnNames() {
@@ -31,9 +39,12 @@ record LegacyOptions(ReadOptions options, Preprocessing stored) {
             return false;
         }
         if (inputs.isEmpty()) {
-            return stored.input() instanceof Preprocessing.ImageInput && options.columns().isEmpty();
+            return stored.input() instanceof Preprocessing.ImageInput
+                    && options.columns().isEmpty();
         }
-        if (!options.label().map(Cells::columnKey).equals(Optional.of(stored.target().column()))) {
+        if (!options.label()
+                .map(Cells::columnKey)
+                .equals(Optional.of(stored.target().column()))) {
             return false;
         }
         if (!(stored.input() instanceof TableInput table)) {
@@ -42,8 +53,9 @@ record LegacyOptions(ReadOptions options, Preprocessing stored) {
         Set<String> declared = keys(options.categorical());
         return Collections.disjoint(keys(options.ignored()), inputs)
                 && table.numeric().stream().noneMatch(column -> declared.contains(column.column()))
-                && table.categorical().stream().allMatch(column -> declared.contains(column.column())
-                        || !column.categories().stream().allMatch(NUMBER.asMatchPredicate()));
+                && table.categorical().stream()
+                        .allMatch(column -> declared.contains(column.column())
+                                || !column.categories().stream().allMatch(NUMBER.asMatchPredicate()));
     }
 
     /** False if the table has a column that the run did not read, but that release would have read with these options. */
@@ -55,7 +67,9 @@ record LegacyOptions(ReadOptions options, Preprocessing stored) {
         explained.addAll(NEVER_READ);
         explained.addAll(stored.input().columns());
         explained.add(stored.target().column());
-        List<String> columns = source.table().orElseThrow().columns().stream().map(Cells::columnKey).toList();
+        List<String> columns = source.table().orElseThrow().columns().stream()
+                .map(Cells::columnKey)
+                .toList();
         Set<String> declared = keys(options.categorical());
         List<UnreadColumn> unread = IntStream.range(0, columns.size())
                 .filter(index -> !explained.contains(columns.get(index)))
@@ -93,7 +107,8 @@ record LegacyOptions(ReadOptions options, Preprocessing stored) {
         }
 
         boolean isUsable() {
-            return valueHashes.size() > 1 && (categorical || numbers || (shortValues && valueHashes.size() <= FEW_VALUES));
+            return valueHashes.size() > 1
+                    && (categorical || numbers || (shortValues && valueHashes.size() <= FEW_VALUES));
         }
     }
 }

@@ -1,15 +1,16 @@
 package computer.autonet.ml.data.dataset;
 
-import java.util.Locale;
-import java.nio.ByteBuffer;
-import java.util.Arrays;
-import java.util.TreeSet;
-import java.nio.charset.StandardCharsets;
-import java.util.function.Consumer;
-import java.util.List;
-import java.util.Comparator;
-import java.util.stream.Stream;
 import computer.autonet.ml.data.ScratchFolder;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
 /** Finds validation and test examples whose input is also in the training data, by sorting their hashes on disk. */
 final class OverlapCheck {
     private static final int SORT_MEMORY = 16 << 20;
@@ -32,13 +33,16 @@ final class OverlapCheck {
 
     private static final class Copies {
         /** Line numbers sort by value. */
-        final TreeSet<String> first = new TreeSet<>(Comparator.comparingInt(String::length).thenComparing(Comparator.naturalOrder()));
+        final TreeSet<String> first =
+                new TreeSet<>(Comparator.comparingInt(String::length).thenComparing(Comparator.naturalOrder()));
+
         long count;
         long total;
     }
 
     private final ExternalSort entries;
-    private final List<Copies> copies = Stream.of(Part.values()).map(part -> new Copies()).toList();
+    private final List<Copies> copies =
+            Stream.of(Part.values()).map(part -> new Copies()).toList();
     private long input;
     private byte firstPart = Byte.MAX_VALUE;
 
@@ -52,7 +56,9 @@ final class OverlapCheck {
         byte[] text = name.getBytes(StandardCharsets.UTF_8);
         entries.add(ByteBuffer.allocate(Long.BYTES + 1 + text.length)
                 .putLong(SplitRule.randomKey(0, Arrays.copyOfRange(record, Float.BYTES, record.length)))
-                .put(part.code).put(text).array());
+                .put(part.code)
+                .put(text)
+                .array());
     }
 
     void report(Consumer<String> notes) {
@@ -62,9 +68,12 @@ final class OverlapCheck {
             if (found.count > 0) {
                 String names = String.join(", ", found.first) + (found.count > found.first.size() ? ", ..." : "");
                 String prefix = found.first.first().matches("\\d+") ? found.count == 1 ? "line " : "lines " : "";
-                notes.accept(String.format(Locale.ROOT,
+                notes.accept(String.format(
+                        Locale.ROOT,
                         "warning: %,d of %,d %s examples%s also occur in the training data, so the score may be too good",
-                        found.count, found.total, part == Part.TEST ? "test" : "validation",
+                        found.count,
+                        found.total,
+                        part == Part.TEST ? "test" : "validation",
                         found.first.first().isEmpty() ? "" : " (" + prefix + names + ")"));
             }
         }

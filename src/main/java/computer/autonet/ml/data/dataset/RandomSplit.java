@@ -1,9 +1,10 @@
 package computer.autonet.ml.data.dataset;
 
-import java.util.Locale;
-import java.util.function.Consumer;
 import computer.autonet.ml.data.DataException;
 import computer.autonet.ml.data.ScratchFolder;
+import java.util.Locale;
+import java.util.function.Consumer;
+
 /** The default split: stratified, with equal inputs on one side. */
 final class RandomSplit implements SplitRule {
     private static final int MIN_GROUPS = 10;
@@ -34,23 +35,34 @@ final class RandomSplit implements SplitRule {
         Holdout whole = groups.choose(target, limit);
         long count = index.size();
         long distinct = groups.groups();
-        boolean fewInputs = !chats && ((distinct < MIN_GROUPS && count >= 2 * distinct) || grid.isCovered(distinct, count));
+        boolean fewInputs =
+                !chats && ((distinct < MIN_GROUPS && count >= 2 * distinct) || grid.isCovered(distinct, count));
         if (whole.size() > 0 && !fewInputs) {
             if (distinct < count) {
-                notes.accept(String.format(Locale.ROOT, "note: %s: %,d of %,d examples %s, and stay on its side of the split",
-                        name, count - distinct, count, chats ? "share the chat or the prompts of another" : "repeat the input of another"));
+                notes.accept(String.format(
+                        Locale.ROOT,
+                        "note: %s: %,d of %,d examples %s, and stay on its side of the split",
+                        name,
+                        count - distinct,
+                        count,
+                        chats ? "share the chat or the prompts of another" : "repeat the input of another"));
             }
             return whole;
         }
         var single = new Holdout(StratifiedGroups.shares(index.classSizes(), target), group -> true);
         if (single.size() == 0) {
-            throw new DataException(DataException.Reason.DATASET_TOO_SMALL,
+            throw new DataException(
+                    DataException.Reason.DATASET_TOO_SMALL,
                     name + " has only one example of each class, so none can be held out for validation",
                     "check the label, add examples, or give --validation");
         }
-        notes.accept(String.format(Locale.ROOT,
+        notes.accept(String.format(
+                Locale.ROOT,
                 "warning: %s has only %,d distinct %s in %,d examples, and training needs them all; they repeat in the validation set, which says nothing about new ones",
-                name, distinct, chats ? "chats" : "inputs", count));
+                name,
+                distinct,
+                chats ? "chats" : "inputs",
+                count));
         return single;
     }
 }

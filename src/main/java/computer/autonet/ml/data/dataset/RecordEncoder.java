@@ -1,21 +1,21 @@
 package computer.autonet.ml.data.dataset;
 
 import computer.autonet.ml.data.DataException;
-import java.nio.file.Path;
-import java.util.function.Consumer;
-import java.util.function.BiConsumer;
-import computer.autonet.ml.data.DataLimits;
-import java.util.concurrent.atomic.AtomicLong;
-import computer.autonet.ml.data.table.Cells;
-import java.util.Map;
-import computer.autonet.ml.data.ScratchFolder;
 import computer.autonet.ml.data.DataException.Reason;
+import computer.autonet.ml.data.DataLimits;
+import computer.autonet.ml.data.ScratchFolder;
 import computer.autonet.ml.data.dataset.Preprocessing.NumberTarget;
+import computer.autonet.ml.data.table.Cells;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 
 /** Encodes the labels of examples, which turns them into records: the target as a float, followed by the input. */
 record RecordEncoder(Preprocessing preprocessing, Consumer<String> progress) {
     /** Returns the number of examples, which is at least one. */
-long encode(Path path, ExampleSource source, BiConsumer<RawExample, byte[]> records) {
+    long encode(Path path, ExampleSource source, BiConsumer<RawExample, byte[]> records) {
         Map<String, Integer> classes = Preprocessing.indexOf(preprocessing.labels());
         var counter = new ProgressCounter("encoding " + ScratchFolder.nameOf(path), progress);
         var bytes = new AtomicLong();
@@ -28,8 +28,8 @@ long encode(Path path, ExampleSource source, BiConsumer<RawExample, byte[]> reco
             counter.increment();
         });
         if (counter.count() == 0) {
-throw tooFew(path, 0, "give at least 1");
-}
+            throw tooFew(path, 0, "give at least 1");
+        }
         return counter.count();
     }
 
@@ -56,7 +56,8 @@ throw tooFew(path, 0, "give at least 1");
         return index.floatValue();
     }
 
-static DataException tooFew(Path path, long count, String remedy) {
-return new DataException(Reason.DATASET_TOO_SMALL, ScratchFolder.nameOf(path) + " has " + count + " labelled examples", remedy);
-}
+    static DataException tooFew(Path path, long count, String remedy) {
+        return new DataException(
+                Reason.DATASET_TOO_SMALL, ScratchFolder.nameOf(path) + " has " + count + " labelled examples", remedy);
+    }
 }

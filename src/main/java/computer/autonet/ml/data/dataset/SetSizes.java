@@ -1,11 +1,12 @@
 package computer.autonet.ml.data.dataset;
 
+import computer.autonet.ml.data.DataException;
+import computer.autonet.ml.data.DataLimits;
 import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.ExampleSchema;
-import java.util.function.IntToLongFunction;
-import computer.autonet.ml.data.DataLimits;
-import computer.autonet.ml.data.DataException;
 import computer.autonet.protocol.project.OwnerData;
+import java.util.function.IntToLongFunction;
+
 /** How many examples go into the validation set and into each shard (DATA-10). */
 record SetSizes(DataAnalysis data, int solvers) {
     private static final int MIN_EXAMPLES = 10;
@@ -20,8 +21,10 @@ record SetSizes(DataAnalysis data, int solvers) {
     /** The most examples in one set. */
     long capacity() {
         ExampleSchema schema = data.schema();
-        return Math.min(EncodedExamples.MAX_COUNT,
-                (MAX_SHARD_BYTES - EncodedExamples.maxBytes(schema, 0)) / (Float.BYTES + schema.input().maxBytes()));
+        return Math.min(
+                EncodedExamples.MAX_COUNT,
+                (MAX_SHARD_BYTES - EncodedExamples.maxBytes(schema, 0))
+                        / (Float.BYTES + schema.input().maxBytes()));
     }
 
     long validationLimit() {
@@ -34,27 +37,30 @@ record SetSizes(DataAnalysis data, int solvers) {
 
     void requireEnough(long count) {
         int minimum = Math.max(MIN_EXAMPLES, 2 * solvers);
-String fewerSolvers = count < MIN_EXAMPLES ? "" : ", or use --solvers " + count / 2;
+        String fewerSolvers = count < MIN_EXAMPLES ? "" : ", or use --solvers " + count / 2;
         if (count < minimum && isCorpus()) {
-            throw new DataException(DataException.Reason.DATASET_TOO_SMALL,
+            throw new DataException(
+                    DataException.Reason.DATASET_TOO_SMALL,
                     data.path + " gives only " + count + " of the " + minimum + " examples that training needs",
                     "add text or chats, or cut text into more examples with a lower --max-tokens" + fewerSolvers);
         }
         if (count < minimum) {
-throw RecordEncoder.tooFew(data.path, count, "give at least " + minimum + fewerSolvers);
-}
+            throw RecordEncoder.tooFew(data.path, count, "give at least " + minimum + fewerSolvers);
+        }
     }
 
     /** The size of each shard by its index. Their number is a multiple of the solvers. */
     IntToLongFunction shards(long training) {
         if (training < solvers) {
-            throw new DataException(DataException.Reason.DATASET_TOO_SMALL,
+            throw new DataException(
+                    DataException.Reason.DATASET_TOO_SMALL,
                     "the split of " + data.path + " leaves fewer training examples than the " + solvers + " solvers",
                     "split by another column, or use --solvers " + training);
         }
         long shards = ((training - 1) / (capacity() * solvers) + 1) * solvers;
         if (shards > OwnerData.MAX_SHARDS) {
-            throw DataLimits.exceeded(data.path, OwnerData.MAX_SHARDS, "shards of 16 MiB once encoded", "use a sample of it");
+            throw DataLimits.exceeded(
+                    data.path, OwnerData.MAX_SHARDS, "shards of 16 MiB once encoded", "use a sample of it");
         }
         return index -> (training + shards - 1 - index) / shards;
     }

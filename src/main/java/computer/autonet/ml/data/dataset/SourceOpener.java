@@ -1,9 +1,5 @@
 package computer.autonet.ml.data.dataset;
 
-import java.util.function.Function;
-import computer.autonet.ml.data.image.SplitFolders;
-import computer.autonet.ml.data.text.TextTokenizer;
-import computer.autonet.ml.data.image.PixelGrid;
 import computer.autonet.ml.data.DataException;
 import computer.autonet.ml.data.DataException.Reason;
 import computer.autonet.ml.data.ScratchFolder;
@@ -13,9 +9,11 @@ import computer.autonet.ml.data.dataset.Preprocessing.TextInput;
 import computer.autonet.ml.data.hub.ModelHub;
 import computer.autonet.ml.data.hub.PretrainedDecoder;
 import computer.autonet.ml.data.hub.PretrainedModel;
-import computer.autonet.ml.data.image.ImageFolder;
+import computer.autonet.ml.data.image.PixelGrid;
+import computer.autonet.ml.data.image.SplitFolders;
 import computer.autonet.ml.data.table.Cells;
 import computer.autonet.ml.data.table.TableFile;
+import computer.autonet.ml.data.text.TextTokenizer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -23,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** Tells tables from images, and opens either with a new or an existing preprocessing. */
@@ -52,7 +51,8 @@ final class SourceOpener {
         this.splitting = splitting;
         this.progress = progress;
         Map<Path, DataPath> resolved = new HashMap<>();
-        this.resolver = path -> resolved.computeIfAbsent(path, key -> DataPath.of(options.file(path, progress), scratch));
+        this.resolver =
+                path -> resolved.computeIfAbsent(path, key -> DataPath.of(options.file(path, progress), scratch));
     }
 
     private SourceOpener(SourceOpener current) {
@@ -88,7 +88,10 @@ final class SourceOpener {
         DataPath data = resolve(path);
         boolean needsSplit = hasTest || !splitting.equals(SplitOptions.RANDOM);
         if (options.task().equals(Optional.of(LearningTask.GENERATION))) {
-            refuseIf(needsSplit, "the split of a corpus depends on the tokenizer", "name the language model with --model");
+            refuseIf(
+                    needsSplit,
+                    "the split of a corpus depends on the tokenizer",
+                    "name the language model with --model");
             return new DataInspection(corpora().inspect(data), Optional.empty());
         }
         if (data.hasImages()) {
@@ -99,13 +102,17 @@ final class SourceOpener {
         var unsplit = new DataInspection(inference.summary(), Optional.empty());
         Preprocessing.InputEncoding input;
         try {
-            input = options.text().isPresent() ? textInput(TextEncoder.WORD_CODES, TextTokenizer.MAX_TOKENS) : inference.features();
+            input = options.text().isPresent()
+                    ? textInput(TextEncoder.WORD_CODES, TextTokenizer.MAX_TOKENS)
+                    : inference.features();
         } catch (DataException e) {
             // The summary explains this error, so it is still shown.
             progress.accept("note: train will refuse this table: " + e.problem());
             return unsplit;
         }
-        return options.label().isEmpty() ? unsplit : split.apply(analysis(path, inference, input, Map.of(ModelHub.TOKENIZER, TextEncoder.WORDS)));
+        return options.label().isEmpty()
+                ? unsplit
+                : split.apply(analysis(path, inference, input, Map.of(ModelHub.TOKENIZER, TextEncoder.WORDS)));
     }
 
     DataAnalysis infer(Path path, Supplier<Path> pretrained) {
@@ -134,9 +141,18 @@ final class SourceOpener {
     /** The group column is no feature: new data comes from new groups. */
     private SchemaInference inferSchema(TableFile table) {
         Optional<Integer> column = splitting.column().map(table::require);
-        refuseIf(column.isPresent() && column.equals(options.label().flatMap(table::find)),
-                "the label cannot decide the split", "give --split-by or --split-time another column");
-        return new SchemaInference(table, splitting.groupColumn().filter(name -> options.text().isEmpty()).map(options::ignoring).orElse(options), progress);
+        refuseIf(
+                column.isPresent() && column.equals(options.label().flatMap(table::find)),
+                "the label cannot decide the split",
+                "give --split-by or --split-time another column");
+        return new SchemaInference(
+                table,
+                splitting
+                        .groupColumn()
+                        .filter(name -> options.text().isEmpty())
+                        .map(options::ignoring)
+                        .orElse(options),
+                progress);
     }
 
     private TextInput textInput(int vocabulary, int modelTokens) {
@@ -149,11 +165,16 @@ final class SourceOpener {
         return maxTokens;
     }
 
-    private DataAnalysis analysis(Path path, SchemaInference inference, Preprocessing.InputEncoding input, Map<String, byte[]> tokenizer) {
+    private DataAnalysis analysis(
+            Path path, SchemaInference inference, Preprocessing.InputEncoding input, Map<String, byte[]> tokenizer) {
         Map<String, byte[]> files = new HashMap<>(tokenizer);
         files.put(Preprocessing.FILE, inference.preprocessing(input).toBytes());
         DataSummary summary = inference.summary();
-        return new DataAnalysis(path, inference.source(files), files, splitting.column().map(summary::splitBy).orElse(summary));
+        return new DataAnalysis(
+                path,
+                inference.source(files),
+                files,
+                splitting.column().map(summary::splitBy).orElse(summary));
     }
 
     boolean isCorpus(Path path) {
@@ -192,8 +213,7 @@ final class SourceOpener {
 
     DataAnalysis openProbe(Path path, Preprocessing.InputEncoding input) {
         Path images = requireImages(path);
-        ClassTarget target =
-                ClassTarget.of("class", trainingImages(images).classes(), path.toString());
+        ClassTarget target = ClassTarget.of("class", trainingImages(images).classes(), path.toString());
         return open(images, Map.of(Preprocessing.FILE, new Preprocessing(input, target).toBytes()), Purpose.TRAINING);
     }
 
@@ -201,18 +221,22 @@ final class SourceOpener {
         SplitFolders parts = SplitFolders.of(root, options.legacy());
         if (!parts.doubtfulClasses().isEmpty()) {
             progress.accept("warning: these folders look like parts of a split, but are read as classes: "
-                    + Cells.list(parts.doubtfulClasses()) + "; if they are parts, name the one that holds the class folders");
+                    + Cells.list(parts.doubtfulClasses())
+                    + "; if they are parts, name the one that holds the class folders");
         }
         if (parts.heldOut().size() > 1 && splitting.validation().isEmpty()) {
-            progress.accept("note: the validation set comes from the training folder, unless --validation names another such as "
-                    + ScratchFolder.nameOf(parts.heldOut().get(1)));
+            progress.accept(
+                    "note: the validation set comes from the training folder, unless --validation names another such as "
+                            + ScratchFolder.nameOf(parts.heldOut().get(1)));
         }
         return ImageCollection.training(root, options.legacy());
     }
 
     private ImageCollection testImages(Path root) {
-        ImageCollection images = ImageCollection.test(root, options.legacy()).orElseGet(() -> ImageCollection.training(root, options.legacy()));
-        if (images instanceof ImageCollection.Photos photos && !photos.folder().root().equals(root)) {
+        ImageCollection images = ImageCollection.test(root, options.legacy())
+                .orElseGet(() -> ImageCollection.training(root, options.legacy()));
+        if (images instanceof ImageCollection.Photos photos
+                && !photos.folder().root().equals(root)) {
             progress.accept("note: " + ScratchFolder.nameOf(root) + " is split into parts, and only "
                     + ScratchFolder.nameOf(photos.folder().root()) + " is read");
         }
@@ -274,9 +298,8 @@ final class SourceOpener {
             if (!data.hasImages()) {
                 throw mismatch(data.name() + " is not an image", "images, or a folder of IDX files");
             }
-            ImageCollection images = purpose == Purpose.TRAINING
-                    ? trainingImages(data.file())
-                    : testImages(data.file());
+            ImageCollection images =
+                    purpose == Purpose.TRAINING ? trainingImages(data.file()) : testImages(data.file());
             return new DataAnalysis(
                     path, images.scaledTo(image.size()), files, new DataSummary(images.summary(), List.of()));
         }
@@ -313,7 +336,8 @@ final class SourceOpener {
     /** The named test data, or else the test part of a training folder. */
     Optional<ExampleSource> test(DataAnalysis training, Optional<Path> named) {
         if (named.isEmpty() && training.preprocessing().input() instanceof ImageInput image) {
-            return ImageCollection.test(resolve(training.path).file(), options.legacy()).map(images -> images.scaledTo(image.size()));
+            return ImageCollection.test(resolve(training.path).file(), options.legacy())
+                    .map(images -> images.scaledTo(image.size()));
         }
         return named.map(path -> open(path, training.files(), Purpose.TESTING).source);
     }

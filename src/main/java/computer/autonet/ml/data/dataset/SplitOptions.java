@@ -1,9 +1,10 @@
 package computer.autonet.ml.data.dataset;
 
-import java.util.Optional;
 import computer.autonet.ml.data.DataException;
-import java.util.stream.Stream;
 import java.nio.file.Path;
+import java.util.Optional;
+import java.util.stream.Stream;
+
 /**
  * A user's choice of the validation set. With none, it is drawn at random (DATA-10).
  *
@@ -15,9 +16,14 @@ public record SplitOptions(Optional<Path> validation, Optional<String> groupColu
     public static final SplitOptions RANDOM = new SplitOptions(Optional.empty(), Optional.empty(), Optional.empty());
 
     public SplitOptions {
-        if (Stream.of(validation, groupColumn, timeColumn).filter(Optional::isPresent).count() > 1) {
-            throw new DataException(DataException.Reason.OPTIONS_INVALID,
-                    "--validation, --split-by and --split-time each choose the validation set", "give only one of them");
+        if (Stream.of(validation, groupColumn, timeColumn)
+                        .filter(Optional::isPresent)
+                        .count()
+                > 1) {
+            throw new DataException(
+                    DataException.Reason.OPTIONS_INVALID,
+                    "--validation, --split-by and --split-time each choose the validation set",
+                    "give only one of them");
         }
     }
 

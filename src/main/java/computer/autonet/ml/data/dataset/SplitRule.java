@@ -1,7 +1,8 @@
 package computer.autonet.ml.data.dataset;
 
-import java.nio.ByteBuffer;
 import computer.autonet.base.Hash;
+import java.nio.ByteBuffer;
+
 /** A way to choose the validation examples of one data set. It sees every example before it chooses. */
 interface SplitRule {
     /** The key of the example's group. */

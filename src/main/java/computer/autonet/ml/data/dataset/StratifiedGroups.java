@@ -1,13 +1,13 @@
 package computer.autonet.ml.data.dataset;
 
-import java.util.PriorityQueue;
-import java.util.TreeMap;
-import java.util.SortedMap;
-import java.util.stream.IntStream;
-import java.util.Set;
-import java.util.HashSet;
-import java.util.Comparator;
 import computer.autonet.ml.data.dataset.GroupIndex.Group;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.PriorityQueue;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
 
 /**
  * Holds out whole groups so that each class gets close to its share. Groups are offered in the random order of their keys, and
@@ -47,9 +47,12 @@ final class StratifiedGroups {
     /** Divides up to {@code target} examples among the classes in proportion to their sizes, by the Sainte-Laguë method. */
     static long[] shares(long[] classSizes, long target) {
         long[] shares = new long[classSizes.length];
-        var next = new PriorityQueue<Integer>(Comparator.<Integer>comparingDouble(label -> (shares[label] + 0.5) / classSizes[label])
-                .thenComparing(Comparator.naturalOrder()));
-        IntStream.range(0, shares.length).filter(label -> spare(classSizes[label]) > 0).forEach(next::add);
+        var next = new PriorityQueue<Integer>(
+                Comparator.<Integer>comparingDouble(label -> (shares[label] + 0.5) / classSizes[label])
+                        .thenComparing(Comparator.naturalOrder()));
+        IntStream.range(0, shares.length)
+                .filter(label -> spare(classSizes[label]) > 0)
+                .forEach(next::add);
         for (long given = 0; given < target && !next.isEmpty(); given++) {
             int label = next.remove();
             if (++shares[label] < spare(classSizes[label])) {
@@ -74,11 +77,16 @@ final class StratifiedGroups {
             if (heldTotal + group.size() <= limit && gain(group, shares) > 0) {
                 hold(group);
             } else {
-                group.sizes().keySet().forEach(label -> smallest.merge(label, group, (a, b) -> b.size() < a.size() ? b : a));
+                group.sizes()
+                        .keySet()
+                        .forEach(label -> smallest.merge(label, group, (a, b) -> b.size() < a.size() ? b : a));
             }
         });
         smallest.forEach((label, group) -> {
-            if (held[label] == 0 && shares[label] > 0 && canSpare(group) && 2 * (heldTotal + group.size()) <= index.size()) {
+            if (held[label] == 0
+                    && shares[label] > 0
+                    && canSpare(group)
+                    && 2 * (heldTotal + group.size()) <= index.size()) {
                 hold(group);
             }
         });

@@ -1,14 +1,14 @@
 package computer.autonet.ml.data.dataset;
 
-import java.util.Locale;
-import java.util.Arrays;
-import java.util.regex.Pattern;
 import computer.autonet.ml.data.dataset.Preprocessing.TextInput;
 import computer.autonet.ml.data.hub.ModelHub;
 import computer.autonet.ml.data.text.TextTokenizer;
 import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /** Tokenizes the texts of one file for an encoder, and counts those that are too long for it. */
 final class TextEncoder implements AutoCloseable {
@@ -29,21 +29,25 @@ final class TextEncoder implements AutoCloseable {
     TextEncoder(Map<String, byte[]> files, TextInput input) {
         this.maxTokens = input.maxTokens();
         byte[] definition = files.getOrDefault(ModelHub.TOKENIZER, new byte[0]);
-this.tokenizer = definition == WORDS ? Optional.empty() : Optional.of(new TextTokenizer(definition, maxTokens));
+        this.tokenizer = definition == WORDS ? Optional.empty() : Optional.of(new TextTokenizer(definition, maxTokens));
     }
 
     /** The token ids as big-endian ints. */
     byte[] encode(String text, long line) {
         texts++;
-        int[] ids = tokenizer.map(known -> known.encode(text, () -> cut.add(line))).orElseGet(() -> words(text, line));
+        int[] ids =
+                tokenizer.map(known -> known.encode(text, () -> cut.add(line))).orElseGet(() -> words(text, line));
         byte[] bytes = new byte[Integer.BYTES * ids.length];
         ByteBuffer.wrap(bytes).asIntBuffer().put(ids);
         return bytes;
     }
 
     private int[] words(String text, long line) {
-        int[] ids = WORD.matcher(text.toLowerCase(Locale.ROOT)).results().limit(maxTokens + 1L)
-                .mapToInt(word -> Math.floorMod(word.group().hashCode(), WORD_CODES)).toArray();
+        int[] ids = WORD.matcher(text.toLowerCase(Locale.ROOT))
+                .results()
+                .limit(maxTokens + 1L)
+                .mapToInt(word -> Math.floorMod(word.group().hashCode(), WORD_CODES))
+                .toArray();
         if (ids.length > maxTokens) {
             cut.add(line);
         }
@@ -54,8 +58,9 @@ this.tokenizer = definition == WORDS ? Optional.empty() : Optional.of(new TextTo
     Optional<String> cutNote(String file) {
         return cut.count() == 0
                 ? Optional.empty()
-                : Optional.of("note: " + file + (tokenizer.isPresent() ? ": " : ": at least ") + cut.outOf(texts, "texts") + " are cut to their first "
-                        + maxTokens + " tokens; --max-tokens sets that length for a new model");
+                : Optional.of("note: " + file + (tokenizer.isPresent() ? ": " : ": at least ")
+                        + cut.outOf(texts, "texts") + " are cut to their first " + maxTokens
+                        + " tokens; --max-tokens sets that length for a new model");
     }
 
     @Override

@@ -1,15 +1,16 @@
 package computer.autonet.ml.data.dataset;
 
-import java.util.Locale;
 import computer.autonet.ml.data.DataException;
-import java.util.Set;
-import java.util.Arrays;
-import java.util.function.ToDoubleFunction;
-import computer.autonet.ml.data.table.TableFile;
-import java.util.HashSet;
-import java.util.function.Consumer;
-import computer.autonet.ml.data.table.TableRow;
 import computer.autonet.ml.data.table.Cells;
+import computer.autonet.ml.data.table.TableFile;
+import computer.autonet.ml.data.table.TableRow;
+import java.util.Arrays;
+import java.util.HashSet;
+import java.util.Locale;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.ToDoubleFunction;
+
 /** {@code --split-time}: holds out the latest rows. Rows of one time stay together, and those without one are trained on. */
 final class TimeSplit implements SplitRule {
     /** Sorts last, as if it were the earliest time. */
@@ -59,17 +60,27 @@ final class TimeSplit implements SplitRule {
         Arrays.setAll(held, label -> held[label] == classSizes[label] ? 0 : held[label]);
         var holdout = new Holdout(held, keys::contains);
         if (holdout.size() == 0) {
-            throw new DataException(DataException.Reason.SPLIT_INVALID,
-                    place + (latest == 0 ? " has fewer than two different times" : ": no class of the latest rows occurs earlier"),
+            throw new DataException(
+                    DataException.Reason.SPLIT_INVALID,
+                    place
+                            + (latest == 0
+                                    ? " has fewer than two different times"
+                                    : ": no class of the latest rows occurs earlier"),
                     "give --split-time another column, or leave it out");
         }
         if (undated.count() > 0) {
-            notes.accept("note: " + place + ": " + undated.outOf(index.size(), "examples") + " have no time, and are used for training");
+            notes.accept("note: " + place + ": " + undated.outOf(index.size(), "examples")
+                    + " have no time, and are used for training");
         }
         if (holdout.size() < latest) {
-            notes.accept(String.format(Locale.ROOT, "warning: %s: %,d of the latest examples are used for training, because their class does not occur earlier", place, latest - holdout.size()));
+            notes.accept(String.format(
+                    Locale.ROOT,
+                    "warning: %s: %,d of the latest examples are used for training, because their class does not occur earlier",
+                    place,
+                    latest - holdout.size()));
         }
-        notes.accept(String.format(Locale.ROOT, "note: %s: the latest %,d examples are held out for validation", place, holdout.size()));
+        notes.accept(String.format(
+                Locale.ROOT, "note: %s: the latest %,d examples are held out for validation", place, holdout.size()));
         return holdout;
     }
 }

@@ -1,24 +1,18 @@
 package computer.autonet.ml.data.table;
 
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import computer.autonet.ml.data.DataFile;
-import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import computer.autonet.ml.data.DataException;
-import computer.autonet.ml.data.DataLimits;
-import computer.autonet.port.language.ChatTurn;
+import computer.autonet.ml.data.DataFile;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /**
  * Training data for a language model (LLAMA-06): plain text, records in JSON or in a table, or one column of a table. Encoding,
@@ -33,7 +27,8 @@ public final class CorpusFile {
     private static final Pattern JSON_START = Pattern.compile("\\s*+(\\[\\s*+)?\\{\\s*+[\"'}]");
 
     /** Records below a comment or a code fence must be refused as JSON, not learned as text. */
-    private static final Pattern JSON_BELOW_TITLE = Pattern.compile("(.*+\\n){1,3}\\s*+\\{\\s*+\"(?i:" + String.join("|", CorpusRecord.FIELDS) + "|id|system)\"");
+    private static final Pattern JSON_BELOW_TITLE = Pattern.compile(
+            "(.*+\\n){1,3}\\s*+\\{\\s*+\"(?i:" + String.join("|", CorpusRecord.FIELDS) + "|id|system)\"");
 
     /** Plain text is tokenized in pieces of about this many characters. */
     private static final int PIECE_CHARS = 1 << 16;
@@ -63,7 +58,8 @@ public final class CorpusFile {
         try {
             String sample = TableFile.sample(file);
             boolean legacy = file.options().legacy();
-            isJson = JSON_START.matcher(sample).lookingAt() || (!legacy && JSON_BELOW_TITLE.matcher(sample).lookingAt());
+            isJson = JSON_START.matcher(sample).lookingAt()
+                    || (!legacy && JSON_BELOW_TITLE.matcher(sample).lookingAt());
             table = isJson || legacy ? Optional.empty() : CorpusTables.open(file, sample);
         } catch (IOException e) {
             throw DataException.unreadable(name(), e);
@@ -104,7 +100,8 @@ public final class CorpusFile {
         } else {
             List<String> keys = rows.columns().stream().map(Cells::columnKey).toList();
             if (file.isText() && !CorpusRecord.namesPair(keys) && !keys.contains("text")) {
-                throw new DataException(DataException.Reason.OPTIONS_INVALID,
+                throw new DataException(
+                        DataException.Reason.OPTIONS_INVALID,
                         name() + " is a table with the columns " + Cells.list(rows.columns()),
                         "name the column to learn with --text, or call two columns prompt and completion; to learn it as running text, rename it to .txt");
             }
@@ -147,5 +144,4 @@ public final class CorpusFile {
             }
         }
     }
-
 }

@@ -1,30 +1,31 @@
 package computer.autonet.ml.data.table;
 
-import java.util.Locale;
-import java.util.Optional;
-import computer.autonet.ml.data.DataException;
-import java.util.Collection;
-import computer.autonet.port.language.ChatTurn;
-import java.util.stream.IntStream;
-import java.util.stream.Collectors;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.ArrayList;
-import computer.autonet.ml.data.DataLimits;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import computer.autonet.ml.data.DataException;
+import computer.autonet.ml.data.DataFile;
+import computer.autonet.ml.data.DataLimits;
+import computer.autonet.port.language.ChatTurn;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.Collections;
-import computer.autonet.ml.data.DataFile;
-import java.util.stream.Stream;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
 /** One record of a corpus: a chat, a prompt with its reply, or a document (LLAMA-06). It keeps track of the fields it reads. */
 public final class CorpusRecord {
     static final String REMEDY =
             "write one object per line, such as {\"messages\": [{\"role\": \"user\", \"content\": \"...\"}, {\"role\": \"assistant\", \"content\": \"...\"}]},"
-            + " {\"prompt\": \"...\", \"completion\": \"...\"} or {\"text\": \"...\"}; or name a field of text with --text";
+                    + " {\"prompt\": \"...\", \"completion\": \"...\"} or {\"text\": \"...\"}; or name a field of text with --text";
 
     private static final List<String> CHATS = List.of("messages", "conversations", "conversation");
     private static final List<String> PROMPTS = List.of("instruction", "prompt", "question", "input");
@@ -32,14 +33,31 @@ public final class CorpusRecord {
     private static final String TEXT = "text";
 
     /** The names by which a record is recognized. */
-    static final List<String> FIELDS = Stream.of(CHATS, PROMPTS, REPLIES, List.of(TEXT)).flatMap(List::stream).toList();
+    static final List<String> FIELDS = Stream.of(CHATS, PROMPTS, REPLIES, List.of(TEXT))
+            .flatMap(List::stream)
+            .toList();
 
     private static final String SYSTEM = "system";
     private static final String USER = "user";
     private static final String ASSISTANT = "assistant";
     private static final List<String> ROLES = List.of(SYSTEM, USER, ASSISTANT);
-    private static final Map<String, String> ROLE_ALIASES = Map.of("developer", SYSTEM, "human", USER,
-            "gpt", ASSISTANT, "chatgpt", ASSISTANT, "bard", ASSISTANT, "bing", ASSISTANT, "bot", ASSISTANT, "model", ASSISTANT);
+    private static final Map<String, String> ROLE_ALIASES = Map.of(
+            "developer",
+            SYSTEM,
+            "human",
+            USER,
+            "gpt",
+            ASSISTANT,
+            "chatgpt",
+            ASSISTANT,
+            "bard",
+            ASSISTANT,
+            "bing",
+            ASSISTANT,
+            "bot",
+            ASSISTANT,
+            "model",
+            ASSISTANT);
 
     /** Each reply is tokenized with all that precedes it, so the work is quadratic. */
     private static final int MAX_MESSAGES = 256;
@@ -75,7 +93,8 @@ public final class CorpusRecord {
     /** One cell of a row as a document. */
     static CorpusRecord of(TableFile table, TableRow row, int column) {
         ObjectNode record = JsonNodeFactory.instance.objectNode();
-        IntStream.range(0, table.columns().size()).forEach(i -> record.put(table.columns().get(i), row.cell(i)));
+        IntStream.range(0, table.columns().size())
+                .forEach(i -> record.put(table.columns().get(i), row.cell(i)));
         var parsed = new CorpusRecord(record, table.name(), row.line());
         parsed.fields.put(table.columns().get(column), true);
         parsed.text = row.cell(column);
@@ -116,28 +135,40 @@ public final class CorpusRecord {
 
     /** The record's values under the columns that a table reader gives its file. */
     public TableRow asRow(List<String> columns) {
-        return new TableRow(line, columns.stream()
-                .map(name -> get(Cells.columnKey(name)).isMissingNode() ? record.at("/" + name.replace('.', '/')) : get(Cells.columnKey(name)))
-                .map(value -> Cells.clean(value.asText(""))).toList());
+        return new TableRow(
+                line,
+                columns.stream()
+                        .map(name -> get(Cells.columnKey(name)).isMissingNode()
+                                ? record.at("/" + name.replace('.', '/'))
+                                : get(Cells.columnKey(name)))
+                        .map(value -> Cells.clean(value.asText("")))
+                        .toList());
     }
 
     private void parse(boolean legacy) {
-        Optional<String> chat = (legacy ? CHATS.subList(0, 1) : CHATS).stream().filter(key -> get(key).isArray()).findFirst();
+        Optional<String> chat = (legacy ? CHATS.subList(0, 1) : CHATS)
+                .stream().filter(key -> get(key).isArray()).findFirst();
         if (chat.isPresent()) {
             addMessages(chat.get());
             // ShareGPT collections routinely contain unanswered chats.
-            require(hasReply() || !chat.get().equals("messages"), "the chat has no reply of the assistant to learn from");
+            require(
+                    hasReply() || !chat.get().equals("messages"),
+                    "the chat has no reply of the assistant to learn from");
         } else if (!legacy && namesPair(spellings.keySet())) {
             addPair();
         } else {
-            require(get(TEXT).isTextual() || get(TEXT).isNull(),
+            require(
+                    get(TEXT).isTextual() || get(TEXT).isNull(),
                     "there is neither a list of messages, a prompt with its reply, nor a string \"text\""
                             + (fields.isEmpty() ? "" : " among " + Cells.list(fields.keySet())));
             text = string(TEXT);
         }
         if (!legacy && hasReply() && !turns.get(0).role().equals(SYSTEM)) {
-            first(List.of(SYSTEM, "system_prompt")).filter(key -> get(key).isTextual()).map(this::string)
-                    .filter(system -> !system.isBlank()).ifPresent(system -> turns.add(0, new ChatTurn(SYSTEM, system)));
+            first(List.of(SYSTEM, "system_prompt"))
+                    .filter(key -> get(key).isTextual())
+                    .map(this::string)
+                    .filter(system -> !system.isBlank())
+                    .ifPresent(system -> turns.add(0, new ChatTurn(SYSTEM, system)));
         }
     }
 
@@ -154,8 +185,11 @@ public final class CorpusRecord {
             return;
         }
         pair = true;
-        String question = Stream.of(prompt, "input", "context").distinct()
-                .map(this::string).filter(part -> !part.isBlank()).collect(Collectors.joining("\n\n"));
+        String question = Stream.of(prompt, "input", "context")
+                .distinct()
+                .map(this::string)
+                .filter(part -> !part.isBlank())
+                .collect(Collectors.joining("\n\n"));
         String answer = string(reply);
         if (answer.isBlank()) {
             return;
@@ -167,7 +201,10 @@ public final class CorpusRecord {
         if (get("history").isArray()) {
             requireRoom(2 * get("history").size() + 2);
             for (JsonNode exchange : read("history")) {
-                require(exchange.size() == 2 && exchange.path(0).isTextual() && exchange.path(1).isTextual(),
+                require(
+                        exchange.size() == 2
+                                && exchange.path(0).isTextual()
+                                && exchange.path(1).isTextual(),
                         "an entry of \"history\" is not a list of a prompt and its reply");
                 addExchange(exchange.path(0).asText(), exchange.path(1).asText());
             }
@@ -194,10 +231,13 @@ public final class CorpusRecord {
         require(message.path("tool_calls").isEmpty(), "tool calls are not supported");
         require(message.path("weight").asDouble(1) == 1, "message weights are not supported");
         JsonNode content = message.path(contentField);
-        List<JsonNode> parts = content.isArray() ? content.valueStream().map(part -> part.path(TEXT)).toList() : List.of(content);
+        List<JsonNode> parts = content.isArray()
+                ? content.valueStream().map(part -> part.path(TEXT)).toList()
+                : List.of(content);
         require(parts.stream().allMatch(JsonNode::isTextual), "the content of a message is not text");
         for (var field : message.properties()) {
-            if (!field.getValue().isNull() && !List.of(roleField, contentField, "tool_calls", "weight").contains(field.getKey())) {
+            if (!field.getValue().isNull()
+                    && !List.of(roleField, contentField, "tool_calls", "weight").contains(field.getKey())) {
                 fields.put(list + "." + field.getKey(), false);
             }
         }

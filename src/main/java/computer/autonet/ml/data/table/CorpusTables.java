@@ -1,10 +1,11 @@
 package computer.autonet.ml.data.table;
 
-import java.util.List;
-import java.util.Optional;
 import computer.autonet.ml.data.DataException;
 import computer.autonet.ml.data.DataFile;
+import java.util.List;
+import java.util.Optional;
 import java.util.regex.Pattern;
+
 /** Tells a delimited table from running text, so that a language model does not learn its header, separators and quotes. */
 final class CorpusTables {
     private static final Pattern TABLE_NAME = Pattern.compile("(?is).*\\.[ct]sv(\\.\\w{2,4})?");
@@ -15,7 +16,8 @@ final class CorpusTables {
 
     /** Empty for running text. Prose can be as regular as a table, so without a known header or name there is only a note. */
     static Optional<TableFile> open(DataFile file, String sample) {
-        if (TABLE_NAME.matcher(file.name()).matches() || sample.lines().limit(MAX_TITLE_LINES + 1).anyMatch(CorpusTables::isHeader)) {
+        if (TABLE_NAME.matcher(file.name()).matches()
+                || sample.lines().limit(MAX_TITLE_LINES + 1).anyMatch(CorpusTables::isHeader)) {
             return Optional.of(TableFile.open(file, CorpusRecord.FIELDS));
         }
         List<String> columns = regularColumns(file);
@@ -28,13 +30,17 @@ final class CorpusTables {
 
     /** Prose has a space after a comma, so a lone {@code text} counts only without one. */
     private static boolean isHeader(String line) {
-        List<String> keys = SEPARATOR.splitAsStream(line.replace("\"", "")).map(Cells::columnKey).toList();
+        List<String> keys = SEPARATOR
+                .splitAsStream(line.replace("\"", ""))
+                .map(Cells::columnKey)
+                .toList();
         return CorpusRecord.namesPair(keys) || (keys.size() > 1 && keys.contains("text") && !line.contains(" "));
     }
 
     private static List<String> regularColumns(DataFile file) {
         try {
-            TableFile table = TableFile.open(new DataFile(file.path(), file.name(), file.options(), note -> {}), List.of());
+            TableFile table =
+                    TableFile.open(new DataFile(file.path(), file.name(), file.options(), note -> {}), List.of());
             if (table.columns().size() > 1) {
                 table.forEach(row -> {});
             }

@@ -1,8 +1,5 @@
 package computer.autonet.ml.data.dataset;
 
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.params.provider.ValueSource;
-import java.util.stream.Collectors;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -17,11 +14,14 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** LLAMA-06 */
 class CorpusImportTest {
@@ -58,20 +58,21 @@ class CorpusImportTest {
                 Optional.of(maxTokens));
         try (var importer = new DataImporter(options, notes::add)) {
             EncodedExamples examples = importer.whole(importer.analyzeCorpus(
-                    Files.write(folder.resolve("data"), content), () -> PretrainedDecoder.fetch(model.toString(), notes::add)));
-return texts(examples);
-}
-}
+                    Files.write(folder.resolve("data"), content),
+                    () -> PretrainedDecoder.fetch(model.toString(), notes::add)));
+            return texts(examples);
+        }
+    }
 
-private static List<String> texts(EncodedExamples examples) {
-return IntStream.range(0, examples.count())
-                    .mapToObj(i -> {
-                        var text = new StringBuilder();
-                        Arrays.stream(examples.tokens(i))
-                                .forEach(id -> text.append(id < 256 ? (char) id : "[]".charAt(id - TinyLlama.START)));
-                        return text.insert(examples.label(i) + 1, '|').toString();
-                    })
-                    .toList();
+    private static List<String> texts(EncodedExamples examples) {
+        return IntStream.range(0, examples.count())
+                .mapToObj(i -> {
+                    var text = new StringBuilder();
+                    Arrays.stream(examples.tokens(i))
+                            .forEach(id -> text.append(id < 256 ? (char) id : "[]".charAt(id - TinyLlama.START)));
+                    return text.insert(examples.label(i) + 1, '|').toString();
+                })
+                .toList();
     }
 
     @Test
@@ -99,7 +100,10 @@ return IntStream.range(0, examples.count())
     @Test
     void aLongChatKeepsTheEndOfItsPromptAndTheStartOfItsReply() throws IOException {
         assertThat(read(CHAT.replace("3", "3456789"), 8)).containsExactlyInAnyOrder("[ant\n|2]\n", "[nt\n|3456");
-        assertThat(notes).anyMatch(note -> note.contains("2 of the examples") && note.contains("(line 1)") && note.contains("--max-tokens"));
+        assertThat(notes)
+                .anyMatch(note -> note.contains("2 of the examples")
+                        && note.contains("(line 1)")
+                        && note.contains("--max-tokens"));
     }
 
     @ParameterizedTest
@@ -116,16 +120,17 @@ return IntStream.range(0, examples.count())
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {
-        "[{'instruction': '1+1', 'input': '', 'output': '2.0'}]",
-        "{'prompt': '1+1', 'completion': 2.0}",
-        "{'Question': '1+1', 'context': null, 'Answer': '2.0'}",
-        "{'input': '1+1', 'output': '2.0'}",
-        "{'conversations': [{'from': 'human', 'value': '1+1'}, {'from': 'gpt', 'value': '2.0'}]}",
-        "{'prompt': [{'role': 'user', 'content': '1+1'}], 'completion': [{'role': 'assistant', 'content': '2.0'}]}",
-        "prompt,completion\n1+1,'2.0'\n",
-        "Response;Instruction\r\n2.0;1+1\r\n"
-    })
+    @ValueSource(
+            strings = {
+                "[{'instruction': '1+1', 'input': '', 'output': '2.0'}]",
+                "{'prompt': '1+1', 'completion': 2.0}",
+                "{'Question': '1+1', 'context': null, 'Answer': '2.0'}",
+                "{'input': '1+1', 'output': '2.0'}",
+                "{'conversations': [{'from': 'human', 'value': '1+1'}, {'from': 'gpt', 'value': '2.0'}]}",
+                "{'prompt': [{'role': 'user', 'content': '1+1'}], 'completion': [{'role': 'assistant', 'content': '2.0'}]}",
+                "prompt,completion\n1+1,'2.0'\n",
+                "Response;Instruction\r\n2.0;1+1\r\n"
+            })
     void everyUsualFormOfAPairGivesTheSameExample(String content) throws IOException {
         assertThat(read(content.replace('\'', '"'), 99)).containsExactly("[user\n1+1]\n[assistant\n|2.0]\n");
         assertThat(notes).isEmpty();
@@ -137,9 +142,12 @@ return IntStream.range(0, examples.count())
                 {"system": "s", "history": [["a", "b"]], "instruction": "c", "input": "d", "output": "e", "text": "cde"}
                 {"instruction": "f", "output": ""}
                 {"conversations": [{"from": "human", "value": "g", "name": "Ann"}]}
-                """, 99)).containsExactlyInAnyOrder("[system\ns]\n[user\na]\n[assistant\n|b]\n",
-                "[system\ns]\n[user\na]\n[assistant\nb]\n[user\nc\n\nd]\n[assistant\n|e]\n");
-        assertThat(String.join("\n", notes)).contains("not learned: 'text', 'conversations.name'", "2 of 3 records (lines 2, 3)");
+                """, 99))
+                .containsExactlyInAnyOrder(
+                        "[system\ns]\n[user\na]\n[assistant\n|b]\n",
+                        "[system\ns]\n[user\na]\n[assistant\nb]\n[user\nc\n\nd]\n[assistant\n|e]\n");
+        assertThat(String.join("\n", notes))
+                .contains("not learned: 'text', 'conversations.name'", "2 of 3 records (lines 2, 3)");
     }
 
     @Test
@@ -156,24 +164,33 @@ return IntStream.range(0, examples.count())
         assertThat(read("en,fr\none,un\ntwo,deux\n", 99)).hasSize(1);
         assertThat(notes).anyMatch(note -> note.contains("looks like a table with the columns 'en', 'fr'"));
         Path named = Files.copy(folder.resolve("data"), folder.resolve("words.csv"));
-        assertThatThrownBy(() -> validationTexts(named, SplitOptions.RANDOM)).hasMessageContainingAll("OPTIONS_INVALID", "--text");
+        assertThatThrownBy(() -> validationTexts(named, SplitOptions.RANDOM))
+                .hasMessageContainingAll("OPTIONS_INVALID", "--text");
     }
 
     private List<String> validationTexts(Path file, SplitOptions splitting) {
         try (var importer = new DataImporter(ReadOptions.DEFAULTS, splitting, notes::add)) {
-            DataAnalysis data = importer.analyzeCorpus(file, () -> PretrainedDecoder.fetch(model.toString(), notes::add));
+            DataAnalysis data =
+                    importer.analyzeCorpus(file, () -> PretrainedDecoder.fetch(model.toString(), notes::add));
             return texts(importer.split(data, Optional.empty(), 1, 1).validation());
         }
     }
 
     @Test
     void data10AChatAndItsCopiesStayOnOneSide() throws IOException {
-        Path file = Files.write(folder.resolve("chats"), IntStream.range(0, 40)
-                .mapToObj(i -> CHAT.replace("1+1", "q" + (10 + i % 20)).replace("{\"messages", "{\"day\": " + i % 20 + ", \"messages")).toList());
+        Path file = Files.write(
+                folder.resolve("chats"),
+                IntStream.range(0, 40)
+                        .mapToObj(i -> CHAT.replace("1+1", "q" + (10 + i % 20))
+                                .replace("{\"messages", "{\"day\": " + i % 20 + ", \"messages"))
+                        .toList());
         assertThat(validationTexts(file, SplitOptions.RANDOM).stream()
-                .collect(Collectors.groupingBy(text -> text.substring(0, 9), Collectors.counting())).values()).containsExactly(4L, 4L, 4L, 4L);
+                        .collect(Collectors.groupingBy(text -> text.substring(0, 9), Collectors.counting()))
+                        .values())
+                .containsExactly(4L, 4L, 4L, 4L);
         assertThat(validationTexts(file, new SplitOptions(Optional.empty(), Optional.empty(), Optional.of("day"))))
-                .hasSize(16).allMatch(text -> text.matches("(?s).*q2[6-9].*"));
+                .hasSize(16)
+                .allMatch(text -> text.matches("(?s).*q2[6-9].*"));
     }
 
     @Test

@@ -1,20 +1,21 @@
 package computer.autonet.ml.data.dataset;
 
-import java.nio.file.Files;
-import org.junit.jupiter.api.io.TempDir;
-import java.nio.file.Path;
-import computer.autonet.testkit.TinyLlama;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.io.IOException;
-import java.util.List;
-import computer.autonet.ml.data.hub.PretrainedDecoder;
-import java.util.Optional;
-import org.junit.jupiter.params.provider.CsvSource;
-import java.nio.charset.StandardCharsets;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import computer.autonet.ml.data.hub.PretrainedDecoder;
+import computer.autonet.testkit.TinyLlama;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The recordings hold what the importer of release aea9c0ea made of data that is now read differently, or refused. */
 class LegacyImportTest {
@@ -42,13 +43,22 @@ class LegacyImportTest {
                     ? importer.analyzeCorpus(path, () -> PretrainedDecoder.fetch(model, line -> {}))
                     : importer.analyze(path, () -> temp);
             ImportedData data = importer.split(analysis, Optional.empty(), 1, 3);
-            return Stream.concat(Stream.of(new String(analysis.files().get(Preprocessing.FILE), StandardCharsets.UTF_8)),
-                    Stream.concat(Stream.of(data.validation()), data.shards().stream()).map(set -> set.id().hash().toHex())).toList();
+            return Stream.concat(
+                            Stream.of(new String(analysis.files().get(Preprocessing.FILE), StandardCharsets.UTF_8)),
+                            Stream.concat(Stream.of(data.validation()), data.shards().stream())
+                                    .map(set -> set.id().hash().toHex()))
+                    .toList();
         }
     }
 
     @ParameterizedTest
-    @CsvSource({"customers.csv,region,weight", "prices.jsonl,price,''", "scans,'',''", "pairs.csv,'',''", "alpaca.jsonl,'',''"})
+    @CsvSource({
+        "customers.csv,region,weight",
+        "prices.jsonl,price,''",
+        "scans,'',''",
+        "pairs.csv,'',''",
+        "alpaca.jsonl,'',''"
+    })
     void theReleasedExamplesAreRebuiltBitForBit(String name, String label, String ignored) throws IOException {
         assertThat(reimport(name, options(label, ignored), SplitOptions.RANDOM)).isEqualTo(recording(name));
     }
@@ -57,7 +67,8 @@ class LegacyImportTest {
     void otherOptionsDoNotResumeTheRun() {
         ReadOptions same = options("region", "weight");
         for (ReadOptions other : List.of(options("region", ""), options("plan", "weight"), same.ignoring("age"))) {
-            assertThatThrownBy(() -> reimport("customers.csv", other, SplitOptions.RANDOM)).hasMessageContaining("other options");
+            assertThatThrownBy(() -> reimport("customers.csv", other, SplitOptions.RANDOM))
+                    .hasMessageContaining("other options");
         }
         var grouped = new SplitOptions(Optional.empty(), Optional.of("plan"), Optional.empty());
         assertThatThrownBy(() -> reimport("customers.csv", same, grouped)).hasMessageContaining("other options");

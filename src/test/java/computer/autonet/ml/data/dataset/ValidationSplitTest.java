@@ -1,34 +1,34 @@
 package computer.autonet.ml.data.dataset;
 
-import java.nio.file.Files;
-import org.junit.jupiter.api.io.TempDir;
-import java.util.Map;
-import java.util.Set;
-import java.time.LocalDate;
-import java.nio.file.Path;
-import java.util.stream.Stream;
-import java.util.Random;
-import org.junit.jupiter.api.Test;
-import java.time.format.DateTimeFormatter;
-import org.junit.jupiter.params.provider.ValueSource;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.util.ArrayList;
-import java.util.Collections;
-import java.io.IOException;
-import java.util.stream.Collectors;
-import java.util.List;
-import java.util.Locale;
-import computer.autonet.port.training.EncodedExamples;
-import java.awt.image.BufferedImage;
-import java.util.Optional;
-import java.util.stream.IntStream;
-import java.util.stream.LongStream;
-import org.junit.jupiter.params.provider.CsvSource;
-import java.util.function.IntFunction;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import computer.autonet.port.training.EncodedExamples;
+import java.awt.image.BufferedImage;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.LocalDate;
+import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import java.util.function.IntFunction;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import javax.imageio.ImageIO;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** DATA-10 */
 class ValidationSplitTest {
@@ -42,13 +42,20 @@ class ValidationSplitTest {
 
     private record Sides(List<Seen> training, List<Seen> validation) {
         Set<Long> shared(long groupSize) {
-            Set<Long> trained = training.stream().map(row -> row.a() / groupSize).collect(Collectors.toSet());
-            return validation.stream().map(row -> row.a() / groupSize).filter(trained::contains).collect(Collectors.toSet());
+            Set<Long> trained =
+                    training.stream().map(row -> row.a() / groupSize).collect(Collectors.toSet());
+            return validation.stream()
+                    .map(row -> row.a() / groupSize)
+                    .filter(trained::contains)
+                    .collect(Collectors.toSet());
         }
     }
 
     private Path table(String header, int rows, IntFunction<String> row) throws IOException {
-        return Files.write(Files.createTempFile(temp, "", ".csv"), Stream.concat(Stream.of(header), IntStream.range(0, rows).mapToObj(row)).toList());
+        return Files.write(
+                Files.createTempFile(temp, "", ".csv"),
+                Stream.concat(Stream.of(header), IntStream.range(0, rows).mapToObj(row))
+                        .toList());
     }
 
     private static SplitOptions by(String column) {
@@ -63,14 +70,20 @@ class ValidationSplitTest {
         try (var importer = new DataImporter(ReadOptions.labelled("y"), splitting, notes::add)) {
             DataAnalysis analysis = importer.analyze(file, () -> temp);
             ImportedData data = importer.split(analysis, Optional.empty(), seed, 2);
-            return new Sides(decode(data.shards(), analysis.preprocessing()), decode(List.of(data.validation()), analysis.preprocessing()));
+            return new Sides(
+                    decode(data.shards(), analysis.preprocessing()),
+                    decode(List.of(data.validation()), analysis.preprocessing()));
         }
     }
 
     private static List<Seen> decode(List<EncodedExamples> sets, Preprocessing preprocessing) {
         var a = ((Preprocessing.TableInput) preprocessing.input()).numeric().get(0);
-        return sets.stream().flatMap(set -> IntStream.range(0, set.count())
-                .mapToObj(i -> new Seen(Math.round(set.numeric(i, 0) * a.scale() + a.mean()), preprocessing.labels().get(set.label(i))))).toList();
+        return sets.stream()
+                .flatMap(set -> IntStream.range(0, set.count())
+                        .mapToObj(i -> new Seen(
+                                Math.round(set.numeric(i, 0) * a.scale() + a.mean()),
+                                preprocessing.labels().get(set.label(i)))))
+                .toList();
     }
 
     private static Map<String, Long> classes(List<Seen> rows) {
@@ -97,27 +110,37 @@ class ValidationSplitTest {
         }
         Sides sides = split(table("a,y", 600, rows::get), SplitOptions.RANDOM, seed);
         assertThat(sides.shared(1)).isEmpty();
-        assertThat(sides.validation()).hasSizeBetween(100, 150).hasSize(600 - sides.training().size());
-        assertThat(classes(sides.training()).keySet()).containsAll(classes(sides.validation()).keySet());
+        assertThat(sides.validation())
+                .hasSizeBetween(100, 150)
+                .hasSize(600 - sides.training().size());
+        assertThat(classes(sides.training()).keySet())
+                .containsAll(classes(sides.validation()).keySet());
         assertThat(notes).anyMatch(note -> note.contains("repeat the input of another"));
         Collections.shuffle(rows, random);
-        assertThat(split(table("a,y", 600, rows::get), SplitOptions.RANDOM, seed)).isEqualTo(sides);
+        assertThat(split(table("a,y", 600, rows::get), SplitOptions.RANDOM, seed))
+                .isEqualTo(sides);
     }
 
     @Test
     void eachClassGetsItsShareAndASingleExampleIsTrainedOn() throws IOException {
-        Path file = table("a,y", 501, i -> i + ".1," + (i == 500 ? "lone" : i < 10 ? "rare" : i < 100 ? "some" : "most"));
+        Path file =
+                table("a,y", 501, i -> i + ".1," + (i == 500 ? "lone" : i < 10 ? "rare" : i < 100 ? "some" : "most"));
         for (long seed = 1; seed <= 3; seed++) {
-            assertThat(classes(split(file, SplitOptions.RANDOM, seed).validation())).isEqualTo(Map.of("rare", 2L, "some", 18L, "most", 80L));
+            assertThat(classes(split(file, SplitOptions.RANDOM, seed).validation()))
+                    .isEqualTo(Map.of("rare", 2L, "some", 18L, "most", 80L));
         }
         assertThat(notes).anyMatch(note -> note.contains("1 of 4 classes") && note.endsWith("'lone'"));
-        assertThatThrownBy(() -> split(table("a,y", 12, i -> i + ".1,c" + i), SplitOptions.RANDOM, 1)).hasMessageContaining("only one example of each class");
+        assertThatThrownBy(() -> split(table("a,y", 12, i -> i + ".1,c" + i), SplitOptions.RANDOM, 1))
+                .hasMessageContaining("only one example of each class");
     }
 
     @ParameterizedTest
     @ValueSource(ints = {2, 6})
     void aTableOfFewCombinationsTrainsOnAllOfThemAndSaysSo(int side) throws IOException {
-        Sides sides = split(table("a,b,y", 360, i -> i % side + ",b" + i / side % side + ",c" + i % (side * side) % 3), SplitOptions.RANDOM, 1);
+        Sides sides = split(
+                table("a,b,y", 360, i -> i % side + ",b" + i / side % side + ",c" + i % (side * side) % 3),
+                SplitOptions.RANDOM,
+                1);
         assertThat(sides.validation()).hasSize(72);
         assertThat(notes).anyMatch(note -> note.contains("only " + side * side + " distinct inputs"));
     }
@@ -130,18 +153,27 @@ class ValidationSplitTest {
         assertThat(sides.shared(size)).isEmpty();
         assertThat(classes(sides.validation())).hasSize(2).containsEntry("c0", Math.max(40L, size));
         try (var importer = new DataImporter(ReadOptions.labelled("y"), by("patient"), line -> {})) {
-            assertThat(importer.inspect(file).columns()).contains(new DataSummary.ColumnUse("Patient", "ignored", "decides the split"));
+            assertThat(importer.inspect(file).columns())
+                    .contains(new DataSummary.ColumnUse("Patient", "ignored", "decides the split"));
         }
     }
 
     @Test
     void theLatestRowsAreHeldOutUnlessTheirClassIsNew() throws IOException {
         var spelling = DateTimeFormatter.ofPattern("dd/MM/uuuu", Locale.ROOT);
-        Path file = table("a,day,t,y", 100, i -> i + ".1," + (i == 0 ? "" : LocalDate.of(2023, 12, 10).plusDays(i / 2).format(spelling))
-                + "," + (i - 90) + "," + (i == 99 ? "new" : "c" + i % 2));
+        Path file = table(
+                "a,day,t,y",
+                100,
+                i -> i + ".1,"
+                        + (i == 0
+                                ? ""
+                                : LocalDate.of(2023, 12, 10).plusDays(i / 2).format(spelling)) + "," + (i - 90) + ","
+                        + (i == 99 ? "new" : "c" + i % 2));
         for (String column : List.of("day", "t")) {
-            assertThat(split(file, time(column), 1).validation()).extracting(Seen::a)
-                    .containsExactlyInAnyOrderElementsOf(LongStream.range(80, 99).boxed().toList());
+            assertThat(split(file, time(column), 1).validation())
+                    .extracting(Seen::a)
+                    .containsExactlyInAnyOrderElementsOf(
+                            LongStream.range(80, 99).boxed().toList());
         }
         assertThat(String.join("\n", notes)).contains("(line 2) have no time", "1 of the latest examples");
     }
@@ -153,7 +185,8 @@ class ValidationSplitTest {
         assertThatThrownBy(() -> split(file, time("same"), 1)).hasMessageContaining("two different times");
         assertThatThrownBy(() -> split(file, by("y"), 1)).hasMessageContaining("the label cannot");
         assertThatThrownBy(() -> split(file, by("ward"), 1)).hasMessageContaining("COLUMN_UNKNOWN");
-        assertThatThrownBy(() -> new SplitOptions(Optional.of(file), Optional.of("a"), Optional.empty())).hasMessageContaining("only one of them");
+        assertThatThrownBy(() -> new SplitOptions(Optional.of(file), Optional.of("a"), Optional.empty()))
+                .hasMessageContaining("only one of them");
     }
 
     @Test
@@ -164,25 +197,38 @@ class ValidationSplitTest {
         assertThat(sides.training()).hasSize(50);
         assertThat(sides.validation()).hasSize(7);
         assertThat(notes).anyMatch(note -> note.startsWith("warning: 2 of 7 validation examples (lines 2, 3)"));
-        assertThat(inspect(file, ReadOptions.labelled("y"), Optional.of(other))).contains("2 of 7 test examples (lines 2, 3)");
+        assertThat(inspect(file, ReadOptions.labelled("y"), Optional.of(other)))
+                .contains("2 of 7 test examples (lines 2, 3)");
     }
 
     @Test
     void aColumnThatGivesTheLabelAwayIsNamedAndHonestOnesAreNot() throws IOException {
         double[] noise = new Random(1).doubles(300).toArray();
-        assertThat(inspect(table("a,Refund,Status,y", 300, i -> noise[i] + (i % 3 == 0 ? "," + (i + 1) + ",gone" : ",0,here") + (i % 3 == 0 || i == 1 ? ",yes" : ",no"))))
+        assertThat(inspect(table(
+                        "a,Refund,Status,y",
+                        300,
+                        i -> noise[i]
+                                + (i % 3 == 0 ? "," + (i + 1) + ",gone" : ",0,here")
+                                + (i % 3 == 0 || i == 1 ? ",yes" : ",no"))))
                 .contains("columns 'Refund', 'Status' alone gives the label away");
-        assertThat(inspect(table("a,tax,y", 300, i -> noise[i] + noise[299 - i] / 4 + "," + noise[i] / 5 + "," + noise[i])))
+        assertThat(inspect(table(
+                        "a,tax,y", 300, i -> noise[i] + noise[299 - i] / 4 + "," + noise[i] / 5 + "," + noise[i])))
                 .contains("the column 'tax' alone");
-        assertThat(inspect(table("a,b,y", 800, i -> noise[i % 100] + "," + noise[100 + i % 100] + ",c" + i % 2))).doesNotContain("warning");
-        assertThat(inspect(Path.of("examples/penguins.csv"), ReadOptions.labelled("species"), Optional.empty())).doesNotContain("warning");
+        assertThat(inspect(table("a,b,y", 800, i -> noise[i % 100] + "," + noise[100 + i % 100] + ",c" + i % 2)))
+                .doesNotContain("warning");
+        assertThat(inspect(Path.of("examples/penguins.csv"), ReadOptions.labelled("species"), Optional.empty()))
+                .doesNotContain("warning");
     }
 
     @Test
     void inspectionFindsRepeatedAndLongTextsWithoutAModel() throws IOException {
         Path file = table("text,y", 60, i -> ("word" + i % 30 + " ").repeat(i % 30 == 3 ? 200 : 2) + ",c" + i % 2);
-        assertThat(inspect(file, ReadOptions.of(Optional.of("y"), Optional.of("text"), Optional.empty()), Optional.empty()))
-                .contains("at least 2 of 60 texts (lines 5, 35) are cut", "30 of 60 examples repeat").doesNotContain("warning");
+        assertThat(inspect(
+                        file,
+                        ReadOptions.of(Optional.of("y"), Optional.of("text"), Optional.empty()),
+                        Optional.empty()))
+                .contains("at least 2 of 60 texts (lines 5, 35) are cut", "30 of 60 examples repeat")
+                .doesNotContain("warning");
     }
 
     private void images(String part, int from, int to) throws IOException {
@@ -195,13 +241,25 @@ class ValidationSplitTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"Train,Test", "training,testing", "TRAIN,Val", "training_set,test_set", "seg_train/seg_train,seg_test/seg_test", "train2017,dev"})
+    @CsvSource({
+        "Train,Test",
+        "training,testing",
+        "TRAIN,Val",
+        "training_set,test_set",
+        "seg_train/seg_train,seg_test/seg_test",
+        "train2017,dev"
+    })
     void data09SplitFoldersAreKnownByTheirUsualNames(String training, String test) throws IOException {
         images(training, 0, 30);
         images(test, 0, 2);
         Files.createDirectory(temp.resolve("annotations"));
         assertThat(inspect(temp, ReadOptions.DEFAULTS, Optional.empty()))
-                .contains("2 classes: 'birch', 'oak'", "annotations", "10 of 30 examples repeat", "2 of 2 test examples", "0.png")
+                .contains(
+                        "2 classes: 'birch', 'oak'",
+                        "annotations",
+                        "10 of 30 examples repeat",
+                        "2 of 2 test examples",
+                        "0.png")
                 .doesNotContain("validation examples");
     }
 
@@ -209,6 +267,7 @@ class ValidationSplitTest {
     void data09AClassMayBeCalledTrain() throws IOException {
         images("train", 0, 10);
         images("bus", 10, 20);
-        assertThat(inspect(temp, ReadOptions.DEFAULTS, Optional.empty())).contains("2 classes: 'bus', 'train'", "read as classes: 'train'");
+        assertThat(inspect(temp, ReadOptions.DEFAULTS, Optional.empty()))
+                .contains("2 classes: 'bus', 'train'", "read as classes: 'train'");
     }
 }
