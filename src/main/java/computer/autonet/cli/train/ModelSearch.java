@@ -58,9 +58,9 @@ final class ModelSearch {
                             .sorted()
                             .map(String::valueOf)
                             .collect(Collectors.joining(" ")));
-            pollWhile(SearchTrial::isTraining, "round " + rung.lastRound() + " of " + schedule.rounds());
+            pollWhile(SearchTrial::isTraining, rung.lastRound(), "round " + rung.lastRound() + " of " + schedule.rounds());
         }
-        pollWhile(trial -> !trial.history().isSettled(), "settling");
+        pollWhile(trial -> !trial.history().isSettled(), schedule.rounds(), "settling");
         return new SearchResult(trials, best(trials, 1).stream().findFirst());
     }
 
@@ -93,12 +93,12 @@ final class ModelSearch {
                 .toList();
     }
 
-    private void pollWhile(Predicate<SearchTrial> isAwaited, String goal) throws InterruptedException {
+    private void pollWhile(Predicate<SearchTrial> isAwaited, int round, String goal) throws InterruptedException {
         while (true) {
             progress.requireWorkable();
             try {
                 boolean stuck = trials.stream().filter(SearchTrial::isTraining).allMatch(SearchTrial::isIdle)
-                        && trials.stream().anyMatch(trial -> !trial.rounds().isEmpty());
+                        && trials.stream().anyMatch(trial -> trial.rounds().size() == round);
                 trials.forEach(trial -> trial.poll(stuck));
                 List<SearchTrial> awaited = trials.stream().filter(isAwaited).toList();
                 if (awaited.isEmpty()) {

@@ -107,10 +107,21 @@ final class ProjectFollower {
                     .rounds()
                     .forEach(round -> screen.line("%5d  %s", round, ProjectReport.withdrawal(withdrawn.trial())));
         }
-        if (!(event instanceof ProjectEvent.AttemptEnded ended)) {
-            return;
+        else if (event instanceof ProjectEvent.AttemptEnded ended && !awaitsCheckers(ended.summary())) {
+            print(ended.summary(), metric, encoder);
+        } else if (event instanceof ProjectEvent.RewardSpent spent) {
+            history.rounds().stream()
+                    .filter(round -> round.task().equals(Optional.of(spent.task())))
+                    .forEach(round -> print(round, metric, encoder));
         }
-        RoundSummary round = ended.summary();
+    }
+
+    /** Such a round is printed when it is final, because its pay is not known before. */
+    private boolean awaitsCheckers(RoundSummary round) {
+        return history.state().nonFinal().pending().stream().anyMatch(held -> held.round() == round.round() && held.checks().isPresent());
+    }
+
+    private void print(RoundSummary round, Metric metric, Optional<EncoderMonitor> encoder) {
         String remarks = RoundRemarks.in(round).text(Identity::brief);
         if (round.voided().isPresent()) {
             screen.line("%5d  failed: %s%s", round.round(), round.voided().get().meaning(), remarks);

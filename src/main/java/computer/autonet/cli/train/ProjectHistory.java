@@ -33,10 +33,9 @@ final class ProjectHistory {
         }
         if (event instanceof ProjectEvent.RoundSettled settled) {
             addPay(settled.earnings());
-            // Settlement fixes what the round has cost.
+        } else if (event instanceof ProjectEvent.RewardSpent spent) {
             state().summaries().stream()
-                    .filter(summary -> summary.round() == settled.round()
-                            && summary.model().isPresent())
+                    .filter(summary -> summary.task().equals(Optional.of(spent.task())))
                     .forEach(summary -> published.set(summary.round() - 1, summary));
         } else if (event instanceof ProjectEvent.AttemptEnded ended) {
             addPay(ended.earnings());

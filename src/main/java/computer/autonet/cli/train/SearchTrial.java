@@ -130,7 +130,7 @@ final class SearchTrial {
     /**
      * Reads the project's new entries, and resumes or closes it as needed.
      *
-     * @param holdsUpOthers whether all other trials are done with the rung or idle, and at least one has a result
+     * @param holdsUpOthers whether all other trials are done with the rung or idle, and at least one has completed it
      */
     void poll(boolean holdsUpOthers) {
         if (!history.isSettled()) {

@@ -87,7 +87,7 @@ record TrainingResult(
 
     private static String replay(ProjectTerms terms) {
         if (terms.scalingOrNone().checkers()) {
-            return "every step, by a checker while the next round runs; a round is pending until then";
+            return "every step, by a checker while the next round runs; a round is pending until it is checked";
         }
         if (terms.privateData()) {
             return "none, because the solvers' data is private";

@@ -1,5 +1,6 @@
 package computer.autonet.cli.train;
 
+import java.math.BigDecimal;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -35,6 +36,7 @@ class TrainCommandTest {
         assertThat(result.get("task").asText()).isEqualTo("classification");
         assertThat(result.at("/metrics/accuracy").asDouble()).isBetween(0.95, 1.0);
         assertThat(result.get("rounds").findValuesAsText("accepted")).containsExactly("3", "3");
+        assertThat(earned(result.get("rounds"))).isEqualByComparingTo(earned(result.get("participants")));
         assertThat(Main.run("verify", result.get("export").asText())).isZero();
         assertThat(Printed.by(TrainRuns.words(
                         "predict", folder.resolve("model"), runs.penguins("new.csv", row -> row == 200))))
@@ -49,6 +51,10 @@ class TrainCommandTest {
         assertThat(runs.train("other", other, "--label", "species", "--rounds", 2, "--threads", 1)
                         .get("model"))
                 .isEqualTo(result.get("model"));
+    }
+
+    private static BigDecimal earned(JsonNode rows) {
+        return rows.findValuesAsText("earned").stream().map(BigDecimal::new).reduce(BigDecimal.ZERO, BigDecimal::add);
     }
 
     @Test
