@@ -58,7 +58,10 @@ final class ModelSearch {
                             .sorted()
                             .map(String::valueOf)
                             .collect(Collectors.joining(" ")));
-            pollWhile(SearchTrial::isTraining, rung.lastRound(), "round " + rung.lastRound() + " of " + schedule.rounds());
+            pollWhile(
+                    SearchTrial::isTraining,
+                    rung.lastRound(),
+                    "round " + rung.lastRound() + " of " + schedule.rounds());
         }
         pollWhile(trial -> !trial.history().isSettled(), schedule.rounds(), "settling");
         return new SearchResult(trials, best(trials, 1).stream().findFirst());

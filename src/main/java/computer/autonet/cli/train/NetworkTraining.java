@@ -31,7 +31,12 @@ record NetworkTraining(
         var offer = new TrainingOffer(
                 network.budget(), members, network.phases(), Optional.of(stepTimer()), challenges(session));
         var launcher = new ProjectLauncher(session, owner, screen);
-        TrainWorkflow.Prepared prepared = prepare(launcher, offer);
+        TrainWorkflow.Prepared prepared = workflow.earlierRun(
+                        data,
+                        recipe,
+                        LegacyRuns.onNetwork(session, owner.identity()),
+                        order -> launcher.isLaunched(order, offer))
+                .orElseGet(() -> prepare(launcher, offer));
         List<ProcessId> projects = launcher.launch(prepared.order(), offer, network.waitsForWorkers);
         ProcessId project = projects.get(0);
         String access = members.isEmpty() ? "public" : "encrypted to " + Report.count(members.size(), "member");

@@ -106,8 +106,7 @@ final class ProjectFollower {
             withdrawn
                     .rounds()
                     .forEach(round -> screen.line("%5d  %s", round, ProjectReport.withdrawal(withdrawn.trial())));
-        }
-        else if (event instanceof ProjectEvent.AttemptEnded ended && !awaitsCheckers(ended.summary())) {
+        } else if (event instanceof ProjectEvent.AttemptEnded ended && !awaitsCheckers(ended.summary())) {
             print(ended.summary(), metric, encoder);
         } else if (event instanceof ProjectEvent.RewardSpent spent) {
             history.rounds().stream()
@@ -118,7 +117,8 @@ final class ProjectFollower {
 
     /** Such a round is printed when it is final, because its pay is not known before. */
     private boolean awaitsCheckers(RoundSummary round) {
-        return history.state().nonFinal().pending().stream().anyMatch(held -> held.round() == round.round() && held.checks().isPresent());
+        return history.state().nonFinal().pending().stream()
+                .anyMatch(held -> held.round() == round.round() && held.checks().isPresent());
     }
 
     private void print(RoundSummary round, Metric metric, Optional<EncoderMonitor> encoder) {

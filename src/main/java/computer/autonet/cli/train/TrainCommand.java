@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -75,6 +76,9 @@ public final class TrainCommand implements Callable<Integer> {
 
     @Mixin
     ReadingFlags reading = new ReadingFlags();
+
+    @Mixin
+    SplitFlags splitting = new SplitFlags();
 
     @Mixin
     RecipeFlags recipe = new RecipeFlags();
@@ -147,7 +151,7 @@ public final class TrainCommand implements Callable<Integer> {
                     return "stopped; run the same command to continue"
                             + (isRemote() ? ". A funded project keeps running meanwhile" : "");
                 })) {
-            try (var importer = new DataImporter(reading.options(), screen::note)) {
+            try (var importer = new DataImporter(reading.options(), splitting.options(), screen::note)) {
                 var workflow = new TrainWorkflow(
                         screen,
                         importer,
@@ -159,7 +163,7 @@ public final class TrainCommand implements Callable<Integer> {
                                 Optional.ofNullable(probe)));
                 Report result = run(workflow);
                 if (output.json()) {
-                    output.print(result);
+                    output.print(result.with("notes", (Object) importer.notes()));
                 }
                 return 0;
             } catch (Exception e) { // Includes checked exceptions that Scala code throws undeclared.
@@ -256,7 +260,8 @@ public final class TrainCommand implements Callable<Integer> {
                     || network.budget != null
                     || !network.members.isEmpty()
                     || network.phaseSeconds != null
-                    || CommandSpec.forAnnotatedObject(new RecipeFlags()).options().stream()
+                    || Stream.of(new RecipeFlags(), new SplitFlags())
+                            .flatMap(flags -> CommandSpec.forAnnotatedObject(flags).options().stream())
                             .anyMatch(option -> isGiven(option.longestName()));
             if (changesProject) {
                 throw new UserError(

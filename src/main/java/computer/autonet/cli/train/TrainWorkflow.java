@@ -3,6 +3,7 @@ package computer.autonet.cli.train;
 import computer.autonet.base.Hash;
 import computer.autonet.base.ProcessId;
 import computer.autonet.cli.progress.Screen;
+import computer.autonet.ml.data.DataException;
 import computer.autonet.ml.data.dataset.DataAnalysis;
 import computer.autonet.ml.data.dataset.DataImporter;
 import computer.autonet.ml.data.dataset.ImportedData;
@@ -11,6 +12,7 @@ import computer.autonet.port.training.BlobSource;
 import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.SavedModel;
 import computer.autonet.port.training.Trainer;
+import computer.autonet.port.training.TrainingException;
 import computer.autonet.protocol.project.ProjectState;
 import computer.autonet.protocol.project.ProjectTerms;
 import computer.autonet.service.settings.UserError;
@@ -21,6 +23,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** The steps of {@code train}: import the data, run or follow the project, and deliver the model. Returns the JSON result. */
@@ -91,6 +94,39 @@ record TrainWorkflow(Screen screen, DataImporter importer, Trainer trainer, Loca
                         monitor(initial, flags.training.seed, Optional.of(data.validation()))));
     }
 
+    /**
+     * The run that an earlier release started for the same command, with that release's encoded data and defaults.
+     *
+     * @param candidates from {@link LegacyRuns}
+     */
+    Optional<Prepared> earlierRun(
+            Path path, RecipeFlags flags, List<byte[]> candidates, Predicate<TrainingOrder> isStarted) {
+        if (flags.trials > 1) {
+            return Optional.empty();
+        }
+        screen.status("looking for an earlier run");
+        Optional<Prepared> found = candidates.stream()
+                .flatMap(preprocessing -> prepareAsBefore(path, flags, preprocessing).stream())
+                .filter(prepared -> isStarted.test(prepared.order()))
+                .findFirst();
+        found.ifPresent(prepared -> screen.note(LegacyRuns.NOTE));
+        return found;
+    }
+
+    private Optional<Prepared> prepareAsBefore(Path path, RecipeFlags flags, byte[] preprocessing) {
+        try {
+            return Optional.of(new TrainWorkflow(Screen.silent(), importer.legacy(preprocessing), trainer, locations)
+                    .prepare(path, flags, RecipeFlags.Scaling.OFF));
+        } catch (DataException | TrainingException | UserError otherData) {
+            return Optional.empty();
+        }
+    }
+
+    private boolean hasJournal(TrainingOrder order) {
+        Hash fingerprint = order.fingerprint();
+        return EmbeddedNetwork.holds(locations.runFolder(fingerprint), fingerprint);
+    }
+
     /** Empty unless the model is a self-supervised encoder and this machine has images to measure it on. */
     private Optional<EncoderMonitor> monitor(SavedModel initial, long seed, Optional<EncodedExamples> heldOut) {
         if (!initial.manifest().schema().learnsEmbeddings()) {
@@ -113,7 +149,8 @@ record TrainWorkflow(Screen screen, DataImporter importer, Trainer trainer, Loca
     }
 
     Report embedded(Path path, RecipeFlags flags) throws IOException, InterruptedException {
-        Prepared prepared = prepare(path, flags, RecipeFlags.Scaling.ON);
+        Prepared prepared = earlierRun(path, flags, LegacyRuns.inFolders(locations.dataDir()), this::hasJournal)
+                .orElseGet(() -> prepare(path, flags, RecipeFlags.Scaling.ON));
         Path folder = locations.runFolder(prepared.order().fingerprint());
         screen.note("network    embedded, paid in test tokens; journal in " + folder);
         screen.status("starting the embedded network");
