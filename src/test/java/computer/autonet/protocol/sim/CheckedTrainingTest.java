@@ -21,13 +21,17 @@ import computer.autonet.protocol.learning.OuterMomentum;
 import computer.autonet.protocol.learning.Parameters;
 import computer.autonet.protocol.learning.QuantizedDelta;
 import computer.autonet.protocol.project.ContestedWork;
+import computer.autonet.protocol.project.ProjectEvent;
+import computer.autonet.protocol.project.ProjectState;
 import computer.autonet.protocol.project.RoundSummary;
+import computer.autonet.protocol.project.Stage;
 import computer.autonet.protocol.task.TaskTerms;
 import java.time.Duration;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Honest workers in a project with checkers, with the real engines on virtual time. */
 @Tag("integration")
@@ -167,6 +171,53 @@ class CheckedTrainingTest {
                         .examine(workshop.project(), auditor.contest(update.atSegment(samples)))
                         .map(Examination::outcome))
                 .contains(ChallengeOutcome.STANDS);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {9, 11, 14, 17})
+    void work30EquallyFastSolversAreNeverLateHoweverTrainingsAndChecksAreShared(int solvers) {
+        var workshop = new CheckedWorkshop(9, solvers);
+        workshop.rounds = 7;
+        workshop.start();
+        workshop.complete().assertChargedOnly();
+        System.out.println("TIME " + solvers + " "
+                + workshop.logged(workshop.project(), ProjectEvent.PayHeld.class).stream()
+                        .map(h -> h.pending().publishedMillis() / 1000 % 10000)
+                        .toList()
+                + workshop.state().summaries().stream()
+                        .map(s -> s.accepted().size())
+                        .toList());
+
+        assertThat(workshop.events)
+                .filteredOn(WorkEvent.Abandoned.class::isInstance)
+                .isEmpty();
+    }
+
+    @Test
+    void owned13WorkersServeTwoProjectsSideBySideFromOneCopyOfTheData() {
+        var workshop = new CheckedWorkshop(10, 4);
+        workshop.slots = 2;
+        workshop.rounds = 1;
+        ProcessId shorter = workshop.start().project();
+        workshop.rounds = 4;
+        workshop.start()
+                .until(() -> workshop.world
+                                .read(shorter, ProjectState.Founded.class)
+                                .orElseThrow()
+                                .stage()
+                        instanceof Stage.Complete);
+        assertThat(workshop.state().countedRounds()).isBetween(1, 3);
+
+        workshop.withhold();
+        workshop.pass(1_000);
+        assertThat(workshop.machine(1).folder.files)
+                .containsKey("blob-" + workshop.data().validation().hash());
+        workshop.complete().assertChargedOnly();
+        workshop.pass(5_000);
+
+        assertThat(workshop.machine(1).folder.files)
+                .doesNotContainKey("blob-" + workshop.data().validation().hash());
+        assertThat(workshop.troubles()).isEmpty();
     }
 
     @Test
