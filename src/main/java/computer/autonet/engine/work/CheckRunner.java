@@ -66,17 +66,21 @@ final class CheckRunner {
         return jobs(seen).stream()
                 .filter(job -> actions.contains(job.action()))
                 .min(Comparator.comparingLong(CheckJob::deadlineMillis))
-                .map(job -> {
-                    BooleanSupplier due = () -> jobs(seen).stream()
-                            .anyMatch(open -> open.task().equals(job.task())
-                                    && open.update().equals(job.update())
-                                    && open.action() == job.action());
-                    return context.unlessOvertaken(
-                            duty.perform(job, () -> context.working().getAsBoolean() && due.getAsBoolean()),
-                            job.round(),
-                            due);
-                })
+                .map(job -> perform(seen, job))
                 .orElse(Duty.NOTHING);
+    }
+
+    private CompletionStage<Void> perform(Replica seen, CheckJob job) {
+        BooleanSupplier due = () -> jobs(seen).stream()
+                .anyMatch(open -> open.task().equals(job.task())
+                        && open.update().equals(job.update())
+                        && open.action() == job.action());
+        // After the last round the owner waits for the checks, so other projects must not starve them.
+        var state = (ProjectState.Founded) seen.state();
+        var scheduling = new CheckerDuty.Scheduling(
+                () -> context.working().getAsBoolean() && due.getAsBoolean(),
+                state.countedRounds() < state.terms().rounds());
+        return context.unlessOvertaken(duty.perform(job, scheduling), job.round(), due);
     }
 
     private List<CheckJob> jobs(Replica seen) {

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(900)
 class WorkerChurnTest {
     private static final int WORKERS = 6;
-    private static final int ROUNDS = 8;
+    private static final int ROUNDS = 12;
     private static final String COMMITTEE = """
             { role = aggregator, identity = aggregator }, { role = coordinator, identity = coordinator-1 }
             { role = coordinator, identity = coordinator-2 }, { role = coordinator, identity = coordinator-3 }
@@ -46,12 +46,15 @@ class WorkerChurnTest {
     void work31SixWorkersFinishAProjectWhileOneIsKilledOneIsPausedAndANewOneJoins() throws Exception {
         startNode();
         List<Forked> workers = new ArrayList<>();
-        for (int i = 0; i < WORKERS; i++) {
+        for (int i = 0; i <= WORKERS; i++) {
             workers.add(startWorker(i));
         }
         for (Forked worker : workers) {
             worker.await("auto", 90);
         }
+        // Held back until the project is under way, because a JVM starts more slowly than these rounds pass.
+        Forked newcomer = workers.get(WORKERS);
+        newcomer.suspend();
         var runs = new TrainRuns(folder);
         String project = runs.train(
                         "model",
@@ -60,7 +63,7 @@ class WorkerChurnTest {
                         "--solvers=" + WORKERS,
                         "--rounds=" + ROUNDS,
                         "--budget=800",
-                        "--publish-data",
+                        "--publish-data", "--wait-for-workers",
                         "--detach",
                         gateway,
                         TrainRuns.identity(network(), "owner", "owner"))
@@ -74,7 +77,7 @@ class WorkerChurnTest {
         Forked paused = workers.get(1);
         paused.suspend();
         long trainedBefore = paused.said("trained and committed");
-        Forked newcomer = startWorker(WORKERS);
+        newcomer.resume();
         newcomer.await("staked", 90);
         steady.await("round 4", 120);
         paused.resume();

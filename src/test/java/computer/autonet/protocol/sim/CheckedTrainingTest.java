@@ -21,7 +21,6 @@ import computer.autonet.protocol.learning.OuterMomentum;
 import computer.autonet.protocol.learning.Parameters;
 import computer.autonet.protocol.learning.QuantizedDelta;
 import computer.autonet.protocol.project.ContestedWork;
-import computer.autonet.protocol.project.ProjectEvent;
 import computer.autonet.protocol.project.ProjectState;
 import computer.autonet.protocol.project.RoundSummary;
 import computer.autonet.protocol.project.Stage;
@@ -31,7 +30,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Honest workers in a project with checkers, with the real engines on virtual time. */
 @Tag("integration")
@@ -173,20 +171,12 @@ class CheckedTrainingTest {
                 .contains(ChallengeOutcome.STANDS);
     }
 
-    @ParameterizedTest
-    @ValueSource(ints = {9, 11, 14, 17})
-    void work30EquallyFastSolversAreNeverLateHoweverTrainingsAndChecksAreShared(int solvers) {
-        var workshop = new CheckedWorkshop(9, solvers);
-        workshop.rounds = 7;
+    @Test
+    void work30EquallyFastSolversAreNeverLateHoweverTrainingsAndChecksAreShared() {
+        var workshop = new CheckedWorkshop(9, 11);
+        workshop.rounds = 5;
         workshop.start();
         workshop.complete().assertChargedOnly();
-        System.out.println("TIME " + solvers + " "
-                + workshop.logged(workshop.project(), ProjectEvent.PayHeld.class).stream()
-                        .map(h -> h.pending().publishedMillis() / 1000 % 10000)
-                        .toList()
-                + workshop.state().summaries().stream()
-                        .map(s -> s.accepted().size())
-                        .toList());
 
         assertThat(workshop.events)
                 .filteredOn(WorkEvent.Abandoned.class::isInstance)

@@ -8,7 +8,6 @@ import computer.autonet.protocol.process.Command;
 import computer.autonet.protocol.project.CheckJob;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
-import java.util.function.BooleanSupplier;
 
 /** Ways in which a checker can avoid its replay. It trains honestly. */
 enum CheckerCheat implements Duties {
@@ -25,12 +24,12 @@ enum CheckerCheat implements Duties {
     public CheckerDuty checker(ParticipantContext context) {
         return new CheckerDuty(context) {
             @Override
-            public CompletionStage<Void> perform(CheckJob job, BooleanSupplier wanted) {
+            public CompletionStage<Void> perform(CheckJob job, Scheduling scheduling) {
                 return job.action() == CheckJob.Action.CHECK
                         ? answer(job)
                                 .map(command -> Duty.done(context.submit(context.project(), command)))
                                 .orElse(Duty.NOTHING)
-                        : super.perform(job, wanted);
+                        : super.perform(job, scheduling);
             }
         };
     }

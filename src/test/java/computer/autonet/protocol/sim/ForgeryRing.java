@@ -17,7 +17,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.function.BooleanSupplier;
 
 /** Solvers with one undeclared owner. One forges its updates, and the others approve them with the proof that it hands over. */
 final class ForgeryRing implements Duties {
@@ -46,10 +45,10 @@ final class ForgeryRing implements Duties {
     public CheckerDuty checker(ParticipantContext context) {
         return new CheckerDuty(context) {
             @Override
-            protected CompletionStage<Optional<Hash>> find(CheckJob job, BooleanSupplier wanted) {
+            protected CompletionStage<Optional<Hash>> find(CheckJob job, Scheduling scheduling) {
                 Hash secret = secrets.get(job.update().plaintext());
                 return secret == null
-                        ? super.find(job, wanted)
+                        ? super.find(job, scheduling)
                         : CompletableFuture.completedFuture(Optional.of(secret));
             }
         };

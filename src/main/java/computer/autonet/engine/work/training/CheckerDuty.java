@@ -11,6 +11,14 @@ import java.util.function.BooleanSupplier;
 
 /** A checker's duty: replays another solver's training and reports, or votes on a dispute about it (WORK-30). */
 public class CheckerDuty {
+    /**
+     * How a replay runs.
+     *
+     * @param wanted once this is false, the replay fails with CANCELLED
+     * @param background whether it yields to the machine's other work
+     */
+    public record Scheduling(BooleanSupplier wanted, boolean background) {}
+
     protected final ParticipantContext context;
     private final OwnerDataset dataset;
 
@@ -19,20 +27,20 @@ public class CheckerDuty {
         this.dataset = new OwnerDataset(context);
     }
 
-    /** Takes the job's next step. A replay fails with CANCELLED once {@code wanted} is false. */
-    public CompletionStage<Void> perform(CheckJob job, BooleanSupplier wanted) {
+    /** Takes the job's next step. */
+    public CompletionStage<Void> perform(CheckJob job, Scheduling scheduling) {
         return switch (job.action()) {
             case CHECK ->
                 dataset.orAbstain(
-                        find(job, wanted)
+                        find(job, scheduling)
                                 .thenCompose(found -> submit(job.report(found)).thenRun(() -> tell(job, found))),
                         () -> submit(job.decline()));
             case SEAL ->
                 dataset.orAbstain(
-                        vote(job, wanted).thenCompose(found -> submit(job.seal(found, salt(job)))),
+                        vote(job, scheduling).thenCompose(found -> submit(job.seal(found, salt(job)))),
                         () -> submit(job.decline()));
             case OPEN ->
-                vote(job, wanted)
+                vote(job, scheduling)
                         .thenCompose(found -> submit(job.open(found, salt(job))).thenRun(() -> tell(job, found)));
             // WORK-20: an honest party always appeals.
             case PLEAD -> submit(job.plead(true));
@@ -41,7 +49,7 @@ public class CheckerDuty {
     }
 
     /** The proof of replay if the training gives the revealed update; empty if the update is forged. */
-    protected CompletionStage<Optional<Hash>> find(CheckJob job, BooleanSupplier wanted) {
+    protected CompletionStage<Optional<Hash>> find(CheckJob job, Scheduling scheduling) {
         Identity solver = job.update().solver();
         context.tell(new WorkEvent.Checking(job.round(), solver));
         return context.terms(job.task())
@@ -49,27 +57,33 @@ public class CheckerDuty {
                         .thenCombine(
                                 dataset.shard(terms, terms.shardOf(solver)),
                                 (round, shard) -> new ShardTraining(context, terms, solver, round.start(), shard)))
-                .thenCompose(training -> context.network()
-                        .network()
-                        .thenComposeAsync(
-                                network -> {
-                                    long halfTime = (network.nowMillis() + job.deadlineMillis()) / 2;
-                                    return training.replayInBackground(wanted, () -> network.nowMillis() >= halfTime);
-                                },
-                                context.executor()))
+                .thenCompose(training -> scheduling.background()
+                        ? inBackground(training, job, scheduling.wanted())
+                        : training.replay(scheduling.wanted()))
                 .thenApply(
                         digest -> Optional.of(digest.secret()).filter(secret -> job.matches(digest.update(), secret)));
     }
 
+    private CompletionStage<TrainingDigest> inBackground(ShardTraining training, CheckJob job, BooleanSupplier wanted) {
+        return context.network()
+                .network()
+                .thenComposeAsync(
+                        network -> {
+                            long halfTime = (network.nowMillis() + job.deadlineMillis()) / 2;
+                            return training.replayInBackground(wanted, () -> network.nowMillis() >= halfTime);
+                        },
+                        context.executor());
+    }
+
     /** WORK-07: a vote is saved before its commitment is sent, because there is no time to replay before the reveal. */
-    private CompletionStage<Optional<Hash>> vote(CheckJob job, BooleanSupplier wanted) {
+    private CompletionStage<Optional<Hash>> vote(CheckJob job, Scheduling scheduling) {
         String key = "check-" + Hash.digest(job.task() + "/" + job.update().solver()) + "-" + context.me();
         Optional<byte[]> saved = context.store().load(key);
         if (saved.isPresent()) {
             return CompletableFuture.completedFuture(
                     saved.filter(bytes -> bytes.length > 0).map(Hash::of));
         }
-        return find(job, wanted)
+        return find(job, scheduling)
                 .thenApplyAsync(
                         found -> {
                             context.store().save(key, found.map(Hash::toArray).orElse(new byte[0]));
