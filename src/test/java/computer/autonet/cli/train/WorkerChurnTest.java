@@ -63,7 +63,8 @@ class WorkerChurnTest {
                         "--solvers=" + WORKERS,
                         "--rounds=" + ROUNDS,
                         "--budget=800",
-                        "--publish-data", "--wait-for-workers",
+                        "--publish-data",
+                        "--wait-for-workers",
                         "--detach",
                         gateway,
                         TrainRuns.identity(network(), "owner", "owner"))
