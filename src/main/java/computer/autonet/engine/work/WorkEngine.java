@@ -61,6 +61,7 @@ public final class WorkEngine implements AutoCloseable {
     private final Map<Identity, CommitteeSeat> seats = new ConcurrentHashMap<>();
 
     /**
+     * @param trainer a {@link CachingTrainer} is used as it is, so it must already have its source of frozen weights
      * @param executor computes averages and seals; a few threads, and never those of the trainer
      * @param fresh whether what the network says can be relied on now; while it is not, nothing is done
      */
@@ -73,7 +74,9 @@ public final class WorkEngine implements AutoCloseable {
             WorkListener listener) {
         this.network = network;
         this.logs = new SharedLogs(network);
-        this.trainer = new CachingTrainer(trainer.withBlobs(new LocalBlobs(store).orElse(network, executor)));
+        this.trainer = trainer instanceof CachingTrainer
+                ? trainer
+                : new CachingTrainer(trainer.withBlobs(new LocalBlobs(store).orElse(network, executor)));
         this.store = store;
         this.executor = executor;
         this.fresh = fresh;

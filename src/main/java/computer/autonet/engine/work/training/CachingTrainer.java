@@ -32,15 +32,21 @@ public final class CachingTrainer implements Trainer {
 
     private final Trainer trainer;
 
-    private final Memoizer<Segment, TrainedSegment> segments =
-            new Memoizer<>(MOST_KEPT, segment -> 3L * segment.end().parameters().length);
+    private final Memoizer<Segment, TrainedSegment> segments;
 
-    private final Memoizer<Run, Trained> runs = new Memoizer<>(MOST_KEPT, trained -> trained.parameters().length);
+    private final Memoizer<Run, Trained> runs;
 
     private final Memoizer<TrainingPlan, Duration> stepTimes = new Memoizer<>(RECIPES_KEPT, time -> 1);
 
     public CachingTrainer(Trainer trainer) {
+        this(trainer, MOST_KEPT);
+    }
+
+    /** @param capacity how many values of finished runs it keeps, and as many of segments */
+    public CachingTrainer(Trainer trainer, long capacity) {
         this.trainer = trainer;
+        this.segments = new Memoizer<>(capacity, segment -> 3L * segment.end().parameters().length);
+        this.runs = new Memoizer<>(capacity, trained -> trained.parameters().length);
     }
 
     /** @param watcher told nothing if somebody else has asked for the same before */
