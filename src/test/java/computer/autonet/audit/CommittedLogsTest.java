@@ -127,6 +127,8 @@ class CommittedLogsTest {
                         "TaskCommand.Plead",
                         // These need terms of version 2.
                         "TaskCommand.OpenWitnesses",
+                        "ProjectCommand.AnswerCheck",
+                        "ProjectCommand.Late",
                         "ProjectCommand.ErrorsMissed",
                         "ProjectCommand.ChallengeWork",
                         "ProjectCommand.Adjudge"));

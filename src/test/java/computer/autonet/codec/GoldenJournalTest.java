@@ -40,6 +40,7 @@ import computer.autonet.protocol.proposal.ProposalReview;
 import computer.autonet.protocol.task.DataAssignment;
 import computer.autonet.protocol.task.RoundReport;
 import computer.autonet.protocol.task.Safeguards;
+import computer.autonet.protocol.task.ScalingTerms;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.reflect.ParameterizedType;
@@ -72,7 +73,8 @@ class GoldenJournalTest {
             DataAssignment.class,
             RoundReport.class,
             DeclaredModel.class,
-            Safeguards.class);
+            Safeguards.class,
+            ScalingTerms.class);
 
     /** The other components that came with {@link Safeguards}, and their values in version 1. */
     private static final Map<String, Object> WITH_SAFEGUARDS = Map.of(
@@ -95,6 +97,19 @@ class GoldenJournalTest {
             "ProjectCommand.Published.signers",
             List.of(),
             "ProjectState.Founded.finality",
+            Optional.empty());
+
+    /** The components that came with {@link ScalingTerms}, and their earlier values. */
+    private static final Map<String, Object> WITH_SCALING = Map.of(
+            "DataAssignment.previous",
+            Optional.empty(),
+            "TaskResult.commitments",
+            List.of(),
+            "AggregationTerms.quorum",
+            Optional.empty(),
+            "PendingRound.checks",
+            Optional.empty(),
+            "ProjectState.Founded.scaling",
             Optional.empty());
 
     private Optional<Type> extension = Optional.empty();
@@ -272,6 +287,10 @@ class GoldenJournalTest {
         return Bytes.of(bytes).toHex();
     }
 
+    private boolean isScaled() {
+        return extension.equals(Optional.of(ScalingTerms.class));
+    }
+
     private Object sample(Type type) throws Exception {
         if (type instanceof ParameterizedType generic) {
             Type[] arguments = generic.getActualTypeArguments();
@@ -279,7 +298,11 @@ class GoldenJournalTest {
                 return List.of(sample(arguments[0]));
             }
             if (generic.getRawType() == Optional.class) {
-                return EXTENSIONS.contains(arguments[0]) && !extension.equals(Optional.of(arguments[0]))
+                boolean holdsScaling = isScaled()
+                        && List.<Type>of(OwnerData.class, DataAssignment.class).contains(arguments[0]);
+                return EXTENSIONS.contains(arguments[0])
+                                && !holdsScaling
+                                && !extension.equals(Optional.of(arguments[0]))
                         ? Optional.empty()
                         : Optional.of(sample(arguments[0]));
             }
@@ -352,6 +375,11 @@ class GoldenJournalTest {
                     && component.getName().equals("judges")
                     && !extension.equals(Optional.of(ProposalReview.class))) {
                 values.add(Optional.empty());
+                continue;
+            }
+            Object unscaled = WITH_SCALING.get(name(c) + "." + component.getName());
+            if (unscaled != null && !isScaled()) {
+                values.add(unscaled);
                 continue;
             }
             Object absent = WITH_SAFEGUARDS.get(name(c) + "." + component.getName());

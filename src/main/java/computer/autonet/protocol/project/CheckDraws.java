@@ -78,10 +78,10 @@ final class CheckDraws {
                 .toList();
     }
 
-    /** CHECK-06: the update is drawn after the last approval, so no checker knows whether it will be rechecked. */
+    /** CHECK-06: the update is drawn after its approval, so its checker cannot know of the recheck. */
     void planRechecks() {
         for (PendingRound round : progress.state().checkedRounds()) {
-            if (round.checked().isFinished() && !round.checked().recheckPlanned()) {
+            if (round.checked().isFirstPassOver() && !round.checked().recheckPlanned()) {
                 boolean wanted = !progress.state().isWithdrawn(round.round())
                         && new CheckerPool(progress.state(), round, context.slot()).hasSpareSolver();
                 progress.record(new ProjectEvent.RecheckPlanned(round.task(), wanted ? context.slot() : 0));
@@ -97,9 +97,10 @@ final class CheckDraws {
             RoundChecks checks = round.checked();
             if (checks.recheckSlot() > 0 && checks.recheckSlot() <= slot) {
                 progress.record(new ProjectEvent.RecheckPlanned(round.task(), 0));
-                Sample.of(Seeds.recheck(beacon, round.task()), checks.updates().size(), 1).segments().stream()
-                        .map(checks.updates()::get)
-                        .filter(UpdateCheck::isRecheck)
+                List<UpdateCheck> approved =
+                        checks.updates().stream().filter(UpdateCheck::isRecheck).toList();
+                Sample.of(Seeds.recheck(beacon, round.task()), approved.size(), 1).segments().stream()
+                        .map(approved::get)
                         .forEach(waiting::add);
             }
             var pool = new CheckerPool(progress.state(), round, slot);
@@ -121,7 +122,8 @@ final class CheckDraws {
         List<Assignment> assigned = new ArrayList<>();
         for (UpdateCheck check : waiting) {
             List<MemberKey> candidates = pool.order(Seeds.checkers(beacon, check.commitment()), pool.checkers(check));
-            if (!candidates.isEmpty()) {
+            // A recheck that had to queue would hold up the third round after it.
+            if (candidates.stream().anyMatch(member -> !check.isRecheck() || !load.containsKey(member))) {
                 assign(check, candidates, assigned, load);
             } else if (check.isRecheck()) {
                 progress.record(new ProjectEvent.CheckChanged(round.task(), check.approved()));

@@ -233,7 +233,11 @@ record CheckHandler(ProjectTransition progress, PendingRound round, UpdateCheck 
     private void expire(long deadline) {
         if (check.step() instanceof CheckStep.Replaying replay) {
             miss(replay.checker(), deadline < replay.deadlineMillis());
-            replace(replay.checker());
+            if (check.isRecheck()) {
+                giveUp();
+            } else {
+                replace(replay.checker());
+            }
         } else if (check.step() instanceof CheckStep.Voting panel) {
             MemberKey.all(Role.COORDINATOR, panel.awaited())
                     .forEach(seat -> miss(seat, quorumOf(panel).isPresent()));

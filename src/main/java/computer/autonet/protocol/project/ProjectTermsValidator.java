@@ -116,6 +116,11 @@ public record ProjectTermsValidator(ProjectTerms terms, Law law) {
         if (terms.samples() > 0 || terms.challenges().isPresent()) {
             return no("checkers are combined with samples or a court", "choose one way to verify updates");
         }
+        if (terms.stakeReserveMillis(law) > Parameter.SOLVER_LOCK.most()) {
+            return no(
+                    "with checkers and these phases, a stake would have to outlast a round by more than a year",
+                    "shorten the phases");
+        }
         Amount largest = new CheckBond(terms, law).largestReward();
         return largest.covers(terms.reward())
                 ? Optional.empty()

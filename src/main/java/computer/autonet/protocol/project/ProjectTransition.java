@@ -132,7 +132,11 @@ final class ProjectTransition {
      * would hold up all others.
      */
     private boolean enough(Role role, int wanted, Law law) {
-        return state.joined(role) >= wanted && 2 * state.eligible(role, law).owners() >= wanted;
+        // QUORUM-05: once a project runs, leaving must not hold it up more than vanishing does.
+        boolean underWay =
+                state.round() > 1 && RoundPolicies.quorum(state.terms()).isPresent();
+        return (underWay || state.joined(role) >= wanted)
+                && 2 * state.eligible(role, law).owners() >= wanted;
     }
 
     /** PROJ-16. */

@@ -51,6 +51,12 @@ public record RoundChecks(
         return recheckSlot == 0 && updates.stream().allMatch(UpdateCheck::isClosed);
     }
 
+    /** CHECK-06: a recheck runs beside replacement checkers, and does not wait for them. */
+    boolean isFirstPassOver() {
+        return updates.stream()
+                .allMatch(check -> check.isClosed() || !check.replaced().isEmpty());
+    }
+
     /** QUORUM-04: a replacement gets twice the pace and later ones the full time, because the shard itself may be slow. */
     long deadlineMillis(UpdateCheck check) {
         int draws = check.replaced().size() + 1;

@@ -64,6 +64,7 @@ class StateCommandTableTest {
             if (PLAYED.size() == SEEDS) {
                 PLAYED.addAll(debated());
                 PLAYED.add(ChallengeCourt.played());
+                PLAYED.add(ScriptedProject.played());
                 PLAYED.add(ForcedErrorsTest.allStamping(false, 2).world);
             }
         }
@@ -266,8 +267,9 @@ class StateCommandTableTest {
             var scenario = new Scenario(seed);
             scenario.run();
             askAll(scenario.world(), refusing);
-            // Only the last played network has forced errors.
-            askOthers(List.of(scenario.world(), PLAYED.get(PLAYED.size() - 1)), refusing);
+            // Only the last two played networks have checkers and forced errors.
+            askOthers(
+                    List.of(scenario.world(), PLAYED.get(PLAYED.size() - 2), PLAYED.get(PLAYED.size() - 1)), refusing);
         }
         assertThat(refusing)
                 .as("cells that were not put to the rules: let Scenario play networks that reach them")
