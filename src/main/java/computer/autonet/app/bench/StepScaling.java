@@ -26,9 +26,9 @@ final class StepScaling {
             ROUNDS,
             BASELINE_STEPS / ROUNDS,
             BATCH,
-            15_000,
+            10_000,
             BASELINE_STEPS / ROUNDS,
-            new Optimization(0, 1_000_000, false));
+            new Optimization(0, 300_000, false));
 
     /** The rate decays over a whole run, so each length needs its own run. Lengths are multiples of this. */
     private static final int RESOLUTION = 128;
@@ -59,9 +59,9 @@ final class StepScaling {
                 ROUNDS,
                 perRound,
                 BATCH,
-                solvers >= 8 ? 40_000 : 30_000,
+                solvers >= 16 ? 70_000 : 28_000,
                 perRound,
-                new Optimization(momentum, 3_000_000, true));
+                new Optimization(momentum, solvers >= 16 ? 6_000_000 : 3_000_000, true));
     }
 
     /** The serial steps of a complete run that reaches {@link #baselineLoss} while the next shorter run does not. */

@@ -25,6 +25,7 @@ import java.util.concurrent.ConcurrentHashMap;
  */
 public record KnownAnswer(ModelFamily.Design design, EncodedExamples examples, String expected) {
     private static final Set<String> PASSED = ConcurrentHashMap.newKeySet();
+    private static final String RELATIVE_EPSILON = "4b15f3ce8d70d953464199891574c7d8fb7e9375bcdbd9b146fc4225d76c091d";
 
     /** Tests this machine the first time that a family is used. */
     public static void requireOnce(ReproducibleFamily family) {
@@ -41,11 +42,29 @@ public record KnownAnswer(ModelFamily.Design design, EncodedExamples examples, S
     }
 
     void require(ReproducibleFamily family) {
-        String actual = compute(family, 1);
+        require(family.name(), compute(family, 1), expected);
+        require("the relative epsilon", relativeEpsilonSteps(), RELATIVE_EPSILON);
+    }
+
+    /** Hashes three steps of KERNEL-10 on random gradients. The result is the same for every family. */
+    private String relativeEpsilonSteps() {
+        var adam =
+                new ClippedAdam(new TrainingPlan(design.manifest(), 1, 20, 1, 30_000), new RelativeEpsilon(3_000_000));
+        var random = new SplittableRandom(1);
+        TrainingPoint point = TrainingPoint.start(new float[301]);
+        while (point.step() < 3) {
+            point = adam.step(
+                    point,
+                    FloatMatrix.uniform(1, point.parameters().length, 1, random).values());
+        }
+        return HexFormat.of().formatHex(point.root().toArray());
+    }
+
+    private static void require(String subject, String actual, String expected) {
         if (!actual.equals(expected)) {
             throw new TrainingException(
                     Reason.NOT_REPRODUCIBLE,
-                    "the known-answer test of " + family.name() + " gave " + actual + " instead of " + expected
+                    "the known-answer test of " + subject + " gave " + actual + " instead of " + expected
                             + ", so others would take this machine's work for forged",
                     "use another JDK or machine, and report this with the output of java -version");
         }

@@ -7,7 +7,7 @@ import computer.autonet.port.training.TrainingPoint;
 interface Optimizer {
     /** Selects the optimiser of a plan. The choice for an existing plan must never change, because its steps are replayed. */
     static Optimizer of(TrainingPlan plan) {
-        int relative = plan.optimization().relativeEpsilonMicros();
+        int relative = plan.relativeEpsilonMicros();
         return new ClippedAdam(plan, relative == 0 ? new ClippedAdam.Standard() : new RelativeEpsilon(relative));
     }
 

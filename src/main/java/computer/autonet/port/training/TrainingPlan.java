@@ -82,6 +82,11 @@ public record TrainingPlan(
         return new TrainingPlan(model, seed, other, batch, learningRateMicros, segmentSteps, optimization);
     }
 
+    /** The relative epsilon that a trainer uses, in millionths; 0 for standard Adam (KERNEL-10). */
+    public int relativeEpsilonMicros() {
+        return optimization.relativeEpsilonMicros();
+    }
+
     public TrainingPlan withOptimization(Optimization other) {
         return new TrainingPlan(model, seed, steps, batch, learningRateMicros, segmentSteps, other);
     }
@@ -102,7 +107,7 @@ public record TrainingPlan(
                 recipe.segmentSteps());
     }
 
-    /** The same plan as a project states it. */
+    /** The same plan as a project states it, without the optimization, which is a separate term. */
     public Recipe toRecipe() {
         if (model instanceof ModelManifest manifest) {
             return new Recipe(

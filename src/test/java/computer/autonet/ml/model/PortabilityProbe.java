@@ -4,9 +4,15 @@ import computer.autonet.ml.model.jepa.JepaFamily;
 import computer.autonet.ml.model.llama.SampleDecoder;
 import computer.autonet.ml.tensor.CpuFeatures;
 import computer.autonet.port.training.TrainingException;
+import computer.autonet.port.training.TrainingPlan;
+import computer.autonet.port.training.TrainingPoint;
+import computer.autonet.protocol.learning.Optimization;
+import computer.autonet.protocol.learning.OuterMomentum;
+import computer.autonet.protocol.learning.Parameters;
 import computer.autonet.testkit.Subprocess;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -18,6 +24,7 @@ public final class PortabilityProbe {
             LLAMA bf23b72c06da220add61c4012d63c095
             GENERATION 580721a7e56aa6bc145df2b6c25c984d
             JEPA 92adef09ca953b82c7329bebc3d7bf45
+            ROUNDS 6cd13133a5c1bc266ff54834272d2845
             TABLE 9d1e22b1b67549537e79160507f4a411
             REGRESSION 85ac652b95065117d0085758ccf8225d
             IMAGE f5a6e502b81bb7190c1eedd7adce2eb1
@@ -50,9 +57,27 @@ public final class PortabilityProbe {
         return "JEPA " + run.compute(family, threads).substring(0, 32) + "\n";
     }
 
+    /** Three rounds with outer momentum, a relative epsilon and eight-bit updates. */
+    private static String roundsHash() {
+        var optimization = new Optimization(700_000, 3_000_000, true);
+        var plan = new TrainingPlan(SampleModel.TABLE.design().manifest(), 1, 2, 4, 20_000, 2, optimization);
+        CpuModel model = SampleModel.TABLE.open();
+        Parameters base = Parameters.of(model.initial(1));
+        Parameters previous = base;
+        for (int round = 0; round < 3; round++) {
+            Parameters start = OuterMomentum.start(base, previous, optimization.momentumMicros());
+            TrainingPoint end = model.advance(plan, TrainingPoint.start(start.toArray()), SampleModel.TABLE.examples(8))
+                    .end();
+            previous = base;
+            base = optimization.decodeUpdate(start, optimization.encodeUpdate(start, Parameters.of(end.parameters())));
+        }
+        return "ROUNDS " + HexFormat.of().formatHex(base.id().hash().toArray(), 0, 16) + "\n";
+    }
+
     static String hashes(int threads) {
         return SampleDecoder.hashes(threads)
                 + jepaHash(threads)
+                + roundsHash()
                 + Stream.of(SampleModel.values())
                         .map(sample -> sample + " "
                                 + new KnownAnswer(sample.design(), sample.examples(60), "")
