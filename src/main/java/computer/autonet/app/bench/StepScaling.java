@@ -22,16 +22,18 @@ final class StepScaling {
     static final int NOT_REACHED = Integer.MAX_VALUE;
 
     private static final int ROUNDS = 32;
+
+    /** Half the batch was best for one machine. Two of its steps count as one. */
     static final Hyperparameters BASELINE = new Hyperparameters(
             ROUNDS,
-            BASELINE_STEPS / ROUNDS,
-            BATCH,
+            2 * BASELINE_STEPS / ROUNDS,
+            BATCH / 2,
             10_000,
-            BASELINE_STEPS / ROUNDS,
+            2 * BASELINE_STEPS / ROUNDS,
             new Optimization(0, 300_000, false));
 
     /** The rate decays over a whole run, so each length needs its own run. Lengths are multiples of this. */
-    private static final int RESOLUTION = 128;
+    private static final int RESOLUTION = 96;
 
     private static final int SEEDS = 3;
 
@@ -53,15 +55,12 @@ final class StepScaling {
 
     /** The tuned recipe in which each solver takes {@code serialSteps} steps over all rounds. */
     Hyperparameters recipe(int solvers, int serialSteps) {
-        int perRound = serialSteps / ROUNDS;
+        int rounds = solvers >= 16 ? 48 : ROUNDS;
+        int rate = solvers >= 16 ? 40_000 : 28_000;
         int momentum = solvers >= 8 ? 800_000 : solvers >= 4 ? 700_000 : 500_000;
+        int perRound = serialSteps / rounds;
         return new Hyperparameters(
-                ROUNDS,
-                perRound,
-                BATCH,
-                solvers >= 16 ? 70_000 : 28_000,
-                perRound,
-                new Optimization(momentum, solvers >= 16 ? 6_000_000 : 3_000_000, true));
+                rounds, perRound, BATCH, rate, perRound, new Optimization(momentum, 3_000_000, true));
     }
 
     /** The serial steps of a complete run that reaches {@link #baselineLoss} while the next shorter run does not. */
@@ -78,7 +77,7 @@ final class StepScaling {
 
     /** Walks up or down from a guess to the length at which {@code reaches} becomes true. */
     static int shortest(int guess, IntPredicate reaches) {
-        int length = (guess / RESOLUTION + 1) * RESOLUTION;
+        int length = (guess / RESOLUTION + 2) * RESOLUTION;
         if (reaches.test(length)) {
             while (length > RESOLUTION && reaches.test(length - RESOLUTION)) {
                 length -= RESOLUTION;

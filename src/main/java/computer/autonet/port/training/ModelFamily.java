@@ -43,6 +43,12 @@ public interface ModelFamily {
             this(rounds, steps, batch, learningRateMicros, segmentSteps, Optimization.PLAIN);
         }
 
+        /** The same settings, with updates a quarter of the size. */
+        public Hyperparameters withEightBitUpdates() {
+            return withOptimization(
+                    new Optimization(optimization.momentumMicros(), optimization.relativeEpsilonMicros(), true));
+        }
+
         public Hyperparameters withOptimization(Optimization other) {
             return new Hyperparameters(rounds, steps, batch, learningRateMicros, segmentSteps, other);
         }

@@ -59,20 +59,30 @@ class LoraSoak {
         EncodedExamples training = slice(all, TEST_END, all.count());
         EncodedExamples validation = slice(all, 0, ROUND_VALIDATION_END);
         var family = new LlamaFamily();
-        ModelFamily.Design design = family.design(new ModelFamily.Request(Map.of(), validation, training.count(), Optional.of(base.folder()), 0));
-        var driver = new LocalRounds(design.manifest(), family.open(design.manifest(), design.frozen(), 1), training, validation);
-        Campaign.run("lora", seed -> compare(driver, slice(all, 0, VALIDATION_END), slice(all, VALIDATION_END, TEST_END), seed));
+        ModelFamily.Design design = family.design(
+                new ModelFamily.Request(Map.of(), validation, training.count(), Optional.of(base.folder()), 0));
+        var driver = new LocalRounds(
+                design.manifest(), family.open(design.manifest(), design.frozen(), 1), training, validation);
+        Campaign.run(
+                "lora",
+                seed -> compare(driver, slice(all, 0, VALIDATION_END), slice(all, VALIDATION_END, TEST_END), seed));
     }
 
     private static String compare(LocalRounds driver, EncodedExamples validation, EncodedExamples test, long seed) {
-        double untrained = driver.model().evaluate(driver.model().initial(seed), validation).loss();
+        double untrained = driver.model()
+                .evaluate(driver.model().initial(seed), validation)
+                .loss();
         List<String> rows = new ArrayList<>(List.of("untrained: validation %.4f".formatted(untrained)));
         for (Run run : RUNS) {
             if (run.name().matches(SELECTED)) {
                 float[] trained = run.train(driver, seed);
                 double loss = driver.model().evaluate(trained, validation).loss();
                 assertThat(loss).as(run.name()).isLessThan(untrained);
-                rows.add("%s: validation %.4f, test %.4f".formatted(run.name(), loss, driver.model().evaluate(trained, test).loss()));
+                rows.add("%s: validation %.4f, test %.4f"
+                        .formatted(
+                                run.name(),
+                                loss,
+                                driver.model().evaluate(trained, test).loss()));
                 System.out.println("autonet.soak " + rows.get(rows.size() - 1));
             }
         }
@@ -80,7 +90,15 @@ class LoraSoak {
     }
 
     private static EncodedExamples windows(Path text, PretrainedDecoder base) {
-        var options = new ReadOptions(Optional.empty(), Optional.empty(), Optional.empty(), List.of(), List.of(), Optional.empty(), Optional.empty(), Optional.of(TOKENS));
+        var options = new ReadOptions(
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                List.of(),
+                List.of(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.of(TOKENS));
         try (var importer = new DataImporter(options, note -> {})) {
             return importer.whole(importer.analyzeCorpus(text, () -> base));
         }

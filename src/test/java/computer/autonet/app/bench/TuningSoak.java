@@ -39,7 +39,7 @@ class TuningSoak {
                         "; ",
                         alone(SEED_OFFSET + seed),
                         averaged(8, 1_536, SEED_OFFSET + seed),
-                        averaged(16, 1_024, SEED_OFFSET + seed)));
+                        averaged(16, 1_152, SEED_OFFSET + seed)));
     }
 
     private String alone(long seed) {

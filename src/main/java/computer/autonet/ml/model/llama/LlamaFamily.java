@@ -123,6 +123,13 @@ public final class LlamaFamily extends ReproducibleFamily {
         return new Hyperparameters(3, 24, Math.max(1, Math.min(8, STEP_TOKENS / typical)), 4_000, 1);
     }
 
+    /** Outer momentum gave no clear gain in so short a run (docs/measurements.md). */
+    @Override
+    public Hyperparameters scaledDefaults(ModelManifest manifest, long exampleCount, int solvers) {
+        Hyperparameters plain = defaults(manifest, exampleCount, solvers);
+        return solvers == 1 ? plain : plain.withEightBitUpdates();
+    }
+
     @Override
     public IntToLongFunction costByLength(ModelManifest manifest) {
         DecoderShape shape = DecoderShape.read(new ModelSettings(manifest.settings()));
