@@ -1,35 +1,149 @@
 """Predicts with a model folder, without Autonet: model_folder.py MODEL INPUT [PRETRAINED].
 
-Prints a JSON object with the predictions of each way to load the model. INPUT is a plain CSV file, or a folder of
-images whose sides are a multiple of the model's.
+Prints a JSON object with the predictions of each way to load the model. INPUT is a UTF-8 CSV file in the
+conventions of the training data, or a folder of images whose sides are a multiple of the model's.
 """
 
+import calendar
+import contextlib
 import csv
 import json
+import re
 import sys
+import unicodedata
+from datetime import datetime, timedelta, timezone
+from decimal import Decimal
 from pathlib import Path
 
 import numpy as np
 import onnxruntime
 from safetensors.numpy import load_file
 
+MISSING = re.compile(r"\W*|\\n|[#<]?n[./]?[ad][.>]?|na[nt]|null|none|unknown|missing|#[a-z/0]+[!?]|0000-00-00.*")
+MARKERS = {"", "?", "NA", "N/A", "n/a", "#N/A", "<NA>", "NaN", "nan", "null", "NULL", "\\N"}
+CURRENCIES = {"usd": "$", "us$": "$", "eur": "€", "euro": "€", "gbp": "£", "jpy": "¥", "inr": "₹", "rs": "₹"}
+MAGNITUDES = {"k": 3, "m": 6, "b": 9, "bn": 9}
+CLOCKS = ["%H:%M", "%H:%M:%S", "%H:%M:%S.%f", "%I:%M %p", "%I:%M:%S %p"]
+DAYS = ["%Y-%m-%d", "%Y-%m", "%Y%m%d", "%d-%b-%Y", "%d-%b-%y", "%d-%B-%Y", "%b-%d-%Y", "%B-%d-%Y", "%b-%Y", "%B-%Y"]
+ORDERS = {"DMY": ["%d-%m-%Y", "%d-%m-%y"], "MDY": ["%m-%d-%Y", "%m-%d-%y"], "YMD": ["%y-%m-%d"]}
+EPOCH = datetime(1970, 1, 1, tzinfo=timezone.utc)
+DAY_SECONDS = 86_400
 
-def read_rows(path):
-    with open(path, encoding="utf-8", newline="") as file:
-        return list(csv.DictReader(file))
+
+def read_rows(path: Path) -> list[dict[str, str]]:
+    with open(path, encoding="utf-8-sig", newline="") as file:
+        delimiter = max(",;\t|", key=file.readline().count)
+        file.seek(0)
+        header, *rows = (
+            [unicodedata.normalize("NFC", cell.strip()) for cell in row]
+            for row in csv.reader(file, delimiter=delimiter)
+        )
+    keys = [re.sub(r"[\s_]+", "_", name.lower()) for name in header]
+    return [dict(zip(keys, row, strict=True)) for row in rows if any(row)]
 
 
-def encode_row(row, spec):
+def plain_number(text: str, form: dict) -> Decimal | None:
+    mark, group = ",." if form.get("decimal") == "COMMA" else ".,"
+    separator = rf"[{group}'\u2019\s]"
+    if re.fullmatch(rf"[-+]?[1-9]\d{{0,2}}((,\d\d)*{separator}\d{{3}})+([{mark}]\d*)?", text):
+        text = re.sub(separator, "", text)
+    if re.fullmatch(rf"[-+]?(\d+[{mark}]?\d*|[{mark}]\d+)([eE][-+]?\d+)?", text):
+        return Decimal(text.replace(mark, "."))
+    return None
+
+
+def parse_number(cell: str, form: dict) -> Decimal:
+    text = re.sub(r"[\u2212\u2013]", "-", unicodedata.normalize("NFKC", cell).lower())
+    text = re.sub(r"(?<=\d[.,])--?", "0", text)
+    parts = re.fullmatch(r"(\D*?)((?:(?<![a-z])[.,])?\d(?:[\d.,]|[ '\u2019]\d|e[-+]?\d)*)(.*)", text)
+    value = plain_number(parts[2], form) if parts else None
+    if value is None:
+        raise ValueError(f"{cell!r} is not a number with the model's decimal mark")
+    prefix, suffix = (re.sub(r"[-+()<>=≤≥~≈. ]", "", parts[i]) for i in (1, 3))
+    unit = form.get("unit", "")
+    if suffix in MAGNITUDES and suffix != unit and (prefix or suffix == "k"):
+        value, suffix = value.scaleb(MAGNITUDES[suffix]), ""
+    found = CURRENCIES.get(prefix + suffix, prefix + suffix)
+    if found not in ("", unit, unit + "s"):
+        raise ValueError(f"{cell!r} is not in the model's unit {unit!r}")
+    value = value.scaleb({"%": -2, "‰": -3}.get(found, 0))
+    return -value if re.search(r"[-(]", parts[1]) or re.search(r"-(?![a-z])", parts[3]) else value
+
+
+def parse_with(text: str, patterns: list[str]) -> datetime:
+    for pattern in patterns:
+        with contextlib.suppress(ValueError):
+            time = datetime.strptime(text, pattern)
+            year = time.year - 100 if "%y" in pattern and time.year >= 2050 else time.year
+            return time.replace(year=year, tzinfo=time.tzinfo or timezone.utc)
+    raise ValueError(f"{text!r} is not a date or time that this script reads; use ISO 8601")
+
+
+def parse_seconds(cell: str, form: dict) -> float | None:
+    """Seconds since 1970 in UTC, or since midnight without a date; None for a placeholder."""
+    day, clock = re.fullmatch(r"(.*?)[T, ]*(\d\d?:\d\d.*)?", unicodedata.normalize("NFKC", cell)).groups()
+    date = EPOCH
+    if not form["dates"]["timeOnly"]:
+        date = parse_with(re.sub(r"[/., ]+", "-", day), ORDERS.get(form["dates"].get("order"), []) + DAYS)
+    time = parse_with(clock or "0:00", [each + zone for zone in ("", "%z", " %z", " UTC") for each in CLOCKS])
+    return None if date.year in (1, 9999) else (date - EPOCH + (time - EPOCH.replace(year=1900))).total_seconds()
+
+
+def encode_cycle(cycle: str, seconds: float | None) -> list[float]:
+    if seconds is None:
+        return [0] * (7 if cycle == "WEEKDAY" else 2)
+    date = (EPOCH + timedelta(seconds=seconds)).timetuple()
+    if cycle == "WEEKDAY":
+        return [day == date.tm_wday for day in range(7)]
+    turn = {
+        "DAY_OF_YEAR": (date.tm_yday - 1) / (365 + calendar.isleap(date.tm_year)),
+        "TIME_OF_DAY": seconds % DAY_SECONDS / DAY_SECONDS,
+    }[cycle]
+    return [np.sin(2 * np.pi * turn), np.cos(2 * np.pi * turn)]
+
+
+def encode_number(cell: str, column: dict, form: dict) -> list[float]:
+    adjustment = column.get("adjustment", {})
+    if MISSING.fullmatch(cell.lower()) or cell.lower() in form.get("missingWords", []):
+        value = None
+    elif "cycles" in column:
+        value = parse_seconds(cell, form)
+    elif float(number := parse_number(cell, form)) in adjustment.get("placeholders", []):
+        value = None
+    else:
+        value = float(np.float32(number - Decimal(adjustment.get("offset", 0))))
+    inputs = [0]
+    if value is not None:
+        clipped = np.clip(value, adjustment.get("min", -np.inf), adjustment.get("max", np.inf))
+        inputs = [(clipped - column["mean"]) / column["scale"]]
+    if column["missingFlag"]:
+        inputs.append(value is None)
+    return inputs + [each for cycle in column.get("cycles", []) for each in encode_cycle(cycle, value)]
+
+
+def encode_category(cell: str, categories: list[str], form: dict) -> list[bool]:
+    """Matches the exact spelling, or else an equal number or another case if the model has conventions."""
+
+    def key(text: str) -> Decimal | str:
+        if not form:
+            return text.lower() if text.lower() in ("true", "false") else re.sub(r"^(-?\d+)[.,]00?$", r"\1", text)
+        number = plain_number(text, form)
+        folded = " ".join(unicodedata.normalize("NFKC", text).lower().split()).removesuffix(".")
+        return folded if number is None else number
+
+    matches = [cell]
+    if cell not in categories and cell not in MARKERS:
+        matches = [category for category in categories if key(category) == key(cell)]
+    one_hot = [matches == [category] for category in categories]
+    return [*one_hot, not any(one_hot)]
+
+
+def encode_row(row: dict[str, str], spec: dict, conventions: dict) -> list[float]:
     inputs = []
     for column in spec["numeric"]:
-        cell = row[column["column"]]
-        missing = cell in ("", "NA")
-        inputs.append(0 if missing else (float(cell) - column["mean"]) / column["scale"])
-        if column["missingFlag"]:
-            inputs.append(missing)
+        inputs += encode_number(row[column["column"]], column, conventions.get(column["column"], {}))
     for column in spec["categorical"]:
-        one_hot = [row[column["column"]] == category for category in column["categories"]]
-        inputs += [*one_hot, not any(one_hot)]
+        inputs += encode_category(row[column["column"]], column["categories"], conventions.get(column["column"], {}))
     return inputs
 
 
@@ -74,7 +188,8 @@ def embed(folder, pretrained, texts, max_tokens):
 
 def decode(outputs, target):
     if target["type"] == "regression":
-        return outputs * target["scale"] + target["mean"]
+        offset = float(target.get("adjustment", {}).get("offset", 0))
+        return outputs.astype(np.float64) * target["scale"] + target["mean"] + offset
     weights = np.exp(outputs - outputs.max(axis=1, keepdims=True))
     return weights / weights.sum(axis=1, keepdims=True)
 
@@ -83,8 +198,8 @@ def main(folder, data, pretrained=None):
     preprocessing = json.loads((folder / "config.json").read_bytes())["preprocessing"]
     spec = preprocessing["input"]
     tensors = load_file(folder / "model.safetensors")
-    if spec["type"] == "table":
-        inputs = np.float32([encode_row(row, spec) for row in read_rows(data)])
+    if spec["type"] in ("table", "extended-table"):
+        inputs = np.float32([encode_row(row, spec, preprocessing.get("conventions", {})) for row in read_rows(data)])
         outputs = {"onnx": run_onnx(folder, inputs), "safetensors": run_mlp(tensors, inputs)}
     elif spec["type"] == "image":
         outputs = {"onnx": run_onnx(folder, [encode_image(path, spec["size"]) for path in sorted(data.glob("*/*"))])}

@@ -1,6 +1,7 @@
 package computer.autonet.cli.train;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -11,15 +12,23 @@ import computer.autonet.ml.data.folder.ModelFolder;
 import computer.autonet.ml.data.hub.PretrainedModel;
 import computer.autonet.testkit.LocalModels;
 import computer.autonet.testkit.PythonPeer;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.LocalDateTime;
+import java.time.format.DateTimeFormatter;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
+import java.util.function.IntFunction;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Python reads a model folder with the usual libraries, and gets the predictions of {@code predict}. */
 @Tag("models")
@@ -68,6 +77,63 @@ class PythonExportTest {
             assertSamePredictions(
                     LocalModels.PENGUINS, ReadOptions.labelled(label), Optional.empty(), "onnx", "safetensors");
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            en | M/d/yy h:mm a | $%,.2f | y
+            de | dd.MM.yyyy | %,.2f € | stamp
+            fr | yyyy-MM-dd'T'HH:mm:ss'+02:00' | %,(.1f kg | price
+            """)
+    void datesAmountsAndOutliersAgree(String language, String dates, String amounts, String label) throws Exception {
+        Locale locale = Locale.forLanguageTag(language);
+        Path data = table(
+                "Sold at;price;share;stamp;weight;region;clock;y",
+                i -> String.join(
+                        ";",
+                        LocalDateTime.of(2023, 1, 1, 0, 0)
+                                .plusMinutes(7_001L * i)
+                                .format(DateTimeFormatter.ofPattern(dates, Locale.US)),
+                        String.format(locale, amounts, 37.25 * i - 90),
+                        String.format(locale, "%.1f%%", 0.7 * i),
+                        "" + (1_700_000_000_000L + i),
+                        i < 6
+                                ? List.of("999999", "72000", "<40", "-", "pending", "pending")
+                                        .get(i)
+                                : "" + (45 + i % 60),
+                        List.of("NA", "EMEA", "", "7", "07").get(i % 5),
+                        i % 24 + ":15",
+                        "c" + i % 2));
+        assertOnlyTheCurrentScriptReads(data, label);
+    }
+
+    /** The released script can parse these cells, so only the model's type keeps it from a wrong answer. */
+    @Test
+    void theReleasedScriptFailsWhereItWouldBeWrong() throws Exception {
+        assertOnlyTheCurrentScriptReads(table("x,y", i -> (i == 0 ? 999_999 : i % 30) + ",c" + i % 2), "y");
+        assertOnlyTheCurrentScriptReads(
+                table("x,y", i -> List.of("7", "07", "other").get(i % 3) + ",c" + i % 2), "y");
+    }
+
+    private Path table(String header, IntFunction<String> row) throws IOException {
+        return Files.write(
+                temp.resolve("t.csv"),
+                Stream.concat(Stream.of(header), IntStream.range(0, 100).mapToObj(row))
+                        .toList());
+    }
+
+    private void assertOnlyTheCurrentScriptReads(Path data, String label) throws Exception {
+        Path model = temp.resolve("model");
+        ModelFolder.write(
+                model, LocalModels.train(data, ReadOptions.labelled(label), Optional.empty()), LocalModels.CARD);
+        String python = PythonPeer.run(Path.of("src/test/python/model_folder.py"), model.toString(), data.toString());
+        assertAgree(
+                "onnx",
+                LocalModels.predict(model, data).get("predictions"),
+                new ObjectMapper().readTree(python).path("onnx"));
+        assertThatThrownBy(() -> PythonPeer.run(
+                        Released.AEA9C0EA.file("python/model_folder.py"), model.toString(), data.toString()))
+                .hasMessageContaining("KeyError");
     }
 
     @Test

@@ -3,6 +3,7 @@ package computer.autonet.ml.inference;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.within;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import computer.autonet.base.Bytes;
@@ -124,6 +125,18 @@ class MarketModelsTest {
     }
 
     @Test
+    void rowsFollowTheModelsConventionsAndUnknownCategoriesAreNamed() throws IOException {
+        Path table = Files.writeString(
+                folder.resolve("t.csv"), "x;kind;y\n" + "2.200;a;1700000000,5\n2,5;b;1700000009,5\n".repeat(20));
+        MarketModel model = open(train(table, Optional.of("y")));
+        JsonNode answer =
+                ask(model, "{'rows':[{'x':'2.200','kind':'a'},{'x':2.200,'kind':'b'},{'x':1,'kind':'c'}]}", 3);
+        assertThat(answer.at("/predictions/0/value").asDouble()).isCloseTo(1_700_000_000.5, within(1.0));
+        assertThat(answer.at("/predictions/1/value").asDouble()).isCloseTo(1_700_000_009.5, within(1.0));
+        assertThat(answer.get("unknown")).hasToString("[{\"column\":\"kind\",\"count\":1,\"values\":[\"c\"]}]");
+    }
+
+    @Test
     void aPngGivesWhatPredictGives() throws IOException {
         SavedModel saved = train(LocalModels.images(folder.resolve("images")), Optional.empty());
         Path png = folder.resolve("new.png");
@@ -161,6 +174,9 @@ class MarketModelsTest {
                 reviews, LocalModels.TEXT, Optional.of(LocalModels.tinyEncoder(folder.resolve("bert"))));
         try (MarketModel model = open(saved)) {
             assertSameProbabilities(ask(model, "{'texts':['good']}", 1), local(saved, reviews));
+            assertThat(ask(model, "{'texts':['good','" + "bad ".repeat(9) + "']}", 2)
+                            .get("truncated"))
+                    .hasToString("[1]");
             assertThat(ask(model, "{'texts':['good','bad'],'embed':true}", 2).findValues("embedding"))
                     .hasSize(2)
                     .doesNotHaveDuplicates()

@@ -207,6 +207,15 @@ class ServeCommandTest {
     }
 
     @Test
+    void aSkippedRowIsNamedAndTheOthersHaveTheirLines() throws IOException {
+        List<String> lines = Files.readAllLines(LocalModels.PENGUINS);
+        String table = String.join("\n", lines.get(0), lines.get(1), ",,,,,,,", lines.get(2));
+        JsonNode answer = ok(server.post("/predict?model=penguins", "text/csv", table.getBytes(UTF_8)));
+        assertThat(answer.findValuesAsText("line")).containsExactly("2", "4");
+        assertThat(answer.get("warnings").toString()).contains("1 empty row left out (line 3)");
+    }
+
+    @Test
     void imagesAndTextsAreClassifiedInOrder() throws IOException {
         byte[] red = Files.readAllBytes(folder.resolve("images/red/1.png"));
         byte[] blue = Files.readAllBytes(folder.resolve("images/blue/0.png"));

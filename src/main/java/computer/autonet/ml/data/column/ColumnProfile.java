@@ -18,6 +18,7 @@ import java.util.regex.Pattern;
 public final class ColumnProfile {
     private static final int MAX_DISTINCT = 10_000;
     private static final int MAX_DISTINCT_NUMBERS = 64;
+    private static final int MAX_CODES = 255;
     private static final int MAX_CATEGORY_CHARS = 256;
     private static final int ENTRY_BYTES = 112;
     private static final int MANY_VALUES = 20;
@@ -51,6 +52,9 @@ public final class ColumnProfile {
     private long present;
     private long placeholders;
     private long compactDates;
+    private int width;
+    private boolean fixedWidth = true;
+    private boolean leadingZero;
 
     /**
      * Starts an empty profile.
@@ -72,7 +76,13 @@ public final class ColumnProfile {
             }
             return;
         }
-        present++;
+        width = present++ == 0 ? cell.length() : width;
+        // Shorter numbers are padded for other reasons, as in the time 0830.
+        fixedWidth = fixedWidth
+                && cell.length() == width
+                && width >= (type == CellType.STRING ? 3 : 5)
+                && cell.chars().allMatch(Character::isDigit);
+        leadingZero |= cell.charAt(0) == '0';
         long plain = numbers.plain();
         classify(line, cell, type);
         if (!overflowed) {
@@ -122,7 +132,7 @@ public final class ColumnProfile {
         }
         distinctNumbers += number ? 1 : 0;
         if (distinct.size() > MAX_DISTINCT
-                || distinctNumbers > maxDistinctNumbers
+                || distinctNumbers > Math.max(maxDistinctNumbers, fixedWidth ? MAX_CODES : 0)
                 || cell.value().length() > MAX_CATEGORY_CHARS) {
             overflowed = true;
             distinct.clear();
@@ -183,6 +193,11 @@ public final class ColumnProfile {
                 .toList();
     }
 
+    /** Whether the cells are repeated strings of digits with leading zeros, such as postal codes. */
+    public boolean looksLikeCodes() {
+        return fixedWidth && leadingZero && !overflowed && distinct.size() <= Math.min(MAX_CODES, present / 2);
+    }
+
     public boolean looksLikeDates() {
         long count = dates.count() - (compactDates < numbers.plain() ? compactDates : 0);
         return count > 0
@@ -198,7 +213,7 @@ public final class ColumnProfile {
     /** Whether the column is meant to hold numbers. The more distinct numbers it has, the more other cells it may have. */
     public boolean looksNumeric() {
         long exact = numbers.count() - numbers.bounds();
-        if (exact == 0) {
+        if (exact == 0 || looksLikeCodes()) {
             return false;
         }
         if (isMost(numbers.plain(), present)) {

@@ -45,7 +45,10 @@ public final class ColumnValues {
                                 || (marker.type() == CellType.STRING && !meansMissing.test(marker.value()))))
                 .toList();
         Stream.concat(column.spellings().stream(), markers.stream())
-                .sorted(Comparator.comparingLong(Occurrence::count).reversed().thenComparing(Occurrence::value))
+                .sorted(Comparator.comparingLong(Occurrence::count)
+                        .reversed()
+                        .thenComparingInt(each -> each.value().length())
+                        .thenComparing(Occurrence::value))
                 .forEach(this::add);
     }
 

@@ -17,7 +17,9 @@ final class ExactMoments {
     private long count;
     private boolean integral = true;
 
-    void add(float value) {
+    /** Adds the nearest float. */
+    void add(double exact) {
+        float value = (float) exact;
         int bits = Float.floatToRawIntBits(value);
         int field = (bits >>> 23) & 0xFF;
         long mantissa = (bits & 0x7FFFFF) | (field == 0 ? 0 : 0x800000);
@@ -25,7 +27,7 @@ final class ExactMoments {
         sums[exponent] += bits < 0 ? -mantissa : mantissa;
         lowSquares[exponent] += (mantissa * mantissa) & ((1 << MANTISSA_BITS) - 1);
         highSquares[exponent] += (mantissa * mantissa) >>> MANTISSA_BITS;
-        integral &= value == Math.rint(value);
+        integral &= value == Math.rint(value) && Math.abs(exact - Math.rint(exact)) < 1e-6;
         count++;
     }
 

@@ -96,7 +96,7 @@ public final class NumberFit {
             if (outlier) {
                 notes.add("an outlier, which may dominate the training; correct it if it is wrong", row);
             }
-            floats.add((float) value);
+            floats.add(value);
             if (shifted) {
                 decimals.add(reader.exact(row));
             }

@@ -61,7 +61,7 @@ public final class NumberProfile {
 
     private void add(double value, ExactMoments moments, Extremes extremes) {
         if (!Double.isNaN(value)) {
-            moments.add((float) value);
+            moments.add(value);
             extremes.add(value);
         }
     }

@@ -27,10 +27,11 @@ public record Quantity(String digits, int exponent, String unit, boolean bound, 
     private static final Pattern CURRENCY = Pattern.compile(
             "(?i:[a-z]{0,3}\\p{Sc}|usd|eur|gbp|jpy|chf|cad|aud|nzd|cny|rmb|inr"
                     + "|brl|mxn|sek|nok|dkk|pln|czk|huf|rub|try|zar|krw|sgd|hkd|aed|sar|idr|ngn|thb|zł|kč|(?:kr|s?fr|rp)\\.?)|Rs\\.?");
-    private static final Pattern FORM = Pattern.compile("(?<bound>[<>]=?|[≤≥~≈])? *+(?<open>\\()?(?<sign>[-+])? *+"
-            + "(?:(?<prefix>%|" + CURRENCY + ") *+(?<inner>[-+(])?)?"
-            + "(?<digits>[.,]?\\d(?:[\\d.,]|[ '’](?=\\d))*+(?:[eE][-+]?\\d++)?)(?<after>--?|[+)])?"
-            + "(?<gap> *+)(?<unit>[%‰\"']|[\\p{L}\\p{Sc}°/][\\p{L}\\p{Sc}°/. ]{0,15}[23]?)?(?<close>[-)])?");
+    private static final Pattern FORM = Pattern.compile(
+            "(?<bound>[<>]=?|[≤≥~≈])? *+(?<open>\\()?(?<sign>[-+])? *+"
+                    + "(?:(?<prefix>%|" + CURRENCY + ") *+(?<inner>[-+(])?)?"
+                    + "(?<digits>[.,]?\\d(?:[\\d.,]|[ '’](?=\\d))*+(?:[eE][-+]?\\d++)?)(?:-(?=\\p{L})|(?<after>--?|[+)]))?"
+                    + "(?<gap> *+)(?<unit>[%‰\"']|/?[\\p{L}\\p{Sc}°][\\p{L}\\p{Sc}°/. ]{0,15}(?:[23]|(?<=/)100 ?\\p{L}{1,2})?)?(?<close>[-)])?");
     private static final Pattern MAGNITUDE = Pattern.compile("(k|m|mn|mio|million|b|bn|mrd|billion)\\b\\.? ?(.*)");
     private static final Pattern INDIAN_GROUPS = Pattern.compile("[1-9]\\d?(,\\d\\d)+,\\d{3}(\\.\\d+)?");
     private static final Pattern PLURAL = Pattern.compile("(?<=\\p{L}{3}|lb|hr|yr|kg|km|pc)s$");
@@ -38,6 +39,7 @@ public record Quantity(String digits, int exponent, String unit, boolean bound, 
     /** How spreadsheets are told to keep digits as text. */
     private static final Pattern ESCAPED = Pattern.compile("^'|^=\"(.*)\"$");
 
+    private static final Pattern MONTH = Pattern.compile("(?i)jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec");
     private static final Set<String> ORDINALS = Set.of("st", "nd", "rd", "th");
     private static final Map<String, String> SYNONYMS = Map.of(
             "usd", "$", "us$", "$", "dollar", "$", "eur", "€", "euro", "€", "gbp", "£", "jpy", "¥", "inr", "₹", "rs",
@@ -92,7 +94,8 @@ public record Quantity(String digits, int exponent, String unit, boolean bound, 
     private static Optional<Quantity> withUnit(String number, Matcher form, boolean bound) {
         String prefix = unitName(part(form, "prefix"));
         String suffix = part(form, "unit");
-        if (ORDINALS.contains(suffix) && part(form, "gap").isEmpty()) {
+        if ((ORDINALS.contains(suffix) && part(form, "gap").isEmpty())
+                || MONTH.matcher(suffix).matches()) {
             return Optional.empty();
         }
         int exponent = 0;

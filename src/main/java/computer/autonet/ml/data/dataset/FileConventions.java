@@ -131,7 +131,7 @@ final class FileConventions {
         if (found.isEmpty() && numbers.hasAmbiguousComma()) {
             throw DataException.malformed(
                     first(cells, index) + " could have decimals or thousands",
-                    "give --decimal comma or --decimal point");
+                    "give --decimal comma or --decimal point, or write numbers like 1234.5");
         }
         DecimalMark mark = found.orElse(DecimalMark.POINT);
         boolean doubtful = found.isEmpty()

@@ -1,0 +1,88 @@
+package computer.autonet.ml.data.dataset;
+
+import computer.autonet.cli.train.ReadingFlags;
+import computer.autonet.ml.data.dataset.Preprocessing.NumericColumn;
+import computer.autonet.ml.data.dataset.Preprocessing.TableInput;
+import computer.autonet.port.training.EncodedExamples;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.IntFunction;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import picocli.CommandLine;
+
+/** A preprocessing that was inferred from a table with the label {@code y}, and the notes about the latest file. */
+final class ColumnFixture {
+    final List<String> notes = new ArrayList<>();
+    final List<String> truths = new ArrayList<>();
+    final String description;
+    final EncodedExamples examples;
+    Preprocessing model;
+    private final Path file;
+
+    ColumnFixture(Path folder, String table, String... flags) throws IOException {
+        file = Files.writeString(folder.resolve("t"), table);
+        try (var importer = new DataImporter(
+                options(Stream.concat(Stream.of("--label=y"), Stream.of(flags)).toArray(String[]::new)), notes::add)) {
+            DataAnalysis analysis = importer.analyze(file, () -> folder);
+            model = analysis.preprocessing();
+            description = String.join("\n", analysis.description()).replaceAll(" +", " ");
+            examples = importer.whole(analysis);
+        }
+    }
+
+    private static ReadOptions options(String... flags) {
+        var parsed = new ReadingFlags();
+        new CommandLine(parsed).setCaseInsensitiveEnumValuesAllowed(true).parseArgs(flags);
+        return parsed.options();
+    }
+
+    static String table(String header, int count, IntFunction<String> row) {
+        return IntStream.range(0, count).mapToObj(row).collect(Collectors.joining("\n", header + "\n", "\n"));
+    }
+
+    NumericColumn firstNumeric() {
+        return ((TableInput) model.input()).numeric().get(0);
+    }
+
+    String notes() {
+        return String.join("\n", notes);
+    }
+
+    /** Each row's numeric inputs, followed by its category codes. */
+    List<List<Float>> read(String table, String... flags) throws IOException {
+        notes.clear();
+        truths.clear();
+        int numbers = ((TableInput) model.input()).schema().numeric();
+        List<List<Float>> rows = new ArrayList<>();
+        ReadOptions options = options(flags);
+        TableSource.open(
+                        options.file(Files.writeString(file, table), notes::add),
+                        Map.of(Preprocessing.FILE, model.toBytes()),
+                        options,
+                        false,
+                        notes::add)
+                .forEach(example -> {
+                    ByteBuffer record = ByteBuffer.wrap(example.toRecord(0)).position(Float.BYTES);
+                    List<Float> row = new ArrayList<>();
+                    while (record.hasRemaining()) {
+                        row.add(row.size() < numbers ? record.getFloat() : (float) record.getInt());
+                    }
+                    rows.add(row);
+                    truths.add(example.label);
+                });
+        return rows;
+    }
+
+    /** The first row's first number, as the model sees it. */
+    double value(String table, String... flags) throws IOException {
+        return read(table, flags).get(0).get(0) * firstNumeric().scale()
+                + firstNumeric().mean();
+    }
+}
