@@ -48,6 +48,10 @@
     <rocksdb.platform></rocksdb.platform>
     <jackson.version>2.21.8</jackson.version>
     <commons-csv.version>1.14.1</commons-csv.version>
+    <commons-compress.version>1.28.0</commons-compress.version>
+    <xz.version>1.12</xz.version>
+    <parquet.version>1.18.2</parquet.version>
+    <twelvemonkeys.version>3.15.0</twelvemonkeys.version>
     <netty.version>4.1.140.Final</netty.version>
     <micrometer.version>1.15.5</micrometer.version>
     <picocli.version>4.7.7</picocli.version>
@@ -410,6 +414,43 @@
       <groupId>org.apache.commons</groupId>
       <artifactId>commons-csv</artifactId>
       <version>${commons-csv.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.commons</groupId>
+      <artifactId>commons-compress</artifactId>
+      <version>${commons-compress.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>org.tukaani</groupId>
+      <artifactId>xz</artifactId>
+      <version>${xz.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.parquet</groupId>
+      <artifactId>parquet-column</artifactId>
+      <version>${parquet.version}</version>
+      <exclusions>
+        <exclusion>
+          <!-- Only for writing the statistics of geometries. -->
+          <groupId>org.locationtech.jts</groupId>
+          <artifactId>jts-core</artifactId>
+        </exclusion>
+        <exclusion>
+          <!-- Only marks generated sources. -->
+          <groupId>javax.annotation</groupId>
+          <artifactId>javax.annotation-api</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>com.twelvemonkeys.imageio</groupId>
+      <artifactId>imageio-tiff</artifactId>
+      <version>${twelvemonkeys.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>com.twelvemonkeys.imageio</groupId>
+      <artifactId>imageio-webp</artifactId>
+      <version>${twelvemonkeys.version}</version>
     </dependency>
     <dependency>
       <groupId>org.slf4j</groupId>

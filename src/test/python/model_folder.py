@@ -147,10 +147,14 @@ def encode_row(row: dict[str, str], spec: dict, conventions: dict) -> list[float
     return inputs
 
 
-def encode_image(path, size):
+def encode_image(path, spec):
     from PIL import Image
 
-    pixels = np.asarray(Image.open(path).convert("RGB"))
+    image, size = Image.open(path), spec["size"]
+    if "range" in spec and image.mode[0] in "IF":
+        levels = np.interp(np.asarray(image), [spec["range"]["low"], spec["range"]["high"]], [0, 1])
+        image = Image.fromarray(np.uint8(np.floor(levels * 255 + 0.5)))
+    pixels = np.asarray(image.convert("RGB"))
     blocks = pixels.reshape(size["height"], len(pixels) // size["height"], size["width"], -1, 3)
     return np.floor(blocks.mean(axis=(1, 3)) + 0.5).transpose(2, 0, 1) / 255
 
@@ -201,8 +205,8 @@ def main(folder, data, pretrained=None):
     if spec["type"] in ("table", "extended-table"):
         inputs = np.float32([encode_row(row, spec, preprocessing.get("conventions", {})) for row in read_rows(data)])
         outputs = {"onnx": run_onnx(folder, inputs), "safetensors": run_mlp(tensors, inputs)}
-    elif spec["type"] == "image":
-        outputs = {"onnx": run_onnx(folder, [encode_image(path, spec["size"]) for path in sorted(data.glob("*/*"))])}
+    elif spec["type"] in ("image", "deep-image"):
+        outputs = {"onnx": run_onnx(folder, [encode_image(path, spec) for path in sorted(data.glob("*/*"))])}
     else:
         texts = [row[spec["column"]] for row in read_rows(data)]
         outputs = {"safetensors": linear(tensors, "head", embed(folder, pretrained, texts, spec["maxTokens"]))}

@@ -24,6 +24,7 @@ class LicencesTest {
             "Apache-2.0",
             "MIT",
             "MIT-0",
+            "0BSD",
             "BSD-2-Clause",
             "BSD-3-Clause",
             "CC0-1.0",
@@ -44,6 +45,10 @@ class LicencesTest {
                 offered.add(licence.path("id")
                         .asText(licence.path("name")
                                 .asText(choice.path("expression").asText())));
+            }
+            if (component.path("group").asText().startsWith("com.twelvemonkeys.")) {
+                // Its LICENSE.txt has three clauses. Its POM says "The BSD License", which CycloneDX maps to four.
+                offered.replaceAll(id -> id.equals("BSD-4-Clause") ? "BSD-3-Clause" : id);
             }
             if (offered.stream().noneMatch(FITTING::contains)) {
                 unfitting.add(component.path("name").asText() + " "

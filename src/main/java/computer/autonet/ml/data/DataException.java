@@ -1,10 +1,9 @@
 package computer.autonet.ml.data;
 
+import computer.autonet.port.file.FileFormat;
 import computer.autonet.port.file.IoFailure;
 import computer.autonet.port.training.DataFileException;
-import java.io.EOFException;
 import java.io.IOException;
-import java.util.zip.ZipException;
 
 /** The errors of the data readers, the model hub and model folders. */
 public final class DataException extends DataFileException {
@@ -53,12 +52,17 @@ public final class DataException extends DataFileException {
         return new DataException(Reason.DATASET_MALFORMED, problem, remedy);
     }
 
+    /** A decoder's failure on the input called {@code name}. */
+    public static DataException damaged(String name, FileFormat format, Throwable cause) {
+        return new DataException(
+                Reason.DATASET_MALFORMED,
+                name + " is " + format.description() + " that is truncated or damaged",
+                "fetch or save it again",
+                cause);
+    }
+
     /** A failure to read the input called {@code name}. */
     public static DataException unreadable(String name, IOException cause) {
-        if (cause instanceof ZipException || cause instanceof EOFException) {
-            return new DataException(
-                    Reason.DATASET_MALFORMED, name + " is a truncated or damaged gzip file", "fetch it again", cause);
-        }
         return new DataException(
                 Reason.DATASET_NOT_FOUND,
                 name + " cannot be read: " + IoFailure.reason(cause),

@@ -1,18 +1,28 @@
 package computer.autonet.ml.data;
 
 import computer.autonet.port.file.FileFormat;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.Charset;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
-/** A file that readers can open any number of times, with the user's options and a sink for notes about it. */
+/**
+ * A file that readers can open any number of times, with the user's options and a sink for notes about it. Compression,
+ * format and encoding are detected here, from the content and never from the name (DATA-07).
+ */
 public final class DataFile {
     private final Path path;
     private final String name;
     private final FileOptions options;
     private final Consumer<String> notes;
     private final Set<String> noted = new HashSet<>();
+    private @Nullable Charset charset;
 
     /** Messages call the file {@code name}. */
     public DataFile(Path path, String name, FileOptions options, Consumer<String> notes) {
@@ -20,6 +30,11 @@ public final class DataFile {
         this.name = name;
         this.options = options;
         this.notes = notes;
+    }
+
+    /** With the default options, and without notes. */
+    public static DataFile of(Path path) {
+        return new DataFile(path, ScratchFolder.nameOf(path), FileOptions.DEFAULTS, note -> {});
     }
 
     public Path path() {
@@ -41,10 +56,62 @@ public final class DataFile {
         }
     }
 
+    /** The decompressed content. */
+    public InputStream open() throws IOException {
+        return Decompressor.open(this);
+    }
+
+    /** The first bytes of the decompressed content. */
+    public byte[] head() {
+        try (InputStream in = open()) {
+            return in.readNBytes(FileFormat.HEAD_BYTES);
+        } catch (IOException e) {
+            throw DataException.unreadable(name, e);
+        }
+    }
+
+    /** The format of the decompressed content; empty for plain text. */
+    public Optional<FileFormat> format() {
+        return FileFormat.of(head());
+    }
+
+    public boolean is(FileFormat format) {
+        return format().equals(Optional.of(format));
+    }
+
     /** False for workbooks and Parquet files, which only a table reader can open. */
     public boolean isText() {
-        return FileFormat.of(path)
-                .filter(format -> format == FileFormat.ZIP || format == FileFormat.PARQUET)
-                .isEmpty();
+        return !is(FileFormat.ZIP) && !is(FileFormat.PARQUET);
+    }
+
+    /** The encoding of a text file. The first call reads the whole file. */
+    public Charset charset() throws IOException {
+        if (charset == null) {
+            budget().spend(Files.size(path));
+            charset = EncodingDetector.detect(this);
+        }
+        return charset;
+    }
+
+    /** A new count of unpacked bytes. The limit grows with the file, so that a decompression bomb is refused early. */
+    public SizeBudget budget() throws IOException {
+        long expanded = Math.max(DataLimits.ALWAYS_UNPACKED_BYTES, Files.size(path) * DataLimits.MAX_EXPANSION);
+        return expanded < options.maxBytes() && !options.legacy()
+                ? SizeBudget.of(
+                        name,
+                        expanded,
+                        "bytes once unpacked, over " + DataLimits.MAX_EXPANSION + " times its size",
+                        "if you trust it, unpack it or save it as CSV")
+                : SizeBudget.of(name, options.maxBytes(), "bytes of data", "use a sample of it");
+    }
+
+    /** A file or folder that was unpacked from this one. */
+    public DataFile unpacked(Path content) {
+        return at(content, ScratchFolder.nameOf(content));
+    }
+
+    /** Another file with the same options and sink. */
+    public DataFile at(Path other, String otherName) {
+        return new DataFile(other, otherName, options, notes);
     }
 }

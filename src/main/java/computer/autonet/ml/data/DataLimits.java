@@ -15,6 +15,17 @@ public final class DataLimits {
     /** Applies to a table after decompression, and to the encoded examples of one import. */
     public static final long MAX_BYTES = 8L << 30;
 
+    /** A file may unpack to this multiple of its size, or to {@link #ALWAYS_UNPACKED_BYTES} if that is more. */
+    public static final int MAX_EXPANSION = 250;
+
+    public static final int ALWAYS_UNPACKED_BYTES = 256 << 20;
+
+    /** Archives inside archives, and layers of compression around one file. */
+    public static final int MAX_LAYERS = 2;
+
+    /** Levels of folders in an archive, of elements in a workbook and of fields in a Parquet schema. */
+    public static final int MAX_NESTING = 32;
+
     public static final int MAX_CLASSES = 1_000;
 
     /** Model inputs per row, after one-hot encoding. */

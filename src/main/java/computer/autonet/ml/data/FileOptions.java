@@ -8,7 +8,7 @@ import java.util.Optional;
 /**
  * How to open a data file.
  *
- * @param encoding the name of a text file's character set; detected if absent
+ * @param encoding the character set of text that is not evidently Unicode
  * @param sheet the name or number of a workbook's sheet
  * @param maxBytes the limit on the file's size once unpacked
  * @param legacy read as earlier releases did, to resume a training that one of them started

@@ -11,11 +11,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.stream.Stream;
-import java.util.zip.GZIPInputStream;
 
 /**
  * Reads the four IDX files of a data set in the form of MNIST (http://yann.lecun.com/exdb/mnist) from one folder, each
- * gzipped or not.
+ * compressed or not.
  */
 final class IdxFolder {
     private static final int IMAGES_MAGIC = 0x803;
@@ -25,9 +24,16 @@ final class IdxFolder {
 
     static boolean isOne(Path folder) {
         return Stream.of("train", "t10k")
-                .flatMap(part -> Stream.of(part + "-images-idx3-ubyte", part + "-images-idx3-ubyte.gz"))
+                .anyMatch(part -> find(folder, part + "-images-idx3-ubyte").isPresent());
+    }
+
+    /** The file with this name, also as {@code train-images.idx3-ubyte} or with the suffix of a compression. */
+    private static Optional<Path> find(Path folder, String name) {
+        return Stream.of("", ".gz", ".zst", ".bz2", ".xz")
+                .flatMap(suffix -> Stream.of(name + suffix, name.replace("-idx", ".idx") + suffix))
                 .map(folder::resolve)
-                .anyMatch(Files::exists);
+                .filter(Files::isRegularFile)
+                .findFirst();
     }
 
     static DataSet read(Path folder) {
@@ -93,18 +99,15 @@ final class IdxFolder {
     }
 
     private static ByteBuffer file(Path folder, String name, int magic, int dimensions) {
-        Path plain = folder.resolve(name);
-        Path packed = folder.resolve(name + ".gz");
-        boolean isPlain = Files.isRegularFile(plain);
-        if (!isPlain && !Files.isRegularFile(packed)) {
+        Optional<Path> found = find(folder, name);
+        if (found.isEmpty()) {
             throw new DataException(
                     Reason.DATASET_NOT_FOUND,
-                    folder + " has neither " + name + " nor " + name + ".gz",
+                    ScratchFolder.nameOf(folder) + " has neither " + name + " nor " + name + ".gz",
                     "put the four files train-images-idx3-ubyte, train-labels-idx1-ubyte, t10k-images-idx3-ubyte and"
                             + " t10k-labels-idx1-ubyte there");
         }
-        try (InputStream stored = Files.newInputStream(isPlain ? plain : packed);
-                InputStream in = isPlain ? stored : new GZIPInputStream(stored)) {
+        try (InputStream in = DataFile.of(found.get()).open()) {
             byte[] bytes = in.readNBytes(4 * (1 + dimensions));
             ByteBuffer buffer = ByteBuffer.wrap(bytes);
             if (bytes.length < 4 * (1 + dimensions) || buffer.getInt() != magic) {
@@ -145,6 +148,7 @@ final class IdxFolder {
     }
 
     private static DataException malformed(Path folder, String problem) {
-        return new DataException(Reason.DATASET_MALFORMED, folder + ": " + problem, "fetch the files again");
+        return new DataException(
+                Reason.DATASET_MALFORMED, ScratchFolder.nameOf(folder) + ": " + problem, "fetch the files again");
     }
 }

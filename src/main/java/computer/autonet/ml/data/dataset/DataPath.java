@@ -19,12 +19,21 @@ import java.nio.file.Path;
 record DataPath(Path file, String name) {
     private static final int MAX_PIPED_BYTES = 256 << 20;
 
-    /** Copies a pipe, or standard input for {@code -}, to {@code scratch}. */
-    static DataPath of(Path path, ScratchFolder scratch) {
-        return of(ReadOptions.DEFAULTS.file(path, note -> {}), scratch);
+    /** Copies a pipe, or standard input for {@code -}, to {@code scratch}, and unpacks an archive there. */
+    static DataPath of(DataFile source, ScratchFolder scratch) {
+        DataPath stored = stored(source, scratch);
+        if (!Files.isRegularFile(stored.file)) {
+            return stored;
+        }
+        try {
+            DataFile content = ArchiveContent.of(source.at(stored.file, stored.name), scratch);
+            return new DataPath(content.path(), content.name());
+        } catch (IOException e) {
+            throw DataException.unreadable(stored.name, e);
+        }
     }
 
-    static DataPath of(DataFile source, ScratchFolder scratch) {
+    private static DataPath stored(DataFile source, ScratchFolder scratch) {
         Path path = source.path();
         String name = source.name();
         try {
@@ -47,6 +56,6 @@ record DataPath(Path file, String name) {
     }
 
     boolean hasImages() {
-        return !Files.isRegularFile(file) || ImageFolder.isImage(file);
+        return !Files.isRegularFile(file) || ImageFolder.hasImageContent(file);
     }
 }

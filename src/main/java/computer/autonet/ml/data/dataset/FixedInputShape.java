@@ -28,10 +28,12 @@ record FixedInputShape(int[] shape, ReadOptions options) {
         if (inferred instanceof Preprocessing.ImageInput image
                 && shape.length == 3
                 && (shape[0] == 1 || shape[0] == 3)) {
-            return new Preprocessing.ImageInput(new PixelGrid(
-                    shape[0],
-                    side(1, image.size().height()),
-                    side(2, image.size().width())));
+            return new Preprocessing.ImageInput(
+                    new PixelGrid(
+                            shape[0],
+                            side(1, image.size().height()),
+                            side(2, image.size().width())),
+                    image.range());
         }
         return inferred;
     }

@@ -2,9 +2,13 @@ package computer.autonet.ml.data.dataset;
 
 import computer.autonet.ml.data.DataException;
 import computer.autonet.ml.data.DataSets;
+import computer.autonet.ml.data.NoteTally;
+import computer.autonet.ml.data.ScratchFolder;
+import computer.autonet.ml.data.image.DepthSurvey;
 import computer.autonet.ml.data.image.ImageDecoder;
 import computer.autonet.ml.data.image.ImageFolder;
 import computer.autonet.ml.data.image.PixelGrid;
+import computer.autonet.ml.data.image.SampleRange;
 import computer.autonet.ml.data.image.SplitFolders;
 import computer.autonet.port.training.GreyImages;
 import java.nio.file.Path;
@@ -13,6 +17,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -53,9 +58,14 @@ sealed interface ImageCollection {
 
     String summary();
 
-    ExampleSource scaledTo(PixelGrid grid);
+    ExampleSource scaledTo(Preprocessing.ImageInput input, Consumer<String> notes);
 
-    /** PNG and JPEG files. */
+    /** The values that images of more than 8 bits use, if a new model should be limited to them. */
+    default Optional<SampleRange> range(Consumer<String> progress) {
+        return Optional.empty();
+    }
+
+    /** Image files. */
     record Photos(ImageFolder folder) implements ImageCollection {
         @Override
         public Set<String> classes() {
@@ -63,7 +73,7 @@ sealed interface ImageCollection {
             for (Path image : folder.images()) {
                 if (folder.classOf(image).isEmpty()) {
                     throw DataException.malformed(
-                            image + " is not in a class folder",
+                            ScratchFolder.nameOf(image) + " is not in a class folder",
                             "give a folder with one subfolder of images per class; only --model jepa trains without classes");
                 }
                 classes.add(folder.classOf(image));
@@ -88,17 +98,37 @@ sealed interface ImageCollection {
         @Override
         public String summary() {
             return String.format(Locale.ROOT, "%,d images", folder.images().size())
-                    + (folder.skipped() == 0 ? "" : " (other files left out: " + folder.skipped() + ")");
+                    + (folder.skipped().isEmpty()
+                            ? ""
+                            : " (other files left out: " + folder.skipped().size() + ")");
         }
 
         @Override
-        public ExampleSource scaledTo(PixelGrid grid) {
-            return sink -> folder.images()
-                    .forEach(image -> sink.accept(new RawExample(
-                            image.toString(),
-                            image::toString,
-                            folder.classOf(image),
-                            ImageDecoder.decode(image, grid))));
+        public ExampleSource scaledTo(Preprocessing.ImageInput input, Consumer<String> notes) {
+            return sink -> {
+                var losses = new NoteTally();
+                folder.skipped()
+                        .forEach(file -> losses.add(
+                                "files that are not images of a known format are left out",
+                                ScratchFolder.nameOf(file)));
+                for (Path image : folder.images()) {
+                    String name = ScratchFolder.nameOf(image);
+                    byte[] pixels = ImageDecoder.decode(
+                            image, input.size(), Optional.ofNullable(input.range()), loss -> losses.add(loss, name));
+                    sink.accept(new RawExample(name, () -> name, folder.classOf(image), pixels));
+                }
+                losses.forEach(note -> notes.accept("note: " + note));
+            };
+        }
+
+        @Override
+        public Optional<SampleRange> range(Consumer<String> progress) {
+            Optional<SampleRange> range =
+                    DepthSurvey.range(folder.images(), new ProgressCounter("scanning images", progress)::increment);
+            range.ifPresent(
+                    used -> progress.accept("note: the images have a depth of more than 8 bits; their values from "
+                            + used.describe() + " are scaled to 256 levels"));
+            return range;
         }
     }
 
@@ -122,10 +152,11 @@ sealed interface ImageCollection {
         }
 
         @Override
-        public ExampleSource scaledTo(PixelGrid grid) {
+        public ExampleSource scaledTo(Preprocessing.ImageInput input, Consumer<String> notes) {
             return sink -> IntStream.range(0, images.count()).forEach(i -> {
-                String name = path + ":" + i;
-                sink.accept(new RawExample(name, () -> name, Integer.toString(images.label(i)), pixels(i, grid)));
+                String name = ScratchFolder.nameOf(path) + ":" + i;
+                sink.accept(
+                        new RawExample(name, () -> name, Integer.toString(images.label(i)), pixels(i, input.size())));
             });
         }
 

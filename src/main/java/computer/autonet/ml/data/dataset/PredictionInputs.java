@@ -63,7 +63,7 @@ public final class PredictionInputs {
                 return;
             }
             ImageCollection.forTesting(data.file())
-                    .scaledTo(new PixelGrid(1, model.rows(), model.cols()))
+                    .scaledTo(new Preprocessing.ImageInput(new PixelGrid(1, model.rows(), model.cols())), progress)
                     .forEach(image -> {
                         float[] values = new float[model.pixels()];
                         batch(model.schema(), List.of(image)).inputs().copyImage(0, values, 0);

@@ -20,6 +20,7 @@ import computer.autonet.ml.data.column.OmittedIfNull;
 import computer.autonet.ml.data.column.ValueAdjustment;
 import computer.autonet.ml.data.hub.PretrainedDecoder;
 import computer.autonet.ml.data.image.PixelGrid;
+import computer.autonet.ml.data.image.SampleRange;
 import computer.autonet.ml.data.table.Cells;
 import computer.autonet.port.training.ExampleSchema;
 import java.io.IOException;
@@ -50,6 +51,9 @@ public record Preprocessing(
     /** The input type of a table that needs more than means, scales and exact categories. Scripts that know only those then fail. */
     private static final String EXTENDED_TABLE = "extended-table";
 
+    /** Likewise for images with a sample range. */
+    private static final String DEEP_IMAGE = "deep-image";
+
     /** Its name among a manifest's preprocessing files. */
     public static final String FILE = "preprocessing.json";
 
@@ -70,7 +74,7 @@ public record Preprocessing(
         @JsonSubTypes.Type(value = TableInput.class, name = "table", names = EXTENDED_TABLE),
         @JsonSubTypes.Type(value = TextInput.class, name = "text"),
         @JsonSubTypes.Type(value = CorpusInput.class, name = "corpus"),
-        @JsonSubTypes.Type(value = ImageInput.class, name = "image")
+        @JsonSubTypes.Type(value = ImageInput.class, name = "image", names = DEEP_IMAGE)
     })
     public sealed interface InputEncoding {
         ExampleSchema.Input schema();
@@ -194,8 +198,13 @@ public record Preprocessing(
         }
     }
 
-    /** A whole image, scaled to {@code size}. */
-    public record ImageInput(PixelGrid size) implements InputEncoding {
+    /** A whole image, scaled to {@code size}. Without a {@code range}, samples of any depth span their full scale. */
+    public record ImageInput(
+            PixelGrid size, @OmittedIfNull @Nullable SampleRange range) implements InputEncoding {
+        public ImageInput(PixelGrid size) {
+            this(size, null);
+        }
+
         @Override
         public ExampleSchema.Pixels schema() {
             return new ExampleSchema.Pixels(size.channels(), size.height(), size.width());
@@ -347,6 +356,8 @@ public record Preprocessing(
                     || table.categorical().stream()
                             .anyMatch(column -> format(column.column()).respelled());
             json.withObjectProperty("input").put("type", extended ? EXTENDED_TABLE : "table");
+        } else if (input instanceof ImageInput image) {
+            json.withObjectProperty("input").put("type", image.range() == null ? "image" : DEEP_IMAGE);
         }
         return json;
     }

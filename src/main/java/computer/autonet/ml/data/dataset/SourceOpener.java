@@ -267,15 +267,18 @@ final class SourceOpener {
                 !options.columns().isEmpty()
                         || options.decimal().isPresent()
                         || options.task().equals(Optional.of(LearningTask.REGRESSION)),
-                path + " holds images, which have classes and no columns",
+                ScratchFolder.nameOf(path) + " holds images, which have classes and no columns",
                 "leave out --label, --text, --ignore, --categorical, --decimal and --task");
-        Preprocessing.TargetEncoding target =
-                labelled ? ClassTarget.of("class", images.classes(), path.toString()) : new Preprocessing.NoTarget();
-        var input = new ImageInput(images.grid(options.imageSize()));
+        Preprocessing.TargetEncoding target = labelled
+                ? ClassTarget.of("class", images.classes(), ScratchFolder.nameOf(path))
+                : new Preprocessing.NoTarget();
+        var input = new ImageInput(
+                images.grid(options.imageSize()),
+                options.legacy() ? null : images.range(progress).orElse(null));
         List<String> heldOut = SplitFolders.of(path, options.legacy()).untrained();
         return new DataAnalysis(
                 path,
-                images.scaledTo(input.size()),
+                images.scaledTo(input, progress),
                 Map.of(Preprocessing.FILE, new Preprocessing(input, target).toBytes()),
                 new DataSummary(
                         images.summary() + ", read as " + input.schema()
@@ -301,7 +304,7 @@ final class SourceOpener {
             ImageCollection images =
                     purpose == Purpose.TRAINING ? trainingImages(data.file()) : testImages(data.file());
             return new DataAnalysis(
-                    path, images.scaledTo(image.size()), files, new DataSummary(images.summary(), List.of()));
+                    path, images.scaledTo(image, progress), files, new DataSummary(images.summary(), List.of()));
         }
         if (data.hasImages()) {
             throw mismatch(data.name() + " is not a table", "a table with the columns " + Cells.list(input.columns()));
@@ -337,7 +340,7 @@ final class SourceOpener {
     Optional<ExampleSource> test(DataAnalysis training, Optional<Path> named) {
         if (named.isEmpty() && training.preprocessing().input() instanceof ImageInput image) {
             return ImageCollection.test(resolve(training.path).file(), options.legacy())
-                    .map(images -> images.scaledTo(image.size()));
+                    .map(images -> images.scaledTo(image, progress));
         }
         return named.map(path -> open(path, training.files(), Purpose.TESTING).source);
     }

@@ -2,34 +2,42 @@ package computer.autonet.ml.data.image;
 
 import computer.autonet.ml.data.DataException;
 import computer.autonet.ml.data.DataException.Reason;
+import computer.autonet.ml.data.DataFile;
 import computer.autonet.ml.data.DataLimits;
+import computer.autonet.ml.data.ScratchFolder;
 import computer.autonet.ml.data.table.Cells;
+import computer.autonet.port.file.FileFormat;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
  * The images below a folder, in the order of their paths. The first level of subfolders names the classes.
  *
- * @param skipped the number of files that are not images, not counting hidden and system files
+ * @param skipped the files that are not images of a known format, without hidden and system files
  */
-public record ImageFolder(Path root, List<Path> images, int skipped) {
+public record ImageFolder(Path root, List<Path> images, List<Path> skipped) {
+
     private static final Set<String> SYSTEM_FILES =
             Set.of("thumbs.db", "ehthumbs.db", "desktop.ini", "__macosx", "@eadir");
 
-    /** Includes formats that cannot be decoded, so that they are refused rather than silently left out. */
-    private static final Pattern IMAGE_NAME =
-            Pattern.compile("(?is).*\\.(png|jpe?g|jfif|gif|bmp|tiff?|webp|hei[cf]|avif|jxl)");
+    static final Set<FileFormat> FORMATS =
+            Set.of(FileFormat.PNG, FileFormat.JPEG, FileFormat.BMP, FileFormat.GIF, FileFormat.TIFF, FileFormat.WEBP);
+
+    /** A file with such a name and other content is a damaged image. */
+    private static final Pattern IMAGE_NAME = Pattern.compile("(?is).*\\.(png|jpe?g|jfif|gif|bmp|tiff?|webp)");
 
     /** Lists a folder, or takes a single image. */
     public static ImageFolder list(Path root) {
@@ -39,20 +47,22 @@ public record ImageFolder(Path root, List<Path> images, int skipped) {
                     "run the command with a full JDK");
         }
         if (!Files.isDirectory(root)) {
-            return new ImageFolder(root, List.of(root), 0);
+            return new ImageFolder(root, List.of(root), List.of());
         }
-        List<Path> files = visibleFiles(root);
-        List<Path> images = files.stream().filter(ImageFolder::isImage).sorted().toList();
+        Map<Boolean, List<Path>> files =
+                visibleFiles(root).stream().sorted().collect(Collectors.partitioningBy(ImageFolder::isImage));
+        List<Path> images = files.getOrDefault(true, List.of());
         if (images.isEmpty()) {
             throw new DataException(
                     Reason.DATASET_NOT_FOUND,
-                    root + " has no PNG, JPEG or IDX files",
+                    ScratchFolder.nameOf(root) + " has no PNG, JPEG, BMP, GIF, TIFF, WebP or IDX files",
                     "give a table file, or a folder with one subfolder of images per class");
         }
-        return new ImageFolder(root, images, files.size() - images.size());
+        return new ImageFolder(root, images, files.getOrDefault(false, List.of()));
     }
 
-    private static List<Path> visibleFiles(Path root) {
+    /** The files below a folder, without hidden and system files. */
+    public static List<Path> visibleFiles(Path root) {
         try (Stream<Path> walk = Files.walk(root, FileVisitOption.FOLLOW_LINKS)) {
             List<Path> entries = walk.limit(DataLimits.MAX_FILES + 1L).toList();
             if (entries.size() > DataLimits.MAX_FILES) {
@@ -69,7 +79,7 @@ public record ImageFolder(Path root, List<Path> images, int skipped) {
         }
     }
 
-    static boolean isHidden(Path relative) {
+    public static boolean isHidden(Path relative) {
         return IntStream.range(0, relative.getNameCount())
                 .mapToObj(i -> relative.getName(i).toString().toLowerCase(Locale.ROOT))
                 .anyMatch(name -> name.startsWith(".") || SYSTEM_FILES.contains(name));
@@ -77,13 +87,20 @@ public record ImageFolder(Path root, List<Path> images, int skipped) {
 
     /** Whether a file has the name or the content of an image. */
     public static boolean isImage(Path file) {
-        if (IMAGE_NAME.matcher(file.toString()).matches()) {
-            return true;
-        }
-        try (InputStream in = Files.newInputStream(file)) {
-            return ImageMetadata.format(in.readNBytes(4)).isPresent();
-        } catch (IOException e) {
-            throw DataException.unreadable(file.toString(), e);
+        return IMAGE_NAME.matcher(file.toString()).matches()
+                ? !FileFormat.of(file).equals(Optional.of(FileFormat.HEIF))
+                : hasImageContent(file);
+    }
+
+    /** False also for a file that cannot be decompressed. */
+    public static boolean hasImageContent(Path file) {
+        try {
+            return DataFile.of(file).format().filter(FORMATS::contains).isPresent();
+        } catch (DataException e) {
+            if (e.reason() == Reason.DATASET_NOT_FOUND) {
+                throw e;
+            }
+            return false;
         }
     }
 

@@ -1,18 +1,16 @@
 package computer.autonet.ml.data.image;
 
+import computer.autonet.port.file.FileFormat;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
-import java.util.Optional;
 import java.util.zip.CRC32;
 
-/** Reads the EXIF orientation of PNG and JPEG files and verifies PNG checksums; ImageIO does neither. */
+/** Reads the EXIF orientation of an image and verifies PNG checksums; ImageIO does neither. */
 final class ImageMetadata {
     private static final int UPRIGHT = 1;
-    private static final int PNG_SIGNATURE = 0x89504E47;
     private static final int PNG_EXIF = 0x65584966;
     private static final int PNG_END = 0x49454E44;
-    private static final int JPEG_SIGNATURE = 0xFFD8FF;
     private static final short JPEG_APP1 = (short) 0xFFE1;
     private static final short JPEG_SCAN = (short) 0xFFDA;
     private static final int JPEG_EXIF = 0x45786966;
@@ -20,20 +18,24 @@ final class ImageMetadata {
 
     private ImageMetadata() {}
 
-    /** ImageIO's name for the format that the bytes start with. */
-    static Optional<String> format(byte[] start) {
-        int magic = start.length < 4 ? 0 : ByteBuffer.wrap(start).getInt();
-        if (magic == PNG_SIGNATURE) {
-            return Optional.of("png");
-        }
-        return magic >>> 8 == JPEG_SIGNATURE ? Optional.of("jpeg") : Optional.empty();
-    }
-
     /** The orientation from 1 to 8, as EXIF numbers them. */
-    static int orientation(byte[] file) throws IOException {
+    static int orientation(byte[] file, FileFormat format) throws IOException {
         ByteBuffer bytes = ByteBuffer.wrap(file);
         try {
-            return bytes.getInt(0) == PNG_SIGNATURE ? ofPng(bytes) : ofJpeg(bytes);
+            return switch (format) {
+                case PNG -> ofPng(bytes);
+                case JPEG -> ofJpeg(bytes);
+                case TIFF -> ofTiff(bytes);
+                case WEBP ->
+                    WebpChunks.of(file)
+                            .exif()
+                            .map(exif -> exif.getInt(0) == JPEG_EXIF
+                                    ? exif.position(6).slice()
+                                    : exif)
+                            .map(ImageMetadata::ofTiff)
+                            .orElse(UPRIGHT);
+                default -> UPRIGHT;
+            };
         } catch (IndexOutOfBoundsException e) {
             throw new IOException("the file is truncated", e);
         }

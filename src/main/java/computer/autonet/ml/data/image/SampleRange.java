@@ -8,6 +8,11 @@ public record SampleRange(double low, double high) {
         }
     }
 
+    /** For example {@code 100 to 4095}. */
+    public String describe() {
+        return ((float) low + " to " + (float) high).replaceAll("\\.0\\b", "");
+    }
+
     /** From 0 to 255; 0 for NaN. */
     int level(double sample) {
         return (int) Math.round(Math.max(0, Math.min(1, (sample - low) / (high - low))) * 255);

@@ -1,4 +1,4 @@
-/** Lists folders of PNG and JPEG images, and decodes each to upright pixels of a fixed size. */
+/** Lists folders of images, and decodes each to upright pixels of a fixed size. */
 @NullMarked
 package computer.autonet.ml.data.image;
 

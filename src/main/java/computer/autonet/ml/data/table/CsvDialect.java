@@ -1,6 +1,7 @@
 package computer.autonet.ml.data.table;
 
 import computer.autonet.ml.data.DataException;
+import computer.autonet.ml.data.DataFile;
 import computer.autonet.ml.data.DataLimits;
 import java.io.IOException;
 import java.io.Reader;
@@ -32,7 +33,7 @@ enum CsvDialect {
     SPACE('\0', "space-separated"),
     SINGLE_COLUMN('\0', "one column");
 
-    private static final int SAMPLE_ROWS = 200;
+    static final int SAMPLE_ROWS = 200;
     private static final Pattern SPACES = Pattern.compile("\\s+");
 
     private final char delimiter;
@@ -41,6 +42,10 @@ enum CsvDialect {
     CsvDialect(char delimiter, String description) {
         this.delimiter = delimiter;
         this.description = description;
+    }
+
+    char delimiter() {
+        return delimiter;
     }
 
     String description() {
@@ -119,20 +124,25 @@ enum CsvDialect {
 
     private boolean readSample(String text, List<TableRow> rows) {
         try {
-            read(new StringReader(text), "", line -> {}, row -> rows.add(row) && rows.size() < SAMPLE_ROWS);
+            read(
+                    new StringReader(text),
+                    "",
+                    line -> {},
+                    row -> row.usedWidth() == 0 || rows.add(row) && rows.size() < SAMPLE_ROWS);
             return true;
         } catch (DataException | IOException misquoted) {
             return false;
         }
     }
 
-    /** Passes each row that is not empty to {@code more}, until it returns false. */
-    void read(Reader text, String name, LongConsumer rowStarts, Predicate<TableRow> more) throws IOException {
-        read(text, name, rowStarts, line -> {}, more);
+    /** Passes each row to {@code more}, until it returns false. Blank lines at the end are rows only in a single column. */
+    void read(DataFile file, Predicate<TableRow> more) throws IOException {
+        try (TableText text = TableText.open(file)) {
+            read(text, file.name(), text::startRow, more);
+        }
     }
 
-    void read(Reader text, String name, LongConsumer rowStarts, LongConsumer empty, Predicate<TableRow> more)
-            throws IOException {
+    private void read(Reader text, String name, LongConsumer rowStarts, Predicate<TableRow> more) throws IOException {
         CSVFormat format = CSVFormat.RFC4180
                 .builder()
                 .setDelimiter(delimiter)
@@ -140,15 +150,23 @@ enum CsvDialect {
                 .setIgnoreSurroundingSpaces(true)
                 .get();
         long line = 1;
+        long blank = 0;
         try (CSVParser parser = format.parse(text)) {
             for (CSVRecord record : parser) {
                 String[] cells = this == SPACE ? SPACES.split(record.get(0), -1) : record.values();
                 Arrays.setAll(cells, i -> Cells.clean(cells[i]));
                 var row = new TableRow(line, Arrays.asList(cells));
-                if (row.usedWidth() == 0) {
-                    empty.accept(line);
-                } else if (!more.test(row)) {
-                    return;
+                if (cells.length == 1 && cells[0].isEmpty() && this != SINGLE_COLUMN) {
+                    blank++;
+                } else {
+                    for (; blank > 0; blank--) {
+                        if (!more.test(new TableRow(line - blank, List.of()))) {
+                            return;
+                        }
+                    }
+                    if (!more.test(row)) {
+                        return;
+                    }
                 }
                 line = parser.getCurrentLineNumber() + 1;
                 rowStarts.accept(line);

@@ -2,79 +2,64 @@ package computer.autonet.ml.data.table;
 
 import computer.autonet.ml.data.DataException;
 import computer.autonet.ml.data.DataFile;
+import computer.autonet.ml.data.NoteTally;
 import java.io.IOException;
-import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 
-/** A delimited table. Lines above its header, empty rows and repetitions of the header are skipped. */
-final class CsvTable extends TableFile {
+/** A table of delimited text. */
+final class CsvTable extends GridTable {
     private final CsvDialect dialect;
-    private final TableRow header;
-    private final List<String> columns;
-    private final Map<String, Integer> indexByKey = new HashMap<>();
 
     /** Differs from the header's width if only the header, or only the data rows, end with a separator. */
     private final int rowWidth;
 
-    CsvTable(DataFile file, String sample, Set<String> expected) throws IOException {
-        super(file);
-        String name = file.name();
-        dialect = CsvDialect.detect(sample, expected);
+    private CsvTable(DataFile file, CsvDialect dialect, TableRow header, int commonWidth) {
+        super(file, header);
+        this.dialect = dialect;
+        this.rowWidth = Math.max(header.usedWidth(), commonWidth);
+    }
+
+    static CsvTable open(DataFile file, String sample, Set<String> expected) throws IOException {
+        CsvDialect dialect = CsvDialect.detect(sample, expected);
         List<TableRow> rows = dialect.sample(sample);
         if (rows.isEmpty() || !sample.contains("\n")) {
             // Reports a misquoted or oversized first row.
-            try (TableText text = TableText.open(file)) {
-                dialect.read(text, name, text::startRow, row -> false);
-            }
+            dialect.read(file, row -> row.usedWidth() == 0);
         }
-        header = header(rows, expected).orElseThrow(() -> empty(name));
-        checkWidth(name, header.usedWidth());
-        columns = List.copyOf(header.cells().subList(0, header.usedWidth()));
-        rowWidth = Math.max(columns.size(), CsvDialect.commonWidth(rows));
-        for (int i = 0; i < columns.size(); i++) {
-            Integer earlier = columns.get(i).isEmpty() ? null : indexByKey.put(Cells.columnKey(columns.get(i)), i);
-            if (earlier != null) {
-                throw DataException.malformed(
-                        locate(header.line(), i) + ": column " + (earlier + 1) + " has the same name",
-                        "start the table with a header that gives each column its own name");
-            }
-        }
-    }
-
-    /** The first full row among those with the most expected names. A full row may lack the name of an index column. */
-    private static Optional<TableRow> header(List<TableRow> rows, Set<String> expected) {
-        long most = rows.stream()
-                .mapToLong(row -> CsvDialect.matches(row, expected))
-                .max()
-                .orElse(0);
-        List<TableRow> candidates = rows.stream()
-                .filter(row -> CsvDialect.matches(row, expected) == most)
-                .toList();
+        TableRow header = findHeader(rows, expected).orElseThrow(() -> empty(file.name()));
         int width = CsvDialect.commonWidth(rows);
-        int full = rows.stream()
-                .filter(row -> row.cells().size() == width)
-                .mapToInt(TableRow::filled)
-                .max()
-                .orElse(0);
-        return candidates.stream()
-                .filter(row -> row.filled() + (row.cell(0).isEmpty() ? 1 : 0) >= full)
-                .findFirst()
-                .or(() -> candidates.stream().max(Comparator.comparingInt(TableRow::filled)));
+        if (dialect.delimiter() == '\t' && !file.options().legacy()) {
+            var literal = new CsvTable(file, CsvDialect.UNQUOTED_TAB, header, width);
+            long line = literal.firstStrayQuote();
+            if (line > 0) {
+                file.note(literal.locate(line)
+                        + ": a quote does not enclose its cell, so all quotes are read as ordinary characters");
+                return literal;
+            }
+        }
+        return new CsvTable(file, dialect, header, width);
     }
 
-    @Override
-    public List<String> columns() {
-        return columns;
-    }
-
-    @Override
-    Map<String, Integer> indexByKey() {
-        return indexByKey;
+    /** The first line with a stray quote, provided that every line of the file is a whole row; otherwise 0. */
+    private long firstStrayQuote() throws IOException {
+        var first = new AtomicLong();
+        dialect.read(file, row -> {
+            if (row.line() < header.line() || row.usedWidth() == 0) {
+                return true;
+            }
+            if (!isRegular(row) || row.line() == header.line() && !row.equals(header)) {
+                first.set(0);
+                return false;
+            }
+            if (row.cells().stream().anyMatch(StrayQuotes::opensWithoutClosing)) {
+                first.compareAndSet(0, row.line());
+            }
+            return true;
+        });
+        return first.get();
     }
 
     @Override
@@ -84,31 +69,38 @@ final class CsvTable extends TableFile {
 
     @Override
     void read(Consumer<TableRow> rows) throws IOException {
-        try (TableText text = TableText.open(file)) {
-            dialect.read(text, name(), text::startRow, line -> skip(SkippedRows.Cause.EMPTY, line), row -> {
-                if (row.line() < header.line()) {
-                    skip(SkippedRows.Cause.ABOVE_HEADER, row.line());
-                } else if (row.line() > header.line()) {
-                    if (columns.size() > 1 && row.cells().equals(header.cells())) {
-                        skip(SkippedRows.Cause.REPEATED_HEADER, row.line());
-                    } else {
-                        requireRegular(row);
-                        rows.accept(row);
-                    }
+        var findings = new NoteTally();
+        dialect.read(file, row -> {
+            if (admit(row)) {
+                requireRegular(row);
+                int swallowed = StrayQuotes.swallowedLines(row, dialect.delimiter());
+                if (swallowed > 0) {
+                    findings.add(
+                            "lines that look like rows are read as one quoted cell; check for a stray quote",
+                            "line " + row.line() + " to " + (row.line() + swallowed));
                 }
-                return true;
-            });
-        }
+                rows.accept(row);
+            }
+            return true;
+        });
+        findings.forEach(note -> file.note(name() + ": " + note));
+    }
+
+    private boolean isRegular(TableRow row) {
+        int width = row.cells().size();
+        return (width == rowWidth || width == header.cells().size())
+                && row.usedWidth() <= columns().size();
     }
 
     private void requireRegular(TableRow row) {
         int width = row.cells().size();
-        if ((width != rowWidth && width != header.cells().size()) || row.usedWidth() > columns.size()) {
+        if (!isRegular(row)) {
             throw DataException.malformed(
-                    name() + ", line " + row.line() + ", column " + (Math.min(width, columns.size()) + 1)
+                    name() + ", line " + row.line() + ", column "
+                            + (Math.min(width, columns().size()) + 1)
                             + ": the row that starts with " + Cells.quote(row.cell(0)) + " has " + width
                             + (width == 1 ? " cell" : " cells") + ", but the header in line " + header.line()
-                            + " names " + columns.size(),
+                            + " names " + columns().size(),
                     "give each row one cell per column, and put cells that contain the separator in quotes");
         }
     }

@@ -7,13 +7,11 @@ import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.json.JsonReadFeature;
 import computer.autonet.ml.data.DataException;
 import computer.autonet.ml.data.DataFile;
-import computer.autonet.ml.data.DataLimits;
 import java.io.IOException;
-import java.util.ArrayList;
-import java.util.Collections;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /**
@@ -25,25 +23,32 @@ final class JsonTable extends TableFile {
             .enable(JsonReadFeature.ALLOW_NON_NUMERIC_NUMBERS)
             .build();
     private static final String REMEDY = "write one JSON object per line";
-    private static final int MAX_KEY_CHARS = 1_000;
 
-    private final List<String> columns = new ArrayList<>();
-    private final Map<String, Integer> indexByKey = new HashMap<>();
+    private final FieldColumns columns;
+    private final Optional<String> rowsKey;
 
     /** Reads the whole file, because any row can add a column. */
-    JsonTable(DataFile file) {
+    JsonTable(DataFile file, Set<String> expected) throws IOException {
         super(file);
+        columns = new FieldColumns(file.name());
+        try (TableText text = TableText.open(file);
+                JsonParser json = JSON.createParser(text)) {
+            rowsKey = JsonEnvelope.rowsKey(file, text, json, expected);
+        } catch (JsonProcessingException e) {
+            throw syntaxError(name(), e, REMEDY);
+        }
         forEach(row -> {});
+        columns.reportUnread(file::note);
     }
 
     @Override
     public List<String> columns() {
-        return Collections.unmodifiableList(columns);
+        return columns.names();
     }
 
     @Override
     Map<String, Integer> indexByKey() {
-        return indexByKey;
+        return columns.indexByKey();
     }
 
     @Override
@@ -56,16 +61,23 @@ final class JsonTable extends TableFile {
         try (TableText text = TableText.open(file);
                 JsonParser json = JSON.createParser(text)) {
             JsonToken token = json.nextToken();
+            if (rowsKey.isPresent()) {
+                for (token = json.nextValue();
+                        token != JsonToken.START_ARRAY || !rowsKey.get().equals(json.currentName());
+                        token = json.nextValue()) {
+                    json.skipChildren();
+                }
+            }
             if (token == JsonToken.START_ARRAY) {
                 token = json.nextToken();
             }
-            for (; token != null; token = json.nextToken()) {
+            for (; token != null && !(rowsKey.isPresent() && token == JsonToken.END_ARRAY); token = json.nextToken()) {
                 long line = json.currentTokenLocation().getLineNr();
                 text.startRow(line);
                 if (token == JsonToken.START_OBJECT) {
                     var cells = new RowBuilder();
                     flatten(json, "", cells);
-                    rows.accept(cells.build(line, columns.size()));
+                    rows.accept(cells.build(line, columns.names().size()));
                 } else if (token != JsonToken.END_ARRAY) {
                     throw invalid(json, Cells.quote(json.getText()) + " does not start an object");
                 }
@@ -84,17 +96,18 @@ final class JsonTable extends TableFile {
     }
 
     private void flatten(JsonParser json, String path, RowBuilder cells) throws IOException {
-        if (path.length() > MAX_KEY_CHARS) {
-            throw DataLimits.exceeded("a key in " + name(), MAX_KEY_CHARS, "characters", "shorten it");
-        }
         if (json.currentToken().isStructStart()) {
-            for (int index = 0; !json.nextValue().isStructEnd(); index++) {
+            int index = 0;
+            for (; !json.nextValue().isStructEnd(); index++) {
                 String key = json.currentName() == null ? Integer.toString(index) : json.currentName();
-                flatten(json, path.isEmpty() ? key : path + "." + key, cells);
+                flatten(json, columns.path(path, key), cells);
+            }
+            if (index == 0) {
+                columns.addEmpty(path);
             }
             return;
         }
-        int column = column(path);
+        int column = columns.index(path);
         if (cells.has(column)) {
             throw invalid(json, "the key " + Cells.quote(path) + " occurs twice");
         }
@@ -105,14 +118,6 @@ final class JsonTable extends TableFile {
             default -> CellType.STRING;
         };
         cells.set(column, type, json.getText());
-    }
-
-    private int column(String name) {
-        return indexByKey.computeIfAbsent(Cells.columnKey(name), key -> {
-            checkWidth(name(), columns.size() + 1);
-            columns.add(Cells.clean(name));
-            return columns.size() - 1;
-        });
     }
 
     private DataException invalid(JsonParser json, String problem) {

@@ -6,9 +6,9 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
 import computer.autonet.ml.data.DataException;
 import computer.autonet.ml.data.DataFile;
-import computer.autonet.ml.data.FileOptions;
+import computer.autonet.ml.data.NoteTally;
+import computer.autonet.port.file.FileFormat;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -17,6 +17,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -34,6 +35,8 @@ public final class NumberRows {
     private final Consumer<float[]> sink;
     private List<String> header = List.of();
     private List<Integer> numbered = List.of();
+    private final NoteTally skipped = new NoteTally();
+    private long headerLine;
     private boolean started;
 
     private NumberRows(String name, Consumer<float[]> sink) {
@@ -41,28 +44,12 @@ public final class NumberRows {
         this.sink = sink;
     }
 
-    /** Streams the rows of {@code file}, which messages call {@code name}. */
-    public static void read(Path file, String name, Consumer<float[]> sink) {
-        read(new DataFile(file, name, FileOptions.DEFAULTS, note -> {}), sink);
-    }
-
     public static void read(DataFile file, Consumer<float[]> sink) {
         String name = file.name();
         var rows = new NumberRows(name, sink);
-        try (TableText text = TableText.open(file)) {
-            String sample = TableFile.sample(file);
-            if (TableFile.hasJsonObjects(sample)) {
-                var table = new JsonTable(file);
-                rows.useHeader(table.columns());
-                table.forEach(rows::emit);
-            } else if (sample.stripLeading().startsWith("[")) {
-                rows.readArrays(text);
-            } else {
-                CsvDialect.detect(sample, Set.of()).read(text, name, text::startRow, row -> {
-                    rows.accept(row);
-                    return true;
-                });
-            }
+        try {
+            rows.readAnyFormat(file);
+            rows.skipped.forEach(note -> file.note(name + ": " + note));
         } catch (JsonProcessingException e) {
             throw JsonTable.syntaxError(name, e, REMEDY);
         } catch (IOException e) {
@@ -70,8 +57,36 @@ public final class NumberRows {
         }
     }
 
+    private void readAnyFormat(DataFile file) throws IOException {
+        Predicate<TableRow> everyRow = row -> {
+            accept(row);
+            return true;
+        };
+        String sample = file.isText() ? TableFile.sample(file) : "";
+        if (file.is(FileFormat.ZIP)) {
+            SheetSample.choose(file, Set.of()).readAll(file, everyRow);
+        } else if (file.is(FileFormat.PARQUET) || TableFile.hasJsonObjects(sample)) {
+            TableFile table = TableFile.open(file, List.of());
+            useHeader(table.columns());
+            table.forEach(this::emit);
+            table.skipped().forEach(rows -> file.note(name + ": " + rows.describe()));
+        } else if (sample.stripLeading().startsWith("[")) {
+            try (TableText text = TableText.open(file)) {
+                readArrays(text);
+            }
+        } else {
+            CsvDialect.detect(sample, Set.of()).read(file, everyRow);
+        }
+    }
+
     private void accept(TableRow row) {
-        if (!started && isHeader(row)) {
+        if (row.usedWidth() == 0) {
+            skipped.add("empty rows are left out", "line " + row.line());
+        } else if (!started && isHeader(row)) {
+            if (headerLine > 0) {
+                skipped.add("rows above the header are left out", "line " + headerLine);
+            }
+            headerLine = row.line();
             useHeader(row.cells());
         } else {
             started = true;

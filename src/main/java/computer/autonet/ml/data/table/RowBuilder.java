@@ -5,7 +5,7 @@ import java.util.BitSet;
 import java.util.List;
 
 /** Collects the typed cells of one row in any order. Cells that are not set are null. */
-final class RowBuilder {
+public final class RowBuilder {
     private final List<String> cells = new ArrayList<>();
     private final List<CellType> types = new ArrayList<>();
     private final BitSet assigned = new BitSet();
@@ -14,7 +14,7 @@ final class RowBuilder {
         return assigned.get(column);
     }
 
-    void set(int column, CellType type, String text) {
+    public void set(int column, CellType type, String text) {
         pad(column + 1);
         assigned.set(column);
         if (type != CellType.NULL && !(type == CellType.NUMBER && text.equals("NaN"))) {
@@ -23,7 +23,7 @@ final class RowBuilder {
         }
     }
 
-    TableRow build(long line, int minWidth) {
+    public TableRow build(long line, int minWidth) {
         pad(minWidth);
         return new TableRow(line, cells, types);
     }

@@ -7,9 +7,8 @@ import computer.autonet.ml.data.DataException;
 import computer.autonet.ml.data.DataException.Reason;
 import computer.autonet.ml.data.DataFile;
 import computer.autonet.ml.data.DataLimits;
-import computer.autonet.ml.data.FileOptions;
+import computer.autonet.port.file.FileFormat;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.Collection;
 import java.util.EnumMap;
 import java.util.List;
@@ -23,7 +22,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** A table with named columns that can be streamed any number of times (DATA-07). */
-public abstract sealed class TableFile permits CsvTable, JsonTable {
+public abstract sealed class TableFile permits GridTable, JsonTable, ParquetTable {
     private static final Pattern JSON_OBJECTS = Pattern.compile("\\s*+(\\[\\s*+)?\\{");
 
     final DataFile file;
@@ -35,10 +34,6 @@ public abstract sealed class TableFile permits CsvTable, JsonTable {
         this.name = file.name();
     }
 
-    public static TableFile open(Path file, String name, Collection<String> expected) {
-        return open(new DataFile(file, name, FileOptions.DEFAULTS, note -> {}), expected);
-    }
-
     /**
      * Detects the format and reads the column names.
      *
@@ -47,23 +42,28 @@ public abstract sealed class TableFile permits CsvTable, JsonTable {
     public static TableFile open(DataFile file, Collection<String> expected) {
         String name = file.name();
         try {
+            Set<String> keys = expected.stream().map(Cells::columnKey).collect(Collectors.toSet());
+            if (file.is(FileFormat.ZIP)) {
+                return new SheetTable(file, SheetSample.choose(file, keys), keys);
+            }
+            file.options()
+                    .sheet()
+                    .ifPresent(sheet -> file.note(name + " is not a workbook, so --sheet does not apply"));
+            if (file.is(FileFormat.PARQUET)) {
+                return new ParquetTable(file);
+            }
             String sample = sample(file);
             if (sample.isBlank()) {
                 throw empty(name);
             }
-            Set<String> keys = expected.stream().map(Cells::columnKey).collect(Collectors.toSet());
-            return hasJsonObjects(sample) ? new JsonTable(file) : new CsvTable(file, sample, keys);
+            return hasJsonObjects(sample) ? new JsonTable(file, keys) : CsvTable.open(file, sample, keys);
         } catch (IOException e) {
             throw DataException.unreadable(name, e);
         }
     }
 
     static String sample(DataFile file) throws IOException {
-        return sample(file.path(), file.name());
-    }
-
-    static String sample(Path file, String name) throws IOException {
-        try (TableText text = TableText.open(file, name)) {
+        try (TableText text = TableText.open(file)) {
             return text.sample();
         }
     }
@@ -120,7 +120,7 @@ public abstract sealed class TableFile permits CsvTable, JsonTable {
         }
     }
 
-    /** Streams the rows as objects, each with its line. Cells are strings, except in Parquet, which keeps types and nesting. */
+    /** Streams the rows as objects, each with its line. Cells are strings. Parquet keeps its nesting and nulls. */
     public void forEachRecord(ObjLongConsumer<JsonNode> records) {
         forEach(row -> {
             ObjectNode record = JsonNodeFactory.instance.objectNode();

@@ -2,6 +2,7 @@ package computer.autonet.ml.data.table;
 
 import java.util.Collections;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /**
  * One row of a table.
@@ -20,6 +21,19 @@ public record TableRow(long line, List<String> cells, List<CellType> types) {
 
     public String cell(int column) {
         return cells.get(column);
+    }
+
+    /** Cut to {@code width}, or padded with null cells. */
+    TableRow resized(int width) {
+        return width == cells.size()
+                ? this
+                : new TableRow(line, resized(cells, width, ""), resized(types, width, CellType.NULL));
+    }
+
+    private static <T> List<T> resized(List<T> values, int width, T padding) {
+        return IntStream.range(0, width)
+                .mapToObj(i -> i < values.size() ? values.get(i) : padding)
+                .toList();
     }
 
     /** The number of cells that are not empty. */

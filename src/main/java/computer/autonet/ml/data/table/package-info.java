@@ -1,4 +1,4 @@
-/** Streams rows from CSV, TSV and JSON Lines files, whatever their encoding, compression and dialect. */
+/** Streams rows from CSV, TSV, JSON Lines, xlsx and Parquet files, whatever their encoding, compression and dialect. */
 @NullMarked
 package computer.autonet.ml.data.table;
 

@@ -104,7 +104,10 @@ class ImageImportTest {
                     .put(new byte[6])
                     .put(jpeg, 2, jpeg.length - 2);
             byte[] pixels = ImageDecoder.decode(
-                    write("a.jpg", file.array()), orientation > 4 ? new PixelGrid(1, 3, 2) : new PixelGrid(1, 2, 3));
+                    write("a.jpg", file.array()),
+                    orientation > 4 ? new PixelGrid(1, 3, 2) : new PixelGrid(1, 2, 3),
+                    Optional.empty(),
+                    loss -> {});
             assertThat(IntStream.range(0, 6)
                             .mapToObj(i -> "" + Math.round(pixels[i] / 20f))
                             .collect(Collectors.joining()))
@@ -116,7 +119,8 @@ class ImageImportTest {
     void pixelsAreAveragedByAreaOnAWhiteBackground() throws IOException {
         var image = new BufferedImage(3, 1, BufferedImage.TYPE_INT_ARGB);
         image.setRGB(0, 0, 3, 1, new int[] {0xFF1E0000, 0xFF003C00, 0}, 0, 3);
-        assertThat(ImageDecoder.decode(write("a.png", encode(image, "png")), new PixelGrid(3, 1, 2)))
+        assertThat(ImageDecoder.decode(
+                        write("a.png", encode(image, "png")), new PixelGrid(3, 1, 2), Optional.empty(), loss -> {}))
                 .containsExactly(20, 170, 20, 190, 0, 170);
     }
 
@@ -133,7 +137,7 @@ class ImageImportTest {
                 Arrays.copyOf(jpeg, jpeg.length / 2),
                 flipped,
                 new byte[0],
-                noise(8, 8, "bmp"))) {
+                Arrays.copyOf(noise(8, 8, "bmp"), 100))) {
             Path file = write("set/b/bad.jpg", bad);
             assertThatThrownBy(() -> fingerprint("set")).hasMessageStartingWith("DATASET_MALFORMED: " + file);
         }

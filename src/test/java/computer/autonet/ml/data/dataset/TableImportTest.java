@@ -203,8 +203,6 @@ class TableImportTest {
         refusal("{\"x\":1,\"y\":2}\n{\"x\":1,,}\n").contains("line 2, column 8", "invalid JSON");
         refusal("{\"x\":1,\"y\":2,\"x\":3}").contains("'x' occurs twice");
         refusal("x,y\n" + rows(30, i -> "sentence " + i + "," + i % 2)).contains("--text");
-        refusal(Files.writeString(temp.resolve("latin"), table + "1,é\n", StandardCharsets.ISO_8859_1))
-                .contains("line 22", "UTF-8");
         refusal(Files.write(temp.resolve("cut.gz"), Arrays.copyOf(gzip(table), 40)))
                 .contains("truncated");
         refusal(temp.resolve("absent")).startsWith("DATASET_NOT_FOUND");

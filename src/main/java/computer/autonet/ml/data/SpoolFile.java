@@ -1,0 +1,65 @@
+package computer.autonet.ml.data;
+
+import java.io.BufferedOutputStream;
+import java.io.Closeable;
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.ByteBuffer;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.StandardOpenOption;
+
+/** A temporary file that is appended to and read at any position. Closing deletes it. */
+public final class SpoolFile implements Closeable {
+    private final FileChannel channel;
+    private final OutputStream out;
+    private long size;
+
+    public SpoolFile() {
+        try {
+            channel = FileChannel.open(
+                    Files.createTempFile(".autonet-", ""),
+                    StandardOpenOption.READ,
+                    StandardOpenOption.WRITE,
+                    StandardOpenOption.DELETE_ON_CLOSE);
+        } catch (IOException e) {
+            throw DataException.scratchFailed(e);
+        }
+        out = new BufferedOutputStream(Channels.newOutputStream(channel), 1 << 16);
+    }
+
+    public long size() {
+        return size;
+    }
+
+    public void append(byte[] bytes) {
+        try {
+            out.write(bytes);
+        } catch (IOException e) {
+            throw DataException.scratchFailed(e);
+        }
+        size += bytes.length;
+    }
+
+    public ByteBuffer read(long position, int length) {
+        ByteBuffer bytes = ByteBuffer.allocate(length);
+        try {
+            out.flush();
+            while (bytes.hasRemaining()) {
+                if (channel.read(bytes, position + bytes.position()) < 0) {
+                    throw new EOFException();
+                }
+            }
+        } catch (IOException e) {
+            throw DataException.scratchFailed(e);
+        }
+        return bytes.flip();
+    }
+
+    @Override
+    public void close() throws IOException {
+        channel.close();
+    }
+}
