@@ -11,16 +11,22 @@ import computer.autonet.base.ProcessId;
 import computer.autonet.base.Tables;
 import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.law.Parameter;
+import computer.autonet.protocol.project.CheckStep;
 import computer.autonet.protocol.project.Escrow;
 import computer.autonet.protocol.project.Invitation;
+import computer.autonet.protocol.project.MemberKey;
+import computer.autonet.protocol.project.PanelVerdict;
 import computer.autonet.protocol.project.PhaseTimes;
 import computer.autonet.protocol.project.ProjectEvent;
 import computer.autonet.protocol.project.ProjectState;
 import computer.autonet.protocol.project.ProjectTerms;
 import computer.autonet.protocol.project.Proposal;
 import computer.autonet.protocol.project.Recipe;
+import computer.autonet.protocol.project.RoundChecks;
 import computer.autonet.protocol.project.RoundSummary;
 import computer.autonet.protocol.project.Stage;
+import computer.autonet.protocol.project.UpdateCheck;
+import computer.autonet.protocol.role.Role;
 import computer.autonet.protocol.task.Seat;
 import computer.autonet.protocol.task.TaskResult;
 import computer.autonet.protocol.task.TruthSeal;
@@ -142,5 +148,27 @@ class StateSizeTest {
                 .isEqualTo(ProjectTerms.MAX_ROUNDS);
         int size = KindCodec.of(Kind.PROJECT).stateToProto(state).toByteArray().length;
         assertThat(size).as("bytes, a third left for its members").isLessThan(FRAME * 2 / 3);
+    }
+
+    @Test
+    void check11DisputesOfEveryPendingUpdateFitAQuarterOfAFrame() {
+        List<Identity> seats = parties("seat", UpdateCheck.MAX_SEATS);
+        var seals = new TreeMap<Identity, Hash>();
+        seats.forEach(seat -> seals.put(seat, BLOB.hash()));
+        List<MemberKey> checkers = MemberKey.all(Role.SOLVER, parties("checker", 6));
+        var check = new UpdateCheck(
+                new Update(seats.get(0), BLOB, BLOB, BLOB.hash()),
+                BLOB.hash(),
+                checkers.subList(0, 1),
+                checkers,
+                Optional.of(checkers.get(0)),
+                2,
+                Optional.of(new PanelVerdict(true, seats, seats)),
+                new CheckStep.Voting(seats, seals, true, seats, List.of(), Long.MAX_VALUE, Long.MAX_VALUE));
+        int size = KindCodec.of(Kind.PROJECT)
+                .anyEvent(new ProjectEvent.CheckChanged(TASK, check))
+                .getSerializedSize();
+        assertThat(size * RoundChecks.MAX_PENDING * Law.FIRST.count(Parameter.SOLVERS))
+                .isLessThan(FRAME / 4);
     }
 }

@@ -20,7 +20,7 @@ public record CheckBond(ProjectTerms terms, Law law) {
         long solversShare = law.get(Parameter.SOLVER_PAY) + law.get(Parameter.PROPOSER_PAY);
         return limit().share(
                         Law.WHOLE * RoundPolicies.verification(terms).paidTrainings(terms.solvers()),
-                        solversShare * fineInPays(2 * terms.coordinators()));
+                        solversShare * fineInPays(2 * UpdateCheck.panelSeats(terms)));
     }
 
     /** The stake that still covers the bond when it has shrunk as far as PROJ-04 allows. */
@@ -48,7 +48,7 @@ public record CheckBond(ProjectTerms terms, Law law) {
     }
 
     private Amount largestFine() {
-        return fine(2 * terms.coordinators());
+        return fine(2 * UpdateCheck.panelSeats(terms));
     }
 
     private Amount largestRollback() {

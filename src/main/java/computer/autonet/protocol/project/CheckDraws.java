@@ -158,7 +158,7 @@ final class CheckDraws {
     }
 
     private void drawPanel(PendingRound round, UpdateCheck check, CheckerPool pool, Hash beacon) {
-        int wanted = progress.state().terms().coordinators();
+        int wanted = UpdateCheck.panelSeats(progress.state().terms());
         List<MemberKey> seats = pool.order(Seeds.checkers(beacon, check.commitment()), pool.judges(check)).stream()
                 .limit(wanted)
                 .toList();

@@ -60,7 +60,7 @@ final class CheckerPool {
     /** CHECK-05: the possible seats of a panel; empty if they are too few. */
     List<MemberKey> judges(UpdateCheck check) {
         List<MemberKey> judges = inRole(Role.COORDINATOR, impartial(check));
-        return owners(judges) >= TaskRules.leastSeats(state.terms().coordinators()) ? judges : List.of();
+        return owners(judges) >= TaskRules.leastSeats(UpdateCheck.panelSeats(state.terms())) ? judges : List.of();
     }
 
     /** CHECK-06: whether a solver is left when every slot has a trainer and a checker. */

@@ -37,9 +37,16 @@ public record UpdateCheck(
     /** Each panel uses up one link of the proof chain. */
     static final int MAX_PANELS = ReplayProof.LINKS - 2;
 
+    /** With every pending update in dispute, larger panels would make the state too large to send. */
+    public static final int MAX_SEATS = 7;
+
     public UpdateCheck {
         approvers = List.copyOf(approvers);
         replaced = List.copyOf(replaced);
+    }
+
+    static int panelSeats(ProjectTerms terms) {
+        return Math.min(MAX_SEATS, terms.coordinators());
     }
 
     static UpdateCheck of(Update update, Hash commitment, long slot) {

@@ -205,6 +205,10 @@ final class ChallengeCourt {
 
     /** What {@code verify} says of an export. */
     AuditReport verify(Path folder) {
+        return verify(workshop, folder);
+    }
+
+    static AuditReport verify(OwnerDataWorkshop workshop, Path folder) {
         World world = workshop.world;
         LogSource logs = new LogSource() {
             @Override

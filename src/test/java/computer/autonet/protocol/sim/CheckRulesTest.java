@@ -10,9 +10,13 @@ import static org.assertj.core.api.Assertions.within;
 
 import computer.autonet.base.Amount;
 import computer.autonet.base.Hash;
+import computer.autonet.protocol.committee.CommitteeCommand;
 import computer.autonet.protocol.law.Parameter;
 import computer.autonet.protocol.process.Code;
+import computer.autonet.protocol.process.Context;
+import computer.autonet.protocol.process.Origin;
 import computer.autonet.protocol.process.Outcome;
+import computer.autonet.protocol.process.Outgoing;
 import computer.autonet.protocol.process.Refusal;
 import computer.autonet.protocol.project.CheckBond;
 import computer.autonet.protocol.project.CheckJob;
@@ -22,8 +26,11 @@ import computer.autonet.protocol.project.PhaseTimes;
 import computer.autonet.protocol.project.ProjectBudget;
 import computer.autonet.protocol.project.ProjectCommand;
 import computer.autonet.protocol.project.ProjectEvent;
+import computer.autonet.protocol.project.ProjectRules;
+import computer.autonet.protocol.project.ProjectState;
 import computer.autonet.protocol.project.ProjectTerms;
 import computer.autonet.protocol.project.RoundSummary;
+import computer.autonet.protocol.project.ScalingState;
 import computer.autonet.protocol.project.Stage;
 import computer.autonet.protocol.role.Role;
 import computer.autonet.protocol.sim.ScriptedMember.Conduct;
@@ -32,6 +39,8 @@ import computer.autonet.protocol.task.ScalingTerms;
 import computer.autonet.protocol.task.TaskTerms;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -318,5 +327,26 @@ class CheckRulesTest {
         assertThat(project.solvers)
                 .filteredOn(solver -> !solver.equals(forger))
                 .allMatch(solver -> project.gain(solver.party) > solver.trainings * project.price() - EXACT);
+    }
+
+    @Test
+    void check03ARefusedBeaconRequestIsRepeated() {
+        var project = new ScriptedProject(14, terms(1, 1), 2, 3).start();
+        project.until(
+                () -> project.state().scaling().flatMap(ScalingState::beacon).isPresent());
+        var request = new CommitteeCommand.Await(new ProjectCommand.Seed(
+                project.state().scaling().orElseThrow().beacon().orElseThrow(), Optional.empty()));
+        var rules = new ProjectRules();
+        long now = project.world.nowMillis();
+        Function<Long, Context> at = millis ->
+                new Context(project.id, new Origin.Clock(), 1_000, millis, project.world.genesis, LAW, Set.of());
+
+        var refused = rules.onBounce(project.state(), request, new Refusal(Code.FULL, "full", "wait"), at.apply(now));
+        assertThat(refused.outbox()).isEmpty();
+        ProjectState waiting = rules.evolve(project.state(), refused.events().get(0));
+        assertThat(rules.deadlineMillis(waiting)).hasValue(now + 1_000);
+        assertThat(rules.onDeadline(waiting, at.apply(now + 1_000)).outbox())
+                .extracting(Outgoing::receiver)
+                .containsExactly(project.world.committee());
     }
 }
