@@ -42,6 +42,7 @@ import picocli.CommandLine.Parameters;
             "fedavg       averaging",
             "replay       CPU time of a training run, and of a coordinator's replay of sampled segments",
             "train        matrix products, training steps and generation beside PyTorch; verification cost",
+            "scale        simulated speedup of 4 to 16 solvers and of a search; 4 minutes, so only if named",
             "inference    CPU time of paid and free inference; heap over 10,000 requests per --seconds",
             "             if named, otherwise 500",
             "identity     checking and revoking an Auto ID in trees of 100 and 100,000",
@@ -59,6 +60,7 @@ import picocli.CommandLine.Parameters;
 public final class BenchCommand implements Callable<Integer> {
     /** Made when they are asked for: the program's help needs none of them. */
     private List<Benchmark> all() {
+        boolean scaleParts = names.contains("scale") && !names.contains("train");
         return List.of(
                 new SubmitBenchmark(false),
                 new SubmitBenchmark(true),
@@ -78,7 +80,8 @@ public final class BenchCommand implements Callable<Integer> {
                 new Rounds(),
                 new SettlementBenchmark(),
                 new Overhead(phase()),
-                new TrainingBenchmark(parts));
+                new ScaleBenchmark(scaleParts ? parts : List.of(), chart),
+                new TrainingBenchmark(scaleParts ? List.of() : parts));
     }
 
     private Duration phase() {
@@ -92,7 +95,7 @@ public final class BenchCommand implements Callable<Integer> {
     @Parameters(
             paramLabel = "NAME",
             arity = "0..*",
-            description = "What to measure; default: all but cloud and settle.")
+            description = "What to measure; default: all but cloud, scale and settle.")
     private List<String> names = new ArrayList<>();
 
     @Option(
@@ -115,8 +118,16 @@ public final class BenchCommand implements Callable<Integer> {
             names = "--part",
             paramLabel = "NAME",
             split = ",",
-            description = "For train: measure only these of language, onnx, encoder and network.")
+            description =
+                    "For train: measure only these of language, onnx, encoder and network. For scale: of search, rounds, steps and curve.")
     private List<String> parts = new ArrayList<>();
+
+    @Option(
+            names = "--chart",
+            paramLabel = "FILE",
+            description = "For scale: also write the speedup curve to this SVG file.")
+    @Nullable
+    private Path chart;
 
     @Mixin
     private final OutputOptions output = new OutputOptions();
@@ -130,8 +141,13 @@ public final class BenchCommand implements Callable<Integer> {
         if (phase != null && chosen.stream().noneMatch(Overhead.class::isInstance)) {
             throw new UserError("FLAG_INVALID", "--phase without overhead", "add overhead, or leave it out");
         }
-        if (!parts.isEmpty() && chosen.stream().noneMatch(TrainingBenchmark.class::isInstance)) {
-            throw new UserError("FLAG_INVALID", "--part without train", "add train, or leave it out");
+        if (!parts.isEmpty()
+                && !names.contains("scale")
+                && chosen.stream().noneMatch(TrainingBenchmark.class::isInstance)) {
+            throw new UserError("FLAG_INVALID", "--part without train", "add train or scale, or leave it out");
+        }
+        if (chart != null) {
+            checkChart(chart, chosen);
         }
         System.setProperty("autonet.terminal.level", "ERROR");
         Map<String, Object> results = new LinkedHashMap<>();
@@ -164,6 +180,18 @@ public final class BenchCommand implements Callable<Integer> {
         return 0;
     }
 
+    private static void checkChart(Path file, List<Benchmark> chosen) {
+        if (chosen.stream().noneMatch(ScaleBenchmark.class::isInstance)) {
+            throw new UserError("FLAG_INVALID", "--chart without scale", "add scale, or leave it out");
+        }
+        if (Files.isDirectory(file) || !Files.isWritable(Files.exists(file) ? file : file.resolveSibling("."))) {
+            throw new UserError(
+                    "FLAG_INVALID",
+                    "--chart " + file + " cannot be written",
+                    "name a file in an existing, writable folder");
+        }
+    }
+
     private static String shown(Object figure) {
         return figure instanceof Double number ? String.format(Locale.ROOT, "%,.3f", number) : figure.toString();
     }
@@ -172,8 +200,9 @@ public final class BenchCommand implements Callable<Integer> {
         List<Benchmark> all = all();
         if (names.isEmpty()) {
             return all.stream()
-                    .filter(benchmark ->
-                            !(benchmark instanceof CloudBenchmark || benchmark instanceof SettlementBenchmark))
+                    .filter(benchmark -> !(benchmark instanceof CloudBenchmark
+                            || benchmark instanceof ScaleBenchmark
+                            || benchmark instanceof SettlementBenchmark))
                     .toList();
         }
         return names.stream()

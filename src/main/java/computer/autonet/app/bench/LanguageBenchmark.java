@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 
 /** A LoRA step and generation on SmolLM2-135M's architecture with random weights; language_peer.py does the same work. */
 final class LanguageBenchmark {
-    private static final DecoderShape SMOL_LM =
+    static final DecoderShape SMOL_LM =
             new DecoderShape(30, 576, 9, 3, 64, 1_536, 49_152, 8_192, 1e-5f, true, false);
     private static final int BATCH = 4;
 
@@ -36,7 +36,7 @@ final class LanguageBenchmark {
     private LanguageBenchmark() {}
 
     static SortedMap<String, Object> measure(Path scratch, int seconds) throws IOException {
-        EncodedExamples batch = batch();
+        EncodedExamples batch = texts(BATCH, TOKENS, 1);
         var family = new LlamaFamily();
         ModelFamily.Design design = family.withRandomWeights(SMOL_LM, batch, 8);
         TrainableModel model = family.open(design.manifest(), design.frozen(), 1);
@@ -79,12 +79,13 @@ final class LanguageBenchmark {
                 () -> peer == null ? 0 : peer.seconds(workload));
     }
 
-    private static EncodedExamples batch() {
-        var random = new SplittableRandom(1);
+/** Random texts of equal length. */
+static EncodedExamples texts(int count, int tokens, long seed) {
+        var random = new SplittableRandom(seed);
         var texts = EncodedExamples.builder(new ExampleSchema(
-                new ExampleSchema.Tokens(SMOL_LM.vocabulary(), TOKENS), new ExampleSchema.NextToken()));
-        for (int i = 0; i < BATCH; i++) {
-            texts.addTokens(random.ints(TOKENS, 0, SMOL_LM.vocabulary()).toArray(), 0);
+                new ExampleSchema.Tokens(SMOL_LM.vocabulary(), tokens), new ExampleSchema.NextToken()));
+        for (int i = 0; i < count; i++) {
+            texts.addTokens(random.ints(tokens, 0, SMOL_LM.vocabulary()).toArray(), 0);
         }
         return texts.build();
     }

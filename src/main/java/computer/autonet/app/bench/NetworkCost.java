@@ -27,8 +27,8 @@ import java.util.stream.IntStream;
 
 /**
  * The processor time of a whole LoRA project, node included, relative to its solvers' training alone. It counts from
- * the first training to the last published model. The validation size, schedule and sampling are those that
- * {@code train} chooses for the amount of data.
+ * the first training to the last published model. The validation size and schedule are those that
+ * {@code train --samples 2} chooses for the amount of data.
  */
 final class NetworkCost {
     private static final int SOLVERS = 3;
@@ -54,7 +54,7 @@ final class NetworkCost {
                 .withBlobs(BlobSource.of(design.frozen().values()));
         var initial = new SavedModel(
                 design.manifest(), design.frozen(), Map.of(), Parameters.of(shared.initial(design.manifest(), 1)));
-        var project = new BenchmarkProject(initial, data);
+        var project = new BenchmarkProject(initial, data, "--samples=2");
         project.run(folder, role -> new ParticipantTrainer(shared), this::published);
         return figures(project);
     }

@@ -2,7 +2,6 @@ package computer.autonet.app.bench;
 
 import computer.autonet.ml.tensor.CpuFeatures;
 import computer.autonet.port.training.ModelFamily;
-import computer.autonet.service.settings.UserError;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -36,15 +35,7 @@ final class TrainingBenchmark implements Benchmark {
 
     /** Measures the named parts, or all if none is named. */
     TrainingBenchmark(List<String> names) {
-        for (String name : names) {
-            if (!parts.containsKey(name)) {
-                throw new UserError(
-                        "FLAG_INVALID",
-                        "train has no part '" + name + "'",
-                        "choose from " + String.join(", ", parts.keySet()));
-            }
-        }
-        parts.keySet().removeIf(name -> !names.isEmpty() && !names.contains(name));
+        Benchmark.retainParts("train", parts.keySet(), names);
     }
 
     /** The language model comes first, because its peak memory is that of the whole process. */

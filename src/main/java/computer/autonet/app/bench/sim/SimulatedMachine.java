@@ -1,5 +1,6 @@
 package computer.autonet.app.bench.sim;
 
+import computer.autonet.engine.work.training.CachingTrainer;
 import computer.autonet.client.NetworkClient;
 import computer.autonet.client.Timer;
 import computer.autonet.client.Witness;
@@ -46,9 +47,9 @@ public final class SimulatedMachine implements Timer {
         return processor;
     }
 
-    /** A work engine with its own caches and work store. */
+    /** A work engine with its own caches and work store. It keeps no finished trainings, which only a second participant could reuse. */
     public WorkEngine engine(Trainer trainer, WorkListener listener) {
-        return new WorkEngine(client, trainer, new Disk(), processor, () -> true, listener);
+        return new WorkEngine(client, new CachingTrainer(trainer, 0), new Disk(), processor, () -> true, listener);
     }
 
     /** Charges {@code cost} for the work, whatever it really takes. */

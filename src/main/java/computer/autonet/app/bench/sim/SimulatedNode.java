@@ -29,10 +29,10 @@ public final class SimulatedNode extends SimulatedLedger<SimulatedProcess<?, ?, 
 
     private final ConstitutionGuard guard = new ConstitutionGuard();
     private final Map<ProcessId, List<Runnable>> watchers = new HashMap<>();
-    private final BiConsumer<ProcessId, Draft> observer;
+    private final Runnable observer;
 
     /** @param observer called after each entry */
-    public SimulatedNode(long seed, Genesis genesis, ProtocolCosts costs, BiConsumer<ProcessId, Draft> observer) {
+    public SimulatedNode(long seed, Genesis genesis, ProtocolCosts costs, Runnable observer) {
         super(seed, genesis);
         this.costs = costs;
         this.observer = observer;
@@ -48,7 +48,7 @@ public final class SimulatedNode extends SimulatedLedger<SimulatedProcess<?, ?, 
     @Override
     protected boolean write(SimulatedProcess<?, ?, ?> host, Draft draft) {
         host.apply(host.persist(draft));
-        observer.accept(host.id, draft);
+        processor.emit(observer);
         Optional.ofNullable(watchers.remove(host.id)).ifPresent(waiting -> waiting.forEach(processor::emit));
         return true;
     }

@@ -77,7 +77,7 @@ public record DecoderShape(
                 settings.integer("biased", 0, 1) == 1);
     }
 
-    Map<String, String> toSettings() {
+    public Map<String, String> toSettings() {
         return Map.ofEntries(
                 Map.entry("layers", Integer.toString(layers)),
                 Map.entry("width", Integer.toString(width)),
@@ -109,7 +109,7 @@ public record DecoderShape(
     }
 
     /** Multiply-adds of a forward pass over one sequence. */
-    long cost(int tokens) {
+    public long cost(int tokens) {
         long layer = width * (2L * queryWidth() + 2L * keyWidth() + 3L * intermediate) + 2L * tokens * queryWidth();
         return tokens * (layers * layer + (long) width * vocabulary);
     }

@@ -1,0 +1,81 @@
+package computer.autonet.app.bench;
+
+import computer.autonet.port.training.BlobRef;
+import computer.autonet.ml.model.llama.LlamaFamily;
+import computer.autonet.base.BlobId;
+import computer.autonet.port.training.EncodedExamples;
+import computer.autonet.ml.data.dataset.ImportedData;
+import computer.autonet.port.training.ModelManifest;
+import java.lang.management.ManagementFactory;
+import computer.autonet.port.training.TrainingPoint;
+import java.util.List;
+import java.util.Map;
+import computer.autonet.port.training.ModelFamily;
+import java.util.stream.IntStream;
+import computer.autonet.port.training.TrainableModel;
+import computer.autonet.port.training.TrainingPlan;
+import java.time.Duration;
+/**
+ * The sizes and CPU times of fine-tuning a language model with LoRA, at {@code train}'s default batch and window.
+ *
+ * @param manifest without the frozen weights, whose transfer is charged by size alone
+ * @param opening hashing and loading the frozen weights
+ * @param tracing hashing one point of the trace
+ * @param validation one pass over the validation set
+ */
+record LoraCosts(ModelManifest manifest, long frozenBytes, Duration opening, Duration step, Duration tracing, Duration validation) {
+    static final int BATCH = 2;
+
+    private static final int TOKENS = 64;
+    private static final int VALIDATION_TEXTS = 32;
+    private static final int RANK = 8;
+    private static final int TIMED_RUNS = 5;
+
+    /** Times SmolLM2-135M's architecture with random weights, on one thread. */
+    static LoraCosts measure() {
+        EncodedExamples batch = texts(BATCH, 0);
+        var family = new LlamaFamily();
+        ModelFamily.Design design = family.withRandomWeights(LanguageBenchmark.SMOL_LM, batch, RANK);
+        ModelManifest full = design.manifest();
+        long began = cpuNanos();
+        design.frozen().values().forEach(BlobId::of);
+        TrainableModel model = family.open(full, design.frozen(), 1);
+        Duration opening = Duration.ofNanos(cpuNanos() - began);
+        var plan = new TrainingPlan(full, 1, 1, BATCH, 100, 1);
+        TrainingPoint start = TrainingPoint.start(model.initial(1));
+        return new LoraCosts(
+                new ModelManifest(full.family(), full.schema(), full.settings(), Map.of(), Map.of(), full.parameterCount(), full.costPerExample()),
+                full.frozen().values().stream().mapToLong(BlobRef::size).sum(),
+                opening,
+                fastest(() -> model.advance(plan, start, batch)), fastest(model.advance(plan, start, batch).end()::root),
+                fastest(() -> model.evaluate(start.parameters(), batch)).multipliedBy(VALIDATION_TEXTS / BATCH));
+    }
+
+    /** The first runs serve as the warm-up. */
+    private static Duration fastest(Runnable work) {
+        long fastest = Long.MAX_VALUE;
+        for (int run = 0; run < TIMED_RUNS; run++) {
+            long began = cpuNanos();
+            work.run();
+            fastest = Math.min(fastest, cpuNanos() - began);
+        }
+        return Duration.ofNanos(fastest);
+    }
+
+    private static long cpuNanos() { return ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime(); }
+
+    static EncodedExamples texts(int count, long seed) { return LanguageBenchmark.texts(count, TOKENS, seed); }
+
+    /** A corpus of about {@code texts} windows, with one shard for each solver. */
+    static ImportedData corpus(int texts, int solvers) {
+        int each = Math.max(BATCH, texts / solvers);
+        return new ImportedData(
+                IntStream.rangeClosed(1, solvers).mapToObj(seed -> texts(each, seed)).toList(),
+                (long) each * solvers, texts(VALIDATION_TEXTS, 0), List.of(), 0);
+    }
+
+    /** The time that one machine needs without any protocol. */
+    double localSeconds(long steps, int validations) {
+        return step.multipliedBy(steps).plus(validation.multipliedBy(validations)).toNanos() / 1e9;
+    }
+}

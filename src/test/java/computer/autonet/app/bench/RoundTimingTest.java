@@ -1,0 +1,129 @@
+package computer.autonet.app.bench;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import computer.autonet.app.bench.sim.ProtocolCosts;
+import computer.autonet.app.bench.sim.SimulatedMachine;
+import computer.autonet.ml.model.llama.LlamaFamily;
+import computer.autonet.port.training.ModelManifest;
+import computer.autonet.protocol.project.ProjectState;
+import computer.autonet.protocol.project.Stage;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import org.assertj.core.data.Percentage;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** The real engines on modelled 20/100 Mbit links. All costs are fixed, so no result depends on this machine's speed. */
+@Tag("integration")
+@Tag("computing")
+class RoundTimingTest {
+    private static final long SEED = 1;
+    private static final LoraCosts LORA = costs(460_800);
+
+    /** Close to what {@code bench scale} measures. */
+    static LoraCosts costs(int parameters) {
+        Map<String, String> settings = new TreeMap<>(LanguageBenchmark.SMOL_LM.toSettings());
+        settings.put("typical_tokens", "64");
+        long cost = LanguageBenchmark.SMOL_LM.cost(64) + 64L * parameters;
+        var manifest = new ModelManifest(
+                LlamaFamily.NAME, LoraCosts.texts(1, 0).schema(), settings, Map.of(), Map.of(), parameters, cost);
+        return new LoraCosts(
+                manifest,
+                270_000_000,
+                Duration.ofSeconds(1),
+                Duration.ofSeconds(1),
+                Duration.ofNanos(10L * parameters),
+                Duration.ofSeconds(8));
+    }
+
+    /** Each message costs 0.2 ms, and is processed at 50 MB/s. */
+    static ProtocolCosts fixed(int blobScale) {
+        return new ProtocolCosts(() -> 0, 200_000, 20, blobScale);
+    }
+
+    private static ProjectState.Founded state(SimulatedTraining training) {
+        return training.state(training.projects().get(0));
+    }
+
+    /** Four rounds of eight solvers; the fault strikes a solver as the second round's task opens. */
+    private static SimulatedTraining run(Consumer<SimulatedMachine> fault) {
+        var training = SimulatedTraining.start(SimulatedJob.timed(LORA, 8, 4), fixed(128), SEED);
+        training.until(() -> state(training).round() == 2 && state(training).stage() instanceof Stage.Running);
+        fault.accept(training.machine(
+                ((Stage.Running) state(training).stage()).solvers().get(0)));
+        training.finish();
+        return training;
+    }
+
+    @Test
+    void eightLoraSolversStoreUnderSevenMegabytesPerRoundAndTrainThreeQuartersOfTheTime() {
+        var training = SimulatedTraining.start(SimulatedJob.timed(LORA, 8, 2), fixed(1), SEED);
+        training.finish();
+
+        assertThat(training.timeline().roundBytes(2)).isBetween((8 + 4) * 460_800L, 7_000_000L);
+        assertThat(LORA.localSeconds(SimulatedJob.TIMED_STEPS, 0)
+                        / training.timeline().roundSeconds(2))
+                .isBetween(0.75, 0.9);
+        assertThat(training.troubles()).isEmpty();
+
+        assertThat(run(machine -> {}).timeline().roundSeconds(2))
+                .as("the same round with shortened vectors, as the other tests run it")
+                .isCloseTo(training.timeline().roundSeconds(2), Percentage.withPercentage(2));
+    }
+
+    @Test
+    void aVanishedOrThreefoldSlowerSolverLengthensNoRoundByMoreThanThirtyPercent() {
+        double usual = run(machine -> {}).timeline().roundSeconds(2);
+        Map<String, Consumer<SimulatedMachine>> faults =
+                Map.of("vanished", SimulatedMachine::stop, "slow", machine -> machine.slowDown(3));
+
+        faults.forEach((name, fault) -> {
+            SimulatedTraining training = run(fault);
+            List<Double> ratios = IntStream.rangeClosed(2, 4)
+                    .mapToObj(round -> training.timeline().roundSeconds(round) / usual)
+                    .toList();
+            System.out.println("seed " + SEED + ", one " + name + " solver: relative lengths of rounds " + ratios);
+
+            assertThat(state(training).summaries().get(1).accepted()).hasSize(7);
+            assertThat(ratios).as(name).allMatch(ratio -> ratio <= 1.3);
+        });
+    }
+
+    @Test
+    void aSearchRunsItsTrialsSideBySideAndStopsTheDroppedOnes() {
+        var search = SimulatedSearch.run(SimulatedJob.timed(LORA, 3, 2), 4, fixed(250), SEED);
+        var single = SimulatedTraining.start(SimulatedJob.timed(LORA, 3, 2), fixed(250), SEED);
+        single.finish();
+
+        assertThat(search.network().projects())
+                .extracting(project -> search.network().state(project).settledRound())
+                .containsExactly(2, 2, 1, 1);
+        assertThat(search.localSeconds()).isEqualTo(6 * (3 * 64 + 8));
+        assertThat(search.network().seconds() / single.seconds()).isBetween(1.0, 1.25);
+    }
+
+    /** Full vectors for 132 machines would not fit the heap, so they are shortened and their bytes weighted. */
+    @Test
+    void sixtyFourSolversWithEightMillionParametersMeetEveryDeadline() {
+        var training = SimulatedTraining.start(SimulatedJob.timed(costs(8_000_000), 64, 2), fixed(250), SEED);
+        training.finish();
+        System.out.println(
+                "seed " + SEED + ": a round of " + training.timeline().roundSeconds(2) + " s; "
+                        + training.timeline().phaseSeconds());
+
+        assertThat(state(training).summaries()).hasSize(2).allSatisfy(round -> {
+            assertThat(round.accepted()).hasSize(64);
+            assertThat(round.silent()).isEmpty();
+        });
+        assertThat(state(training).roster().values())
+                .hasSize(132)
+                .allMatch(member -> member.charged().isZero());
+        assertThat(training.timeline().roundBytes(2)).isGreaterThan(64 * 8_000_000L);
+        assertThat(training.troubles()).isEmpty();
+    }
+}
