@@ -22,8 +22,7 @@ import org.jspecify.annotations.Nullable;
 
 /** A LoRA step and generation on SmolLM2-135M's architecture with random weights; language_peer.py does the same work. */
 final class LanguageBenchmark {
-    static final DecoderShape SMOL_LM =
-            new DecoderShape(30, 576, 9, 3, 64, 1_536, 49_152, 8_192, 1e-5f, true, false);
+    static final DecoderShape SMOL_LM = new DecoderShape(30, 576, 9, 3, 64, 1_536, 49_152, 8_192, 1e-5f, true, false);
     private static final int BATCH = 4;
 
     /** Gives 64 inputs, each with its successor. */
@@ -79,8 +78,8 @@ final class LanguageBenchmark {
                 () -> peer == null ? 0 : peer.seconds(workload));
     }
 
-/** Random texts of equal length. */
-static EncodedExamples texts(int count, int tokens, long seed) {
+    /** Random texts of equal length. */
+    static EncodedExamples texts(int count, int tokens, long seed) {
         var random = new SplittableRandom(seed);
         var texts = EncodedExamples.builder(new ExampleSchema(
                 new ExampleSchema.Tokens(SMOL_LM.vocabulary(), tokens), new ExampleSchema.NextToken()));

@@ -1,20 +1,21 @@
 package computer.autonet.app.bench;
 
-import computer.autonet.port.training.BlobRef;
-import computer.autonet.ml.model.llama.LlamaFamily;
 import computer.autonet.base.BlobId;
-import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.ml.data.dataset.ImportedData;
-import computer.autonet.port.training.ModelManifest;
-import java.lang.management.ManagementFactory;
-import computer.autonet.port.training.TrainingPoint;
-import java.util.List;
-import java.util.Map;
+import computer.autonet.ml.model.llama.LlamaFamily;
+import computer.autonet.port.training.BlobRef;
+import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.ModelFamily;
-import java.util.stream.IntStream;
+import computer.autonet.port.training.ModelManifest;
 import computer.autonet.port.training.TrainableModel;
 import computer.autonet.port.training.TrainingPlan;
+import computer.autonet.port.training.TrainingPoint;
+import java.lang.management.ManagementFactory;
 import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+
 /**
  * The sizes and CPU times of fine-tuning a language model with LoRA, at {@code train}'s default batch and window.
  *
@@ -23,7 +24,13 @@ import java.time.Duration;
  * @param tracing hashing one point of the trace
  * @param validation one pass over the validation set
  */
-record LoraCosts(ModelManifest manifest, long frozenBytes, Duration opening, Duration step, Duration tracing, Duration validation) {
+record LoraCosts(
+        ModelManifest manifest,
+        long frozenBytes,
+        Duration opening,
+        Duration step,
+        Duration tracing,
+        Duration validation) {
     static final int BATCH = 2;
 
     private static final int TOKENS = 64;
@@ -44,10 +51,18 @@ record LoraCosts(ModelManifest manifest, long frozenBytes, Duration opening, Dur
         var plan = new TrainingPlan(full, 1, 1, BATCH, 100, 1);
         TrainingPoint start = TrainingPoint.start(model.initial(1));
         return new LoraCosts(
-                new ModelManifest(full.family(), full.schema(), full.settings(), Map.of(), Map.of(), full.parameterCount(), full.costPerExample()),
+                new ModelManifest(
+                        full.family(),
+                        full.schema(),
+                        full.settings(),
+                        Map.of(),
+                        Map.of(),
+                        full.parameterCount(),
+                        full.costPerExample()),
                 full.frozen().values().stream().mapToLong(BlobRef::size).sum(),
                 opening,
-                fastest(() -> model.advance(plan, start, batch)), fastest(model.advance(plan, start, batch).end()::root),
+                fastest(() -> model.advance(plan, start, batch)),
+                fastest(model.advance(plan, start, batch).end()::root),
                 fastest(() -> model.evaluate(start.parameters(), batch)).multipliedBy(VALIDATION_TEXTS / BATCH));
     }
 
@@ -62,20 +77,32 @@ record LoraCosts(ModelManifest manifest, long frozenBytes, Duration opening, Dur
         return Duration.ofNanos(fastest);
     }
 
-    private static long cpuNanos() { return ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime(); }
+    private static long cpuNanos() {
+        return ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime();
+    }
 
-    static EncodedExamples texts(int count, long seed) { return LanguageBenchmark.texts(count, TOKENS, seed); }
+    static EncodedExamples texts(int count, long seed) {
+        return LanguageBenchmark.texts(count, TOKENS, seed);
+    }
 
     /** A corpus of about {@code texts} windows, with one shard for each solver. */
     static ImportedData corpus(int texts, int solvers) {
         int each = Math.max(BATCH, texts / solvers);
         return new ImportedData(
-                IntStream.rangeClosed(1, solvers).mapToObj(seed -> texts(each, seed)).toList(),
-                (long) each * solvers, texts(VALIDATION_TEXTS, 0), List.of(), 0);
+                IntStream.rangeClosed(1, solvers)
+                        .mapToObj(seed -> texts(each, seed))
+                        .toList(),
+                (long) each * solvers,
+                texts(VALIDATION_TEXTS, 0),
+                List.of(),
+                0);
     }
 
     /** The time that one machine needs without any protocol. */
     double localSeconds(long steps, int validations) {
-        return step.multipliedBy(steps).plus(validation.multipliedBy(validations)).toNanos() / 1e9;
+        return step.multipliedBy(steps)
+                        .plus(validation.multipliedBy(validations))
+                        .toNanos()
+                / 1e9;
     }
 }

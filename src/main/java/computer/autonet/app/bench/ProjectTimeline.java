@@ -1,13 +1,14 @@
 package computer.autonet.app.bench;
 
-import java.util.Map;
-import java.util.List;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
-import computer.autonet.protocol.task.TaskState;
+import computer.autonet.app.bench.sim.SimulatedNode;
 import computer.autonet.protocol.project.ProjectState;
 import computer.autonet.protocol.project.Stage;
-import computer.autonet.app.bench.sim.SimulatedNode;
+import computer.autonet.protocol.task.TaskState;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
 /** Records where one simulated project's time goes, and what the node has stored by each round. */
 final class ProjectTimeline {
     record Publication(long millis, long storedBytes) {}
@@ -35,7 +36,9 @@ final class ProjectTimeline {
     private String phase(ProjectState.Founded project) {
         Stage stage = project.stage();
         if (stage instanceof Stage.Running running) {
-            return node.read(running.task(), TaskState.class).map(TaskState::name).orElse(stage.name());
+            return node.read(running.task(), TaskState.class)
+                    .map(TaskState::name)
+                    .orElse(stage.name());
         }
         return stage instanceof Stage.Gathering && project.latestRound() > 0 ? "AwaitingChecks" : stage.name();
     }
@@ -48,8 +51,15 @@ final class ProjectTimeline {
     }
 
     /** The time between the publications of the previous round and this one, which is not the first. */
-    double roundSeconds(int round) { return (publications.get(round - 1).millis() - publications.get(round - 2).millis()) / 1e3; }
+    double roundSeconds(int round) {
+        return (publications.get(round - 1).millis()
+                        - publications.get(round - 2).millis())
+                / 1e3;
+    }
 
     /** What the node stored in that time. */
-    long roundBytes(int round) { return publications.get(round - 1).storedBytes() - publications.get(round - 2).storedBytes(); }
+    long roundBytes(int round) {
+        return publications.get(round - 1).storedBytes()
+                - publications.get(round - 2).storedBytes();
+    }
 }

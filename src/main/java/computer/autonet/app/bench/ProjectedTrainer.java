@@ -1,25 +1,26 @@
 package computer.autonet.app.bench;
 
-import computer.autonet.port.training.TrainingPoint;
+import computer.autonet.app.bench.sim.SimulatedMachine;
 import computer.autonet.base.BlobId;
 import computer.autonet.base.Hash;
-import java.util.ArrayList;
-import org.jspecify.annotations.Nullable;
-import computer.autonet.port.training.Trace;
-import java.util.Arrays;
-import java.util.function.Supplier;
-import java.util.concurrent.CompletionStage;
-import java.util.List;
-import computer.autonet.port.training.TrainedSegment;
-import computer.autonet.app.bench.sim.SimulatedMachine;
-import computer.autonet.port.training.ModelDefinition;
 import computer.autonet.port.training.Examples;
-import java.util.concurrent.CompletableFuture;
+import computer.autonet.port.training.ModelDefinition;
+import computer.autonet.port.training.ModelSpec;
+import computer.autonet.port.training.Trace;
+import computer.autonet.port.training.TrainedSegment;
 import computer.autonet.port.training.Trainer;
 import computer.autonet.port.training.TrainingException;
-import computer.autonet.port.training.ModelSpec;
-import java.time.Duration;
 import computer.autonet.port.training.TrainingPlan;
+import computer.autonet.port.training.TrainingPoint;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
 /** Trains a {@link ProxyModel}, and charges a simulated machine what LoRA would cost. Sampled checks need a proxy of full size. */
 final class ProjectedTrainer implements Trainer {
     private final SimulatedMachine machine;
@@ -61,13 +62,17 @@ final class ProjectedTrainer implements Trainer {
         run.roots().add(from.root());
         int steps = run.plan().steps();
         if (from.step() == steps) {
-            return CompletableFuture.completedFuture(new Trained(from.parameters(), new Trace(run.roots()), run.losses()));
+            return CompletableFuture.completedFuture(
+                    new Trained(from.parameters(), new Trace(run.roots()), run.losses()));
         }
         return charged(run.plan(), from, run.shard()).thenCompose(segment -> {
             TrainingPoint end = segment.end();
             System.arraycopy(segment.losses(), 0, run.losses(), from.step(), segment.losses().length);
             if (!run.watcher().reached(end, steps, run.losses()[end.step() - 1])) {
-                throw new TrainingException(TrainingException.Reason.CANCELLED, "training stopped after step " + end.step(), "start it again");
+                throw new TrainingException(
+                        TrainingException.Reason.CANCELLED,
+                        "training stopped after step " + end.step(),
+                        "start it again");
             }
             return resume(run, end);
         });
@@ -76,15 +81,23 @@ final class ProjectedTrainer implements Trainer {
     private CompletionStage<TrainedSegment> charged(TrainingPlan plan, TrainingPoint from, int shard) {
         int steps = plan.nextPoint(from.step()) - from.step();
         return machine.compute(costs.step().multipliedBy(steps).plus(costs.tracing()), () -> {
-TrainedSegment segment = proxy.advance(plan, resized(from, proxySize), shard);
-return segment.end().step() < plan.steps() ? segment : new TrainedSegment(resized(segment.end(), vectorSize), segment.losses());
-});
-}
+            TrainedSegment segment = proxy.advance(plan, resized(from, proxySize), shard);
+            return segment.end().step() < plan.steps()
+                    ? segment
+                    : new TrainedSegment(resized(segment.end(), vectorSize), segment.losses());
+        });
+    }
 
-/** Only a training's first and last points have full size; hashing the others is charged but not done. */
-private static TrainingPoint resized(TrainingPoint point, int size) {
-return point.parameters().length == size ? point : new TrainingPoint(point.step(), Arrays.copyOf(point.parameters(), size), Arrays.copyOf(point.first(), size), Arrays.copyOf(point.second(), size));
-}
+    /** Only a training's first and last points have full size; hashing the others is charged but not done. */
+    private static TrainingPoint resized(TrainingPoint point, int size) {
+        return point.parameters().length == size
+                ? point
+                : new TrainingPoint(
+                        point.step(),
+                        Arrays.copyOf(point.parameters(), size),
+                        Arrays.copyOf(point.first(), size),
+                        Arrays.copyOf(point.second(), size));
+    }
 
     @Override
     public CompletionStage<TrainedSegment> segment(TrainingPlan plan, TrainingPoint from, Examples examples) {
@@ -98,7 +111,8 @@ return point.parameters().length == size ? point : new TrainingPoint(point.step(
 
     @Override
     public CompletionStage<Measured> measure(ModelDefinition model, float[] parameters, Examples examples) {
-        return queued(() -> machine.compute(costs.validation(), () -> proxy.validate(Arrays.copyOf(parameters, proxySize))));
+        return queued(
+                () -> machine.compute(costs.validation(), () -> proxy.validate(Arrays.copyOf(parameters, proxySize))));
     }
 
     /** A real trainer times three steps. */
@@ -117,10 +131,14 @@ return point.parameters().length == size ? point : new TrainingPoint(point.step(
     }
 
     @Override
-    public int parameterCount(ModelDefinition model) { return vectorSize; }
+    public int parameterCount(ModelDefinition model) {
+        return vectorSize;
+    }
 
     @Override
-    public float[] initial(ModelDefinition model, long seed) { return Arrays.copyOf(proxy.initial(), vectorSize); }
+    public float[] initial(ModelDefinition model, long seed) {
+        return Arrays.copyOf(proxy.initial(), vectorSize);
+    }
 
     @Override
     public CompletionStage<Predicted> predict(ModelSpec model, float[] parameters, float[][] inputs) {

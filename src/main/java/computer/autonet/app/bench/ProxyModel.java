@@ -1,14 +1,15 @@
 package computer.autonet.app.bench;
 
+import computer.autonet.port.training.EncodedExamples;
+import computer.autonet.port.training.TrainedSegment;
+import computer.autonet.port.training.Trainer;
+import computer.autonet.port.training.TrainingPlan;
+import computer.autonet.port.training.TrainingPoint;
 import computer.autonet.protocol.learning.Parameters;
 import java.util.Arrays;
-import computer.autonet.port.training.TrainingPoint;
-import java.util.SplittableRandom;
-import computer.autonet.port.training.EncodedExamples;
-import computer.autonet.port.training.Trainer;
 import java.util.List;
-import computer.autonet.port.training.TrainedSegment;
-import computer.autonet.port.training.TrainingPlan;
+import java.util.SplittableRandom;
+
 /** A cheap model that a simulation trains in place of an expensive one, in the first values of its parameter vector. */
 interface ProxyModel {
     float[] initial();
@@ -23,14 +24,17 @@ interface ProxyModel {
         static final Drift SMALL = new Drift(256);
 
         @Override
-        public float[] initial() { return new float[size]; }
+        public float[] initial() {
+            return new float[size];
+        }
 
         @Override
         public TrainedSegment advance(TrainingPlan plan, TrainingPoint from, int shard) {
             int end = plan.nextPoint(from.step());
             float[] moved = from.parameters().clone();
             moved[0] += (end - from.step()) * new SplittableRandom(plan.seed()).nextFloat(1e-4f, 2e-4f);
-            return new TrainedSegment(new TrainingPoint(end, moved, from.first(), from.second()), new float[end - from.step()]);
+            return new TrainedSegment(
+                    new TrainingPoint(end, moved, from.first(), from.second()), new float[end - from.step()]);
         }
 
         @Override
@@ -41,19 +45,34 @@ interface ProxyModel {
     }
 
     /** Really learns the character task, with the project's seeds, learning rates and optimiser. */
-    record Characters(CharacterWorkload workload, List<EncodedExamples> shards, int batch, long seed) implements ProxyModel {
-double heldOutLoss(Parameters delivered) { return workload.heldOutLoss(Arrays.copyOf(delivered.toArray(), workload.design().manifest().parameterCount())); }
+    record Characters(CharacterWorkload workload, List<EncodedExamples> shards, int batch, long seed)
+            implements ProxyModel {
+        double heldOutLoss(Parameters delivered) {
+            return workload.heldOutLoss(Arrays.copyOf(
+                    delivered.toArray(), workload.design().manifest().parameterCount()));
+        }
 
         @Override
-        public float[] initial() { return workload.model().initial(seed); }
+        public float[] initial() {
+            return workload.model().initial(seed);
+        }
 
         @Override
         public TrainedSegment advance(TrainingPlan plan, TrainingPoint from, int shard) {
-            var own = new TrainingPlan(workload.design().manifest(), plan.seed(), plan.steps(), batch, plan.learningRateMicros(), plan.segmentSteps(), plan.optimization());
+            var own = new TrainingPlan(
+                    workload.design().manifest(),
+                    plan.seed(),
+                    plan.steps(),
+                    batch,
+                    plan.learningRateMicros(),
+                    plan.segmentSteps(),
+                    plan.optimization());
             return workload.model().advance(own, from, shards.get(shard));
         }
 
         @Override
-        public Trainer.Measured validate(float[] parameters) { return workload.model().evaluate(parameters, workload.validation()); }
+        public Trainer.Measured validate(float[] parameters) {
+            return workload.model().evaluate(parameters, workload.validation());
+        }
     }
 }

@@ -1,21 +1,28 @@
 package computer.autonet.app.bench;
 
-import computer.autonet.port.training.SavedModel;
-import java.util.Map;
-import computer.autonet.ml.model.llama.LlamaFamily;
-import computer.autonet.protocol.learning.Parameters;
 import computer.autonet.cli.train.BenchmarkProject;
-import java.util.stream.Stream;
 import computer.autonet.ml.data.dataset.ImportedData;
-import java.util.List;
+import computer.autonet.ml.model.llama.LlamaFamily;
 import computer.autonet.port.training.ModelFamily;
+import computer.autonet.port.training.SavedModel;
+import computer.autonet.protocol.learning.Parameters;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
 /**
  * A job of {@code train} for a simulated network.
  *
  * @param solverMachines twice the solvers lets every check run beside the next round
  * @param flags further options of {@code train}
  */
-record SimulatedJob(LoraCosts costs, ProxyModel proxy, ModelFamily.Hyperparameters recipe, int solvers, int solverMachines, List<String> flags) {
+record SimulatedJob(
+        LoraCosts costs,
+        ProxyModel proxy,
+        ModelFamily.Hyperparameters recipe,
+        int solvers,
+        int solverMachines,
+        List<String> flags) {
     /** The length of rounds in jobs that only measure time. */
     static final int TIMED_STEPS = 64;
 
@@ -25,19 +32,43 @@ record SimulatedJob(LoraCosts costs, ProxyModel proxy, ModelFamily.Hyperparamete
 
     /** Rounds of {@value #TIMED_STEPS} steps with LoRA's default optimiser. */
     static SimulatedJob timed(LoraCosts costs, int solvers, int rounds) {
-        ModelFamily.Hyperparameters usual = new LlamaFamily().scaledDefaults(costs.manifest(), SimulatedTraining.TEXTS, solvers);
-        return of(costs, ProxyModel.Drift.SMALL,
-                new ModelFamily.Hyperparameters(rounds, TIMED_STEPS, usual.batch(), usual.learningRateMicros(), usual.segmentSteps(), usual.optimization()), solvers);
+        ModelFamily.Hyperparameters usual =
+                new LlamaFamily().scaledDefaults(costs.manifest(), SimulatedTraining.TEXTS, solvers);
+        return of(
+                costs,
+                ProxyModel.Drift.SMALL,
+                new ModelFamily.Hyperparameters(
+                        rounds,
+                        TIMED_STEPS,
+                        usual.batch(),
+                        usual.learningRateMicros(),
+                        usual.segmentSteps(),
+                        usual.optimization()),
+                solvers);
     }
 
     /** The same job with sampled replay, which needs no machines for checkers. */
     SimulatedJob sampled(int blobScale) {
-        return new SimulatedJob(costs, new ProxyModel.Drift(costs.manifest().parameterCount() / blobScale), recipe, solvers, solvers, List.of("--samples=2"));
+        return new SimulatedJob(
+                costs,
+                new ProxyModel.Drift(costs.manifest().parameterCount() / blobScale),
+                recipe,
+                solvers,
+                solvers,
+                List.of("--samples=2"));
     }
 
     BenchmarkProject project(Parameters initial, ImportedData data) {
         return new BenchmarkProject(
-                new SavedModel(costs.manifest(), Map.of(), Map.of(), initial), data, recipe,
-                Stream.concat(Stream.of("--solvers=" + solvers, "--steps=" + recipe.steps(), "--batch=" + LoraCosts.BATCH), flags.stream()).toArray(String[]::new));
+                new SavedModel(costs.manifest(), Map.of(), Map.of(), initial),
+                data,
+                recipe,
+                Stream.concat(
+                                Stream.of(
+                                        "--solvers=" + solvers,
+                                        "--steps=" + recipe.steps(),
+                                        "--batch=" + LoraCosts.BATCH),
+                                flags.stream())
+                        .toArray(String[]::new));
     }
 }

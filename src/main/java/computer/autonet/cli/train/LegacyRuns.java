@@ -11,6 +11,7 @@ import computer.autonet.port.training.ModelManifest;
 import computer.autonet.protocol.account.AccountCommand;
 import computer.autonet.protocol.process.Input;
 import computer.autonet.protocol.project.ProjectCommand;
+import computer.autonet.protocol.task.ScalingTerms;
 import computer.autonet.terminal.Session;
 import java.io.IOException;
 import java.io.InputStream;
@@ -58,6 +59,7 @@ final class LegacyRuns {
                     && signed.command() instanceof AccountCommand.Create create
                     && create.founding() instanceof ProjectCommand.Found project
                     && project.terms().name().startsWith("train ")
+                    && project.terms().scalingOrNone().equals(ScalingTerms.NONE)
                     && ModelDefinition.of(project.terms().recipe()) instanceof ModelManifest manifest) {
                 Optional.ofNullable(manifest.preprocessing().get(Preprocessing.FILE))
                         .ifPresent(found::add);

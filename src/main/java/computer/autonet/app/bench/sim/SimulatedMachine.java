@@ -1,10 +1,10 @@
 package computer.autonet.app.bench.sim;
 
-import computer.autonet.engine.work.training.CachingTrainer;
 import computer.autonet.client.NetworkClient;
 import computer.autonet.client.Timer;
 import computer.autonet.client.Witness;
 import computer.autonet.engine.work.WorkEngine;
+import computer.autonet.engine.work.training.CachingTrainer;
 import computer.autonet.engine.work.training.WorkListener;
 import computer.autonet.port.training.Trainer;
 import computer.autonet.port.training.WorkStore;

@@ -12,7 +12,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.BiConsumer;
 
 /** The node that hosts all processes and blobs and serves as every machine's gateway, with one core and a 1 Gbit/s link. */
 public final class SimulatedNode extends SimulatedLedger<SimulatedProcess<?, ?, ?>> {

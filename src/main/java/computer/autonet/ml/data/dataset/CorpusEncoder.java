@@ -104,7 +104,7 @@ final class CorpusEncoder implements CorpusFile.Visitor {
                         .collect(Collectors.joining("\0"))));
         if (turns.isEmpty()) {
             text(record.text(), true);
-        } else if (record.isPair() && !tokenizer.hasTemplate()) {
+        } else if (record.isPair() && turns.size() == 2 && !tokenizer.hasTemplate()) {
             completion(turns.get(0).content(), turns.get(1).content());
         } else {
             chat(turns, record.place());

@@ -64,7 +64,7 @@ record CorpusOpener(ReadOptions options, Optional<String> splitColumn, Consumer<
             throw new DataException(
                     DataException.Reason.OPTIONS_INVALID,
                     "a language model learns from text alone",
-                    "leave out --label, --task, --ignore, --categorical, --decimal and --image-size");
+                    "leave out --label, --task, --ignore, --categorical, --numeric, --decimal and --image-size");
         }
         return new CorpusFile(options.file(data.file(), data.name(), progress), options.text());
     }

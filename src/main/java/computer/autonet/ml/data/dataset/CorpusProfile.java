@@ -24,6 +24,7 @@ final class CorpusProfile implements CorpusFile.Visitor {
     private final Map<String, LineTally> read = new LinkedHashMap<>();
     private final Map<String, LineTally> unread = new LinkedHashMap<>();
     private final LineTally empty = new LineTally();
+    private final LineTally unprompted = new LineTally();
     private long records;
     private long documents;
     private long characters;
@@ -56,6 +57,9 @@ final class CorpusProfile implements CorpusFile.Visitor {
             empty.add(record.line());
         } else {
             text(record.text(), true);
+            if (record.isPair()) {
+                unprompted.add(record.line());
+            }
         }
     }
 
@@ -72,6 +76,10 @@ final class CorpusProfile implements CorpusFile.Visitor {
         }
         if (empty.count() > 0) {
             notes.add(empty.outOf(records, "records") + " have no text or reply, and are left out");
+        }
+        if (unprompted.count() > 0) {
+            notes.add(
+                    unprompted.outOf(records, "records") + " have no prompt, so their reply is learned as plain text");
         }
         return notes;
     }

@@ -5,7 +5,6 @@ import computer.autonet.ml.data.dataset.OverlapCheck.Part;
 import computer.autonet.ml.data.table.Cells;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Consumer;
@@ -68,27 +67,23 @@ final class DataSplitter {
         return finish(shards, count);
     }
 
-    /** Validates on the examples that {@code rule} holds out. Each record carries its group's key through the shuffle. */
+    /** Validates on the examples that {@code rule} holds out. */
     ImportedData splitBy(SplitRule rule) {
         var shuffle = new SeededShuffle(scratch, seed);
         var index = new GroupIndex(scratch, Math.max(1, classes.size()));
         long count = encoder.encode(data.path, data.source, (example, record) -> {
             long group = rule.group(example);
             index.add(group, classOf(record));
-            shuffle.add(ByteBuffer.allocate(Long.BYTES + record.length)
-                    .putLong(group)
-                    .put(record)
-                    .array());
+            shuffle.add(record, group);
         });
         sizes.requireEnough(count);
         Holdout holdout = rule.choose(index, sizes.validationTarget(count), validationLimit);
         noteUnvalidatedClasses(holdout);
         long training = count - holdout.size();
         var shards = new SpooledSets(scratch, data.schema(), sizes.shards(training));
-        shuffle.drain(
-                keyed -> {
-                    byte[] record = Arrays.copyOfRange(keyed, Long.BYTES, keyed.length);
-                    if (holdout.take(ByteBuffer.wrap(keyed).getLong(), classOf(record))) {
+        shuffle.drainTagged(
+                (record, group) -> {
+                    if (holdout.take(group, classOf(record))) {
                         addValidation(record);
                         overlap.add(Part.HELD_OUT, record, "");
                         leaks.add(record);

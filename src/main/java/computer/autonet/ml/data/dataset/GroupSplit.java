@@ -30,7 +30,7 @@ final class GroupSplit implements SplitRule {
         if (value.isEmpty()) {
             ungrouped.add(row.line());
         }
-        return SplitRule.randomKey(seed, value.toLowerCase(Locale.ROOT).getBytes(StandardCharsets.UTF_8));
+        return SeededShuffle.key(seed, value.toLowerCase(Locale.ROOT).getBytes(StandardCharsets.UTF_8));
     }
 
     @Override

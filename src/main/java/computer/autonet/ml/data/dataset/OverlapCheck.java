@@ -55,7 +55,7 @@ final class OverlapCheck {
         copies.get(part.code).total++;
         byte[] text = name.getBytes(StandardCharsets.UTF_8);
         entries.add(ByteBuffer.allocate(Long.BYTES + 1 + text.length)
-                .putLong(SplitRule.randomKey(0, Arrays.copyOfRange(record, Float.BYTES, record.length)))
+                .putLong(SeededShuffle.key(0, Arrays.copyOfRange(record, Float.BYTES, record.length)))
                 .put(part.code)
                 .put(text)
                 .array());

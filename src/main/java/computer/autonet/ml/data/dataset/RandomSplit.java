@@ -26,7 +26,7 @@ final class RandomSplit implements SplitRule {
     public long group(RawExample example) {
         grid.add(example.input());
         chats |= example.passage.isPresent();
-        return SplitRule.randomKey(seed, example.identity());
+        return SeededShuffle.key(seed, example.identity());
     }
 
     @Override

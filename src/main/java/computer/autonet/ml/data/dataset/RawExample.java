@@ -62,7 +62,7 @@ final class RawExample {
 
     /** Equal for examples that must stay on one side of a random split. */
     byte[] identity() {
-        return passage.map(Hash::toArray).orElse(input);
+        return passage.map(Hash::toArray).orElseGet(() -> toRecord(0));
     }
 
     /** The bytes by which examples are shuffled on disk. */

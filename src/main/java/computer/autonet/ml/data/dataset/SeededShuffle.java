@@ -5,13 +5,13 @@ import computer.autonet.ml.data.ScratchFolder;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.function.Consumer;
+import java.util.function.ObjLongConsumer;
 
 /**
  * Shuffles records into an order that depends only on the seed and on the records as a multiset (DATA-10). A first sort numbers
  * the copies of each record; a second sorts by a hash of seed, copy number and record, which scatters duplicates too.
  */
 final class SeededShuffle {
-    private static final int KEY_BYTES = 8;
     private static final int SORT_MEMORY = 48 << 20;
 
     private final long seed;
@@ -32,30 +32,57 @@ final class SeededShuffle {
     }
 
     void add(byte[] record) {
-        byContent.add(record);
+        add(record, 0);
+    }
+
+    /** The tag travels with the record, and does not decide its position. */
+    void add(byte[] record, long tag) {
+        byContent.add(ByteBuffer.allocate(Integer.BYTES + record.length + Long.BYTES)
+                .putInt(record.length)
+                .put(record)
+                .putLong(tag)
+                .array());
     }
 
     void drain(Consumer<byte[]> sink, Consumer<String> progress) {
+        drainTagged((record, tag) -> sink.accept(record), progress);
+    }
+
+    void drainTagged(ObjLongConsumer<byte[]> sink, Consumer<String> progress) {
         var hashed = new ProgressCounter("shuffling", progress);
-        byContent.drain(record -> {
-            byHash.add(keyed(record));
+        byContent.drain(entry -> {
+            byHash.add(keyed(entry));
             hashed.increment();
         });
         var written = new ProgressCounter("writing", progress);
         byHash.drain(keyed -> {
-            sink.accept(Arrays.copyOfRange(keyed, KEY_BYTES, keyed.length));
+            int end = keyed.length - Long.BYTES;
+            sink.accept(
+                    Arrays.copyOfRange(keyed, Long.BYTES, end),
+                    ByteBuffer.wrap(keyed).getLong(end));
             written.increment();
         });
     }
 
-    private byte[] keyed(byte[] record) {
+    private byte[] keyed(byte[] entry) {
+        byte[] record = Arrays.copyOfRange(entry, Integer.BYTES, entry.length - Long.BYTES);
         copy = Arrays.equals(record, previous) ? copy + 1 : 0;
         previous = record;
-        Hash key = Hash.digest(
-                ByteBuffer.allocate(2 * Long.BYTES).putLong(seed).putLong(copy).array(), record);
-        return ByteBuffer.allocate(KEY_BYTES + record.length)
-                .put(key.toArray(), 0, KEY_BYTES)
-                .put(record)
+        int length = entry.length - Integer.BYTES;
+        return ByteBuffer.allocate(Long.BYTES + length)
+                .putLong(key(seed, copy, record))
+                .put(entry, Integer.BYTES, length)
                 .array();
+    }
+
+    /** Where the first copy of a record comes, in unsigned order. */
+    static long key(long seed, byte[] record) {
+        return key(seed, 0, record);
+    }
+
+    private static long key(long seed, long copy, byte[] record) {
+        Hash hash = Hash.digest(
+                ByteBuffer.allocate(2 * Long.BYTES).putLong(seed).putLong(copy).array(), record);
+        return ByteBuffer.wrap(hash.toArray()).getLong();
     }
 }

@@ -266,9 +266,10 @@ final class SourceOpener {
         refuseIf(
                 !options.columns().isEmpty()
                         || options.decimal().isPresent()
+                        || options.dateOrder().isPresent()
                         || options.task().equals(Optional.of(LearningTask.REGRESSION)),
                 ScratchFolder.nameOf(path) + " holds images, which have classes and no columns",
-                "leave out --label, --text, --ignore, --categorical, --decimal and --task");
+                "leave out --label, --text, --ignore, --categorical, --numeric, --date-order, --decimal and --task");
         Preprocessing.TargetEncoding target = labelled
                 ? ClassTarget.of("class", images.classes(), ScratchFolder.nameOf(path))
                 : new Preprocessing.NoTarget();

@@ -83,7 +83,7 @@ public final class CorpusRecord {
         }
     }
 
-    /** Recognizes the record by its fields. Release aea9c0ea, which {@code legacy} follows, read only messages and text. */
+    /** Recognizes the record by its fields. A legacy reading knows only messages and text. */
     static CorpusRecord of(JsonNode record, DataFile file, long line) {
         var parsed = new CorpusRecord(record, file.name(), line);
         parsed.parse(file.options().legacy());
@@ -128,9 +128,9 @@ public final class CorpusRecord {
         return text;
     }
 
-    /** Whether the chat is one prompt and its reply, which a model can learn without a chat template. */
+    /** Whether the record has a field for a prompt and one for its reply. Without a prompt, the reply is a document. */
     public boolean isPair() {
-        return pair && turns.size() == 2;
+        return pair;
     }
 
     /** The record's values under the columns that a table reader gives its file. */

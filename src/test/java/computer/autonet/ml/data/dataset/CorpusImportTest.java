@@ -142,12 +142,17 @@ class CorpusImportTest {
                 {"system": "s", "history": [["a", "b"]], "instruction": "c", "input": "d", "output": "e", "text": "cde"}
                 {"instruction": "f", "output": ""}
                 {"conversations": [{"from": "human", "value": "g", "name": "Ann"}]}
+                {"prompt": null, "completion": "h"}
                 """, 99))
                 .containsExactlyInAnyOrder(
                         "[system\ns]\n[user\na]\n[assistant\n|b]\n",
-                        "[system\ns]\n[user\na]\n[assistant\nb]\n[user\nc\n\nd]\n[assistant\n|e]\n");
+                        "[system\ns]\n[user\na]\n[assistant\nb]\n[user\nc\n\nd]\n[assistant\n|e]\n",
+                        "h|]");
         assertThat(String.join("\n", notes))
-                .contains("not learned: 'text', 'conversations.name'", "2 of 3 records (lines 2, 3)");
+                .contains(
+                        "not learned: 'text', 'conversations.name'",
+                        "2 of 4 records (lines 2, 3)",
+                        "(line 4) have no prompt");
     }
 
     @Test

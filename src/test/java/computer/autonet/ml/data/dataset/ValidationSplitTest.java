@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import computer.autonet.port.training.EncodedExamples;
+import computer.autonet.testkit.LocalModels;
 import java.awt.image.BufferedImage;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -229,6 +230,21 @@ class ValidationSplitTest {
                         Optional.empty()))
                 .contains("at least 2 of 60 texts (lines 5, 35) are cut", "30 of 60 examples repeat")
                 .doesNotContain("warning");
+    }
+
+    @Test
+    void textsThatTheTokenizerCutsAreNamedInTrainingAndPrediction() throws IOException {
+        Path encoder = LocalModels.tinyEncoder(temp.resolve("encoder"));
+        Path file = table("text,y", 20, i -> "good ".repeat(i == 4 ? 600 : 1) + ",c" + i % 2);
+        try (var importer =
+                new DataImporter(ReadOptions.of(Optional.of("y"), Optional.of("text"), Optional.empty()), line -> {})) {
+            DataAnalysis data = importer.analyze(file, () -> encoder);
+            assertThat(importer.split(data, Optional.empty(), 1, 1).trainingCount())
+                    .isEqualTo(16);
+            PredictionInputs.read(file, ReadOptions.DEFAULTS, data.files(), notes::add, batch -> {});
+            assertThat(List.of(importer.notes(), notes))
+                    .allMatch(lines -> lines.toString().contains("1 of 20 texts (line 6) are cut"));
+        }
     }
 
     private void images(String part, int from, int to) throws IOException {
