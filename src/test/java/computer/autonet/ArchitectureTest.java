@@ -453,7 +453,13 @@ class ArchitectureTest {
             "ai.djl",
             "com.fasterxml.jackson",
             "javax.imageio",
-            "org.apache.commons.csv");
+            "javax.xml.stream",
+            "com.github.luben.zstd",
+            "com.twelvemonkeys",
+            "org.apache.commons",
+            "org.apache.parquet",
+            "org.tukaani.xz",
+            "shaded.parquet");
 
     @ArchTest
     static final ArchRule work = only("adapter.work", "port", "base");
@@ -691,6 +697,11 @@ class ArchitectureTest {
             "it keeps the state of one process small",
             Set.of(
                     "AccountRules.MAX_ASSETS",
+                    "ReplayProof.LINKS",
+                    "RoundChecks.MAX_PENDING",
+                    "UpdateCheck.MAX_CHECKERS",
+                    "UpdateCheck.MAX_PANELS",
+                    "UpdateCheck.MAX_SEATS",
                     "AccountRules.MAX_LOCKS",
                     "AgreementTerms.MAX_BLOBS",
                     "AgreementTerms.MAX_PERIODS",
