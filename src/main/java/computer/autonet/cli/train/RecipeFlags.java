@@ -104,7 +104,11 @@ final class RecipeFlags {
         ModelFamily.Hyperparameters scaled = family.scaledDefaults(manifest, examples, training.solvers);
         // A given rate is that of standard Adam, and does not suit the outer optimiser.
         var standard = new Optimization(0, 0, scaled.optimization().eightBit());
-        return job(initial, data, scaling, learningRate == null ? scaled : plain.withOptimization(standard));
+        return job(
+                initial,
+                data,
+                scaling,
+                learningRate == null ? fitted(scaled, plain, data) : plain.withOptimization(standard));
     }
 
     /** Another batch size keeps the examples per round, and the rounds reach every shard. */
@@ -137,6 +141,23 @@ final class RecipeFlags {
     TrainingPlan plan(ModelManifest manifest, int steps, int batch, int rateMicros) {
         int segmentSteps = Sampling.segmentSteps(steps, batch * manifest.costPerExample(), manifest.parameterCount());
         return new TrainingPlan(manifest, training.seed, steps, batch, rateMicros, segmentSteps);
+    }
+
+    /**
+     * An outer optimiser divides the plain schedule's work into more rounds. If a flag fixes either rounds or steps, the other keeps
+     * its plain default, so that the same command does the same work with every optimiser.
+     */
+    private ModelFamily.Hyperparameters fitted(
+            ModelFamily.Hyperparameters scaled, ModelFamily.Hyperparameters plain, ImportedData data) {
+        ModelFamily.Hyperparameters schedule = rounds != null || training.steps != null ? plain : scaled;
+        int covering = schedule.rounds() * Math.max(roundsPerPass(data), plain.rounds()) / plain.rounds();
+        return new ModelFamily.Hyperparameters(
+                Math.min(ProjectTerms.MAX_ROUNDS, covering),
+                schedule.steps(),
+                scaled.batch(),
+                scaled.learningRateMicros(),
+                schedule.segmentSteps(),
+                scaled.optimization());
     }
 
     private int roundsPerPass(ImportedData data) {

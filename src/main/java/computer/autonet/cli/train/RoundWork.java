@@ -26,7 +26,7 @@ public record RoundWork(
     /** A node from {@code network create} runs this number of solvers, one after the other. */
     private static final int SOLVERS_PER_NODE = 3;
     /** Assumed time for a round's messages and beacons. */
-    private static final long SIGNALLING_MILLIS = 3_000;
+    private static final long SIGNALLING_MILLIS = 2_000;
 
     private static final long UP_BYTES_PER_MILLI = 2_500;
     private static final long DOWN_BYTES_PER_MILLI = 12_500;
@@ -68,7 +68,7 @@ public record RoundWork(
                 + Math.round(trainings * trainingMillis)
                 + validationMillis
                 + uploadMillis(updateBytes + model)
-                + downloadMillis(model + 2L * solvers * updateBytes);
+                + downloadMillis(model + solvers * updateBytes);
     }
 
     static long uploadMillis(long bytes) {

@@ -14,6 +14,8 @@ final class TrainingEstimate {
     private static final long START_MILLIS = 10_000;
     /** Assumed time for a round's messages and beacons on the embedded network. */
     private static final long LOCAL_ROUND_MILLIS = 1_000;
+    /** All workers download through one gateway, assumed to have 1 Gbit/s. */
+    private static final long GATEWAY_BYTES_PER_MILLI = 125_000;
     /** A smaller predicted speed-up is within the error of the assumptions. */
     private static final double MIN_GAIN = 1.2;
 
@@ -65,7 +67,9 @@ final class TrainingEstimate {
     private long setupMillis() {
         return START_MILLIS
                 + RoundWork.uploadMillis(uploadBytes)
-                + RoundWork.downloadMillis(uploadBytes)
+                + Math.max(
+                        RoundWork.downloadMillis(uploadBytes),
+                        (machines() + job.coordinators()) * uploadBytes / GATEWAY_BYTES_PER_MILLI)
                 + embeddingMillis;
     }
 

@@ -3,6 +3,7 @@ package computer.autonet.cli.train;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import computer.autonet.base.Amount;
+import computer.autonet.ml.data.dataset.ImportedData;
 import computer.autonet.port.training.ModelFamily;
 import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.law.Parameter;
@@ -47,6 +48,23 @@ class TrainingQuoteTest {
                 .isEqualTo(ModelFamily.named("mlp")
                         .scaledDefaults(job.initial().manifest(), job.data().trainingCount(), 8)
                         .optimization());
+    }
+
+    @Test
+    void theOuterOptimiserKeepsTheWorkOfAGivenSchedule() {
+        TrainingJob small = penguins.order("--solvers=8").first();
+        var large =
+                new ImportedData(small.data().shards(), 102_400, small.data().validation(), List.of(), 0);
+        for (String flag : List.of("--seed=1", "--rounds=4", "--steps=100")) {
+            RecipeFlags flags = PenguinOrders.flags("--solvers=8", flag);
+            TrainingJob plain = flags.job(small.initial(), large, RecipeFlags.Scaling.OFF);
+            TrainingJob scaled = flags.job(small.initial(), large, RecipeFlags.Scaling.ON);
+
+            assertThat(scaled.plan().optimization().momentumMicros()).isPositive();
+            assertThat(scaled.rounds() * scaled.plan().steps())
+                    .as(flag)
+                    .isEqualTo(plain.rounds() * plain.plan().steps());
+        }
     }
 
     @Test
