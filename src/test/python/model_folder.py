@@ -11,7 +11,7 @@ import json
 import re
 import sys
 import unicodedata
-from datetime import datetime, timedelta, timezone
+from datetime import UTC, datetime, timedelta
 from decimal import Decimal
 from pathlib import Path
 
@@ -26,7 +26,7 @@ MAGNITUDES = {"k": 3, "m": 6, "b": 9, "bn": 9}
 CLOCKS = ["%H:%M", "%H:%M:%S", "%H:%M:%S.%f", "%I:%M %p", "%I:%M:%S %p"]
 DAYS = ["%Y-%m-%d", "%Y-%m", "%Y%m%d", "%d-%b-%Y", "%d-%b-%y", "%d-%B-%Y", "%b-%d-%Y", "%B-%d-%Y", "%b-%Y", "%B-%Y"]
 ORDERS = {"DMY": ["%d-%m-%Y", "%d-%m-%y"], "MDY": ["%m-%d-%Y", "%m-%d-%y"], "YMD": ["%y-%m-%d"]}
-EPOCH = datetime(1970, 1, 1, tzinfo=timezone.utc)
+EPOCH = datetime(1970, 1, 1, tzinfo=UTC)
 DAY_SECONDS = 86_400
 
 
@@ -75,7 +75,7 @@ def parse_with(text: str, patterns: list[str]) -> datetime:
         with contextlib.suppress(ValueError):
             time = datetime.strptime(text, pattern)
             year = time.year - 100 if "%y" in pattern and time.year >= 2050 else time.year
-            return time.replace(year=year, tzinfo=time.tzinfo or timezone.utc)
+            return time.replace(year=year, tzinfo=time.tzinfo or UTC)
     raise ValueError(f"{text!r} is not a date or time that this script reads; use ISO 8601")
 
 

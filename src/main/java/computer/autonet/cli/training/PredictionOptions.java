@@ -62,7 +62,8 @@ public final class PredictionOptions {
     @Option(
             names = "--encoding",
             paramLabel = "NAME",
-            description = "The encoding of a text file, such as windows-1251. Default: Unicode, or else windows-1252.")
+            description =
+                    "The encoding of a text file, such as windows-1251. Default: Unicode, or else the training data's.")
     @Nullable
     String encoding;
 

@@ -6,11 +6,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import computer.autonet.ml.data.FileOptions;
 import computer.autonet.ml.data.dataset.ReadOptions;
 import computer.autonet.ml.data.folder.ModelFolder;
 import computer.autonet.ml.data.text.TextTokenizer;
 import computer.autonet.testkit.LocalModels;
 import java.io.IOException;
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -62,6 +64,21 @@ class PredictCommandTest {
         assertThatThrownBy(() -> predict(model, data, "--out", data)).hasMessageContaining("is the input");
         assertThat(Files.readString(out).replaceAll("\\d\\.\\d{4}", "P").lines())
                 .containsExactly("input,line,class,probability,truth", "0,2,\"a, \"\"b\"\"\",P,", "1,3,'=SUM(1),P,");
+    }
+
+    @Test
+    void theTrainingDatasEncodingIsTheDefaultForTextThatIsNotUnicode() throws IOException {
+        String rows = "city,y\n" + "Łódź,a\nPlzeň,b\n".repeat(8);
+        Path data = Files.writeString(temp.resolve("t.csv"), rows, Charset.forName("windows-1250"));
+        Path model = train(
+                data,
+                ReadOptions.labelled("y").withFileOptions(FileOptions.of(Optional.of("cp1250"), Optional.empty())),
+                Optional.empty());
+        assertThat(predict(model, data).get("right").asText()).isEqualTo("16 of 16");
+        assertThat(predict(model, data, "--encoding", "cp1252").get("warnings").toString())
+                .contains("unknown", "(16 rows)");
+        assertThat(predict(model, Files.writeString(data, rows)).get("right").asText())
+                .isEqualTo("16 of 16");
     }
 
     @Test

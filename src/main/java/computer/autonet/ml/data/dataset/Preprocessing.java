@@ -43,11 +43,13 @@ import org.jspecify.annotations.Nullable;
  * appear by {@link Cells#columnKey}, in sorted order, so the examples do not depend on a file's name or form.
  *
  * @param conventions how the training table spelled each column; null for other data, and for {@link LegacyCells earlier models}
+ * @param encoding the character set that the user named for the training table, unless it is a form of Unicode
  */
 public record Preprocessing(
         InputEncoding input,
         TargetEncoding target,
-        @OmittedIfNull @Nullable SortedMap<String, ColumnFormat> conventions) {
+        @OmittedIfNull @Nullable SortedMap<String, ColumnFormat> conventions,
+        @OmittedIfNull @Nullable String encoding) {
     /** The input type of a table that needs more than means, scales and exact categories. Scripts that know only those then fail. */
     private static final String EXTENDED_TABLE = "extended-table";
 
@@ -65,7 +67,7 @@ public record Preprocessing(
             .build();
 
     public Preprocessing(InputEncoding input, TargetEncoding target) {
-        this(input, target, null);
+        this(input, target, null, null);
     }
 
     /** How a row or an image becomes a model's input. */
@@ -331,7 +333,7 @@ public record Preprocessing(
     }
 
     Preprocessing withInput(InputEncoding other) {
-        return new Preprocessing(other, target, conventions);
+        return new Preprocessing(other, target, conventions, encoding);
     }
 
     ColumnFormat format(String column) {

@@ -70,6 +70,12 @@ public record ReadOptions(
                 label, text, task, ignored, categorical, decimal, imageSize, maxTokens, chosen, numeric, dateOrder);
     }
 
+    /** With a model's encoding, unless the user names one. */
+    ReadOptions withDefaultEncoding(Optional<String> encoding) {
+        return withFileOptions(new FileOptions(
+                fileOptions.encoding().or(() -> encoding), fileOptions.sheet(), fileOptions.maxBytes(), legacy()));
+    }
+
     public ReadOptions withDateOrder(Optional<DateOrder> order) {
         return new ReadOptions(
                 label, text, task, ignored, categorical, decimal, imageSize, maxTokens, fileOptions, numeric, order);

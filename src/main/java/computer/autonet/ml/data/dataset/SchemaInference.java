@@ -129,7 +129,8 @@ final class SchemaInference {
         SortedMap<String, ColumnFormat> conventions = new TreeMap<>();
         formats.forEach((index, format) ->
                 conventions.put(Cells.columnKey(table.columns().get(index)), format));
-        var model = new Preprocessing(input, target().orElseThrow(), conventions);
+        Optional<String> encoding = options.fileOptions().encoding().filter(name -> !name.contains("UTF"));
+        var model = new Preprocessing(input, target().orElseThrow(), conventions, encoding.orElse(null));
         if (input instanceof TextInput && model.labelAdjustment().offset() != null) {
             throw DataException.malformed(
                     table.name() + ": the labels are too large and too close together for a text model",

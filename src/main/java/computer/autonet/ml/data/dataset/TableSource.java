@@ -68,8 +68,10 @@ final class TableSource implements ExampleSource {
         }
         List<String> inputs = options.text().map(List::of).orElse(model.input().columns());
         String labelName = options.label().orElse(model.target().column());
+        DataFile encoded = options.withDefaultEncoding(Optional.ofNullable(model.encoding()))
+                .file(file.path(), file.name(), progress);
         TableFile table = TableFile.open(
-                file, Stream.concat(inputs.stream(), Stream.of(labelName)).toList());
+                encoded, Stream.concat(inputs.stream(), Stream.of(labelName)).toList());
         Optional<Integer> label = labelledOnly || options.label().isPresent()
                 ? Optional.of(table.require(labelName))
                 : table.find(labelName);
