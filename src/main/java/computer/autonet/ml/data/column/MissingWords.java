@@ -44,6 +44,9 @@ final class MissingWords {
         if (cell.length() > MAX_CHARS) {
             return false;
         }
+        if (!cell.isEmpty() && cell.chars().allMatch(Character::isLetterOrDigit)) {
+            return WORDS.contains(cell.toLowerCase(Locale.ROOT));
+        }
         String word = PUNCTUATION.matcher(cell).replaceAll("").toLowerCase(Locale.ROOT);
         return word.isEmpty() || WORDS.contains(word) || ERROR.matcher(cell).matches();
     }

@@ -24,6 +24,7 @@ import java.util.regex.Pattern;
  */
 public record Quantity(String digits, int exponent, String unit, boolean bound, boolean typed) {
     private static final int MAX_CHARS = 100;
+    private static final int MAX_PREFIX_LETTERS = 3;
     private static final Pattern CURRENCY = Pattern.compile(
             "(?i:[a-z]{0,3}\\p{Sc}|usd|eur|gbp|jpy|chf|cad|aud|nzd|cny|rmb|inr"
                     + "|brl|mxn|sek|nok|dkk|pln|czk|huf|rub|try|zar|krw|sgd|hkd|aed|sar|idr|ngn|thb|zł|kč|(?:kr|s?fr|rp)\\.?)|Rs\\.?");
@@ -51,15 +52,24 @@ public record Quantity(String digits, int exponent, String unit, boolean bound, 
         }
         boolean hasDigit = false;
         boolean bare = true;
-        for (int i = 0; i < cell.length(); i++) {
+        int commas = 0;
+        int leadingLetters = 0;
+        for (int i = 0; i < cell.length() && leadingLetters <= MAX_PREFIX_LETTERS; i++) {
             char c = cell.charAt(i);
-            hasDigit |= Character.isDigit(c);
-            bare &= (c >= '0' && c <= '9') || c == '.' || c == ',' || (c == '-' && i == 0);
+            if (c >= '0' && c <= '9') {
+                hasDigit = true;
+            } else if (c == ',') {
+                commas++;
+            } else if (c != '.' && (c != '-' || i > 0)) {
+                bare = false;
+                hasDigit |= Character.isDigit(c);
+                leadingLetters += leadingLetters == i && Character.isLetter(c) ? 1 : 0;
+            }
         }
         if (!hasDigit) {
             return Optional.empty();
         }
-        return type == CellType.NUMBER || (bare && cell.indexOf(',') == cell.lastIndexOf(','))
+        return type == CellType.NUMBER || (bare && commas < 2)
                 ? Optional.of(new Quantity(cell, 0, "", false, type == CellType.NUMBER))
                 : parse(cell);
     }
