@@ -34,6 +34,11 @@ public abstract class CpuFamily extends ReproducibleFamily {
         return new CpuModel(network, Objective.of(manifest.schema()), penalty, Backend.cpu(threads));
     }
 
+    @Override
+    public Hyperparameters scaledDefaults(ModelManifest manifest, long exampleCount, int solvers) {
+        return ScaledDefaults.compressed(defaults(manifest, exampleCount, solvers), solvers);
+    }
+
     /** Throws RECIPE_INVALID unless the schema is labelled and this family supports it. */
     protected final void requireSupported(ExampleSchema schema) {
         if (!supports(schema) || schema.learnsEmbeddings()) {

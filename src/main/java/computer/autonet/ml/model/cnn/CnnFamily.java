@@ -7,6 +7,7 @@ import computer.autonet.ml.model.ModelSettings;
 import computer.autonet.ml.model.NeuralNetwork;
 import computer.autonet.ml.model.Objective;
 import computer.autonet.ml.model.RandomExamples;
+import computer.autonet.ml.model.ScaledDefaults;
 import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.ExampleSchema;
 import computer.autonet.port.training.ModelManifest;
@@ -52,6 +53,11 @@ public final class CnnFamily extends CpuFamily {
     @Override
     public Hyperparameters defaults(ModelManifest manifest, long exampleCount, int solvers) {
         return schedule(8, 2 * exampleCount / solvers, 16, 12, 1_000, 2_000);
+    }
+
+    @Override
+    public Hyperparameters scaledDefaults(ModelManifest manifest, long exampleCount, int solvers) {
+        return ScaledDefaults.withMomentum(defaults(manifest, exampleCount, solvers), exampleCount, solvers, 20_000);
     }
 
     @Override

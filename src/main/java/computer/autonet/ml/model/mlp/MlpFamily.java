@@ -7,6 +7,7 @@ import computer.autonet.ml.model.ModelSettings;
 import computer.autonet.ml.model.NeuralNetwork;
 import computer.autonet.ml.model.Objective;
 import computer.autonet.ml.model.RandomExamples;
+import computer.autonet.ml.model.ScaledDefaults;
 import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.ExampleSchema;
 import computer.autonet.port.training.ModelManifest;
@@ -54,6 +55,11 @@ public final class MlpFamily extends CpuFamily {
     @Override
     public Hyperparameters defaults(ModelManifest manifest, long exampleCount, int solvers) {
         return schedule(6, 2 * exampleCount / solvers, 64, 150, 10_000, 7_000);
+    }
+
+    @Override
+    public Hyperparameters scaledDefaults(ModelManifest manifest, long exampleCount, int solvers) {
+        return ScaledDefaults.withMomentum(defaults(manifest, exampleCount, solvers), exampleCount, solvers, 40_000);
     }
 
     @Override
