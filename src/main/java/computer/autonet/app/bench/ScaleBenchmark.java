@@ -9,10 +9,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /** Projects how much sooner a network finishes than one machine: a small model learns on virtual time at LoRA's measured costs. */
@@ -21,6 +23,9 @@ final class ScaleBenchmark implements Benchmark {
     private static final int TRIALS = 16;
     private static final int TRIAL_SOLVERS = 3;
     private static final int TRIAL_ROUNDS = 16;
+
+    /** At equal time, this gave a lower validation loss than 24 rounds, and than 40 or 48. */
+    private static final int ROUNDS = 32;
 
     /** Long runs and sampled traces would take gigabytes and many minutes at full size. The character model still fits. */
     private static final int BLOB_SCALE = 16;
@@ -57,15 +62,13 @@ final class ScaleBenchmark implements Benchmark {
         if (parts.contains("rounds")) {
             rounds(lora);
         }
-        CharacterWorkload workload = CharacterWorkload.load();
-        var steps = new StepScaling(workload);
-        if (parts.contains("steps")) {
-            System.err.println("scale: serial steps to the baseline's loss");
-            figures.putAll(steps.measure());
-        }
+        // Counting steps times nothing, so it can use a second core.
+        CompletableFuture<Map<String, Object>> stepRatios = CompletableFuture.supplyAsync(
+                () -> parts.contains("steps") ? new StepScaling(CharacterWorkload.load()).measure() : Map.of());
         if (parts.contains("curve") || chart != null) {
-            curve(lora, workload, steps);
+            curve(lora);
         }
+        figures.putAll(stepRatios.join());
         return figures;
     }
 
@@ -113,7 +116,9 @@ final class ScaleBenchmark implements Benchmark {
         return seconds;
     }
 
-    private void curve(LoraCosts lora, CharacterWorkload workload, StepScaling steps) throws IOException {
+    private void curve(LoraCosts lora) throws IOException {
+        CharacterWorkload workload = CharacterWorkload.load();
+        var steps = new StepScaling(workload);
         List<ScalePoint> curve = new ArrayList<>();
         for (int solvers : List.of(4, 8, 16)) {
             figures.put("speedup" + solvers, "not reached");
@@ -125,16 +130,25 @@ final class ScaleBenchmark implements Benchmark {
         }
     }
 
+    private static ModelFamily.Hyperparameters recipe(StepScaling steps, int solvers, int serialSteps) {
+        ModelFamily.Hyperparameters tuned = steps.recipe(solvers, serialSteps);
+        int perRound = serialSteps / ROUNDS;
+        return new ModelFamily.Hyperparameters(
+                ROUNDS, perRound, tuned.batch(), tuned.learningRateMicros(), perRound, tuned.optimization());
+    }
+
     /** A project's seeds come from beacons, so it can miss the loss with steps that sufficed without the protocol. It then gets more. */
     private Optional<ScalePoint> point(LoraCosts lora, CharacterWorkload workload, StepScaling steps, int solvers) {
         var proxy = new ProxyModel.Characters(workload, workload.shards(solvers), StepScaling.BATCH, SEED);
         double local = lora.localSeconds(StepScaling.BASELINE_STEPS, 0);
         double target = steps.baselineLoss(SEED);
-        for (int length = steps.stepsToBaseline(solvers, SEED);
-                length <= StepScaling.BASELINE_STEPS;
-                length += length / 12) {
-            ModelFamily.Hyperparameters recipe = steps.recipe(solvers, length);
-            int serialSteps = recipe.rounds() * recipe.steps();
+        int withoutProtocol = StepScaling.shortest(
+                (int) (StepScaling.BASELINE_STEPS / Math.sqrt(solvers)),
+                length ->
+                        workload.heldOutLoss(workload.rounds().averaged(recipe(steps, solvers, length), solvers, SEED))
+                                <= target);
+        for (int serialSteps = withoutProtocol; serialSteps <= StepScaling.BASELINE_STEPS; serialSteps += 3 * ROUNDS) {
+            ModelFamily.Hyperparameters recipe = recipe(steps, solvers, serialSteps);
             System.err.println("scale: " + solvers + " solvers with " + serialSteps + " steps each");
             var network = SimulatedTraining.start(SimulatedJob.of(lora, proxy, recipe, solvers), shortened(lora), SEED);
             double loss = proxy.heldOutLoss(network.finish());
