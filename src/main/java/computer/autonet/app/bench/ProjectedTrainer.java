@@ -51,23 +51,23 @@ final class ProjectedTrainer implements Trainer {
 
     @Override
     public CompletionStage<Trained> train(TrainingPlan plan, float[] base, Examples examples, Watcher watcher) {
-        TrainingPoint start = TrainingPoint.start(base);
         var run = new Run(plan, shards.indexOf(examples.id()), watcher, new ArrayList<>(), new float[plan.steps()]);
-        return queued(() -> resume(run, start));
+        return queued(() -> resume(run, TrainingPoint.start(base)));
     }
 
     private record Run(TrainingPlan plan, int shard, Watcher watcher, List<Hash> roots, float[] losses) {}
 
     private CompletionStage<Trained> resume(Run run, TrainingPoint from) {
         run.roots().add(from.root());
+        int done = from.step();
         int steps = run.plan().steps();
-        if (from.step() == steps) {
+        if (done == steps) {
             return CompletableFuture.completedFuture(
                     new Trained(from.parameters(), new Trace(run.roots()), run.losses()));
         }
         return charged(run.plan(), from, run.shard()).thenCompose(segment -> {
             TrainingPoint end = segment.end();
-            System.arraycopy(segment.losses(), 0, run.losses(), from.step(), segment.losses().length);
+            System.arraycopy(segment.losses(), 0, run.losses(), done, segment.losses().length);
             if (!run.watcher().reached(end, steps, run.losses()[end.step() - 1])) {
                 throw new TrainingException(
                         TrainingException.Reason.CANCELLED,
@@ -80,8 +80,9 @@ final class ProjectedTrainer implements Trainer {
 
     private CompletionStage<TrainedSegment> charged(TrainingPlan plan, TrainingPoint from, int shard) {
         int steps = plan.nextPoint(from.step()) - from.step();
+        TrainingPoint small = from.step() == 0 ? resized(from, proxySize) : from;
         return machine.compute(costs.step().multipliedBy(steps).plus(costs.tracing()), () -> {
-            TrainedSegment segment = proxy.advance(plan, resized(from, proxySize), shard);
+            TrainedSegment segment = proxy.advance(plan, small, shard);
             return segment.end().step() < plan.steps()
                     ? segment
                     : new TrainedSegment(resized(segment.end(), vectorSize), segment.losses());
@@ -125,7 +126,8 @@ final class ProjectedTrainer implements Trainer {
     public CompletionStage<Void> warmUp() {
         if (opened == null) {
             opened = CompletableFuture.runAsync(() -> {}, done -> machine.download(costs.frozenBytes(), done))
-                    .thenCompose(fetched -> machine.compute(costs.opening(), () -> fetched));
+                    .thenCompose(fetched -> machine.compute(costs.opening(), () -> true))
+                    .thenRun(() -> {});
         }
         return opened;
     }

@@ -1,7 +1,6 @@
 package computer.autonet.app.bench;
 
 import computer.autonet.app.bench.sim.ProtocolCosts;
-import computer.autonet.port.training.ModelFamily;
 import computer.autonet.protocol.crypto.NativeBulk;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -9,8 +8,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -23,9 +20,6 @@ final class ScaleBenchmark implements Benchmark {
     private static final int TRIALS = 16;
     private static final int TRIAL_SOLVERS = 3;
     private static final int TRIAL_ROUNDS = 16;
-
-    /** At equal time, this gave a lower validation loss than 24 rounds, and than 40 or 48. */
-    private static final int ROUNDS = 32;
 
     /** Long runs and sampled traces would take gigabytes and many minutes at full size. The character model still fits. */
     private static final int BLOB_SCALE = 16;
@@ -56,19 +50,31 @@ final class ScaleBenchmark implements Benchmark {
         figures.put("loraStepSeconds", lora.localSeconds(1, 0));
         figures.put("loraValidationSeconds", lora.localSeconds(0, 1));
         figures.put("baselineSeconds", lora.localSeconds(StepScaling.BASELINE_STEPS, 0));
+        figures.put("blobScale", BLOB_SCALE);
+        CharacterWorkload workload = CharacterWorkload.load();
+        var steps = new StepScaling(workload);
+        var curve = new ScaleCurve(workload, steps);
+        boolean drawsCurve = parts.contains("curve") || chart != null;
+        // Counting steps times nothing, so it can use a second core. StepScaling caches the counts.
+        CompletableFuture<Void> counting = CompletableFuture.runAsync(() -> {
+            if (drawsCurve) {
+                ScaleCurve.SOLVERS.forEach(curve::medianSteps);
+            }
+        });
         if (parts.contains("search")) {
-            search(lora);
+            search("searchSpeedup16", lora, TRIAL_SOLVERS);
+            search("oneSolverSearchSpeedup16", lora, 1);
         }
         if (parts.contains("rounds")) {
             rounds(lora);
         }
-        // Counting steps times nothing, so it can use a second core.
-        CompletableFuture<Map<String, Object>> stepRatios = CompletableFuture.supplyAsync(
-                () -> parts.contains("steps") ? new StepScaling(CharacterWorkload.load()).measure() : Map.of());
-        if (parts.contains("curve") || chart != null) {
-            curve(lora);
+        counting.join();
+        if (parts.contains("steps")) {
+            figures.putAll(steps.measure());
         }
-        figures.putAll(stepRatios.join());
+        if (drawsCurve) {
+            curve(lora, curve);
+        }
         return figures;
     }
 
@@ -76,17 +82,13 @@ final class ScaleBenchmark implements Benchmark {
         return ProtocolCosts.shortened(lora.manifest().parameterCount(), BLOB_SCALE);
     }
 
-    private void search(LoraCosts lora) {
-        System.err.println("scale: a search of " + TRIALS + " trials");
-        var search = SimulatedSearch.run(
-                SimulatedJob.timed(lora, TRIAL_SOLVERS, TRIAL_ROUNDS), TRIALS, shortened(lora), SEED);
-        speedup("searchSpeedup" + TRIALS, search.network(), search.localSeconds());
-    }
-
-    private void speedup(String name, SimulatedTraining network, double localSeconds) {
-        figures.put(name, localSeconds / network.seconds());
-        figures.put(name + "CpuRatio", network.cpuSeconds() / localSeconds);
-        resources(name, network);
+    private void search(String name, LoraCosts lora, int solvers) {
+        System.err.println("scale: " + name);
+        var search =
+                SimulatedSearch.run(SimulatedJob.timed(lora, solvers, TRIAL_ROUNDS), TRIALS, shortened(lora), SEED);
+        figures.put(name, search.localSeconds() / search.network().seconds());
+        figures.put(name + "CpuRatio", search.network().cpuSeconds() / search.localSeconds());
+        resources(name, search.network());
     }
 
     private void resources(String name, SimulatedTraining network) {
@@ -116,57 +118,25 @@ final class ScaleBenchmark implements Benchmark {
         return seconds;
     }
 
-    private void curve(LoraCosts lora) throws IOException {
-        CharacterWorkload workload = CharacterWorkload.load();
-        var steps = new StepScaling(workload);
+    private void curve(LoraCosts lora, ScaleCurve source) throws IOException {
         List<ScalePoint> curve = new ArrayList<>();
-        for (int solvers : List.of(4, 8, 16)) {
-            figures.put("speedup" + solvers, "not reached");
-            point(lora, workload, steps, solvers).ifPresent(curve::add);
+        for (int solvers : ScaleCurve.SOLVERS) {
+            String name = "speedup" + solvers;
+            figures.put(name, "not reached");
+            source.point(lora, shortened(lora), solvers, source.medianSteps(solvers))
+                    .ifPresent(point -> {
+                        curve.add(point);
+                        figures.put(name, point.speedup());
+                        figures.put(name + "Machines", point.machines());
+                        figures.put(name + "CpuRatio", point.cpuRatio());
+                        figures.put(
+                                name + "CpuSeconds",
+                                point.cpuRatio() * lora.localSeconds(StepScaling.BASELINE_STEPS, 0));
+                    });
         }
         figures.put("curve", curve);
         if (chart != null) {
             Files.writeString(chart, ScaleChart.svg(curve));
         }
-    }
-
-    private static ModelFamily.Hyperparameters recipe(StepScaling steps, int solvers, int serialSteps) {
-        ModelFamily.Hyperparameters tuned = steps.recipe(solvers, serialSteps);
-        int perRound = serialSteps / ROUNDS;
-        return new ModelFamily.Hyperparameters(
-                ROUNDS, perRound, tuned.batch(), tuned.learningRateMicros(), perRound, tuned.optimization());
-    }
-
-    /** A project's seeds come from beacons, so it can miss the loss with steps that sufficed without the protocol. It then gets more. */
-    private Optional<ScalePoint> point(LoraCosts lora, CharacterWorkload workload, StepScaling steps, int solvers) {
-        var proxy = new ProxyModel.Characters(workload, workload.shards(solvers), StepScaling.BATCH, SEED);
-        double local = lora.localSeconds(StepScaling.BASELINE_STEPS, 0);
-        double target = steps.baselineLoss(SEED);
-        int withoutProtocol = StepScaling.shortest(
-                (int) (StepScaling.BASELINE_STEPS / Math.sqrt(solvers)),
-                length ->
-                        workload.heldOutLoss(workload.rounds().averaged(recipe(steps, solvers, length), solvers, SEED))
-                                <= target);
-        for (int serialSteps = withoutProtocol; serialSteps <= StepScaling.BASELINE_STEPS; serialSteps += 3 * ROUNDS) {
-            ModelFamily.Hyperparameters recipe = recipe(steps, solvers, serialSteps);
-            System.err.println("scale: " + solvers + " solvers with " + serialSteps + " steps each");
-            var network = SimulatedTraining.start(SimulatedJob.of(lora, proxy, recipe, solvers), shortened(lora), SEED);
-            double loss = proxy.heldOutLoss(network.finish());
-            if (loss <= target) {
-                speedup("speedup" + solvers, network, local);
-                return Optional.of(new ScalePoint(
-                        solvers,
-                        network.machines(),
-                        recipe.rounds(),
-                        serialSteps,
-                        loss,
-                        target,
-                        network.seconds(),
-                        local / network.seconds(),
-                        network.cpuSeconds() / local,
-                        network.timeline().phaseSeconds()));
-            }
-        }
-        return Optional.empty();
     }
 }

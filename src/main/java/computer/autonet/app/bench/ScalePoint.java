@@ -5,13 +5,14 @@ import java.util.Map;
 /**
  * One simulated training beside the baseline on one machine.
  *
+ * @param tries projects that were run, each longer than the last, until this one reached the baseline's loss
  * @param cpuRatio the CPU time of all machines, relative to the baseline's
  * @param heldOutLoss of the delivered model
  */
 record ScalePoint(
         int solvers,
         int machines,
-        int rounds,
+        int tries,
         int serialSteps,
         double heldOutLoss,
         double baselineLoss,

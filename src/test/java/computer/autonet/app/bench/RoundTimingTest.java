@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import computer.autonet.app.bench.sim.ProtocolCosts;
 import computer.autonet.app.bench.sim.SimulatedMachine;
+import computer.autonet.base.Identity;
 import computer.autonet.ml.model.llama.LlamaFamily;
 import computer.autonet.port.training.ModelManifest;
+import computer.autonet.protocol.project.CheckJob;
 import computer.autonet.protocol.project.ProjectState;
 import computer.autonet.protocol.project.Stage;
 import java.time.Duration;
@@ -15,15 +17,22 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.assertj.core.data.Percentage;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The real engines on modelled 20/100 Mbit links. All costs are fixed, so no result depends on this machine's speed. */
-@Tag("integration")
 @Tag("computing")
 class RoundTimingTest {
     private static final long SEED = 1;
     private static final LoraCosts LORA = costs(460_800);
+
+    /** A late check holds up a round only once three are pending. */
+    private static final int ROUNDS = 7;
+
+    private static double usualRoundSeconds;
 
     /** Close to what {@code bench scale} measures. */
     static LoraCosts costs(int parameters) {
@@ -50,17 +59,32 @@ class RoundTimingTest {
         return training.state(training.projects().get(0));
     }
 
-    /** Four rounds of eight solvers; the fault strikes a solver as the second round's task opens. */
-    private static SimulatedTraining run(Consumer<SimulatedMachine> fault) {
-        var training = SimulatedTraining.start(SimulatedJob.timed(LORA, 8, 4), fixed(128), SEED);
+    /** Eight solvers on sixteen machines. The fault strikes a training or a checking machine as the second round's task opens. */
+    private static SimulatedTraining run(boolean trains, Consumer<SimulatedMachine> fault) {
+        var training = SimulatedTraining.start(SimulatedJob.timed(LORA, 8, ROUNDS), fixed(128), SEED);
         training.until(() -> state(training).round() == 2 && state(training).stage() instanceof Stage.Running);
+        ProjectState.Founded project = state(training);
+        Identity checker = project.roster().keySet().stream()
+                .filter(member ->
+                        project.checkJobs(member).stream().anyMatch(job -> job.action() == CheckJob.Action.CHECK))
+                .findFirst()
+                .orElseThrow()
+                .identity();
         fault.accept(training.machine(
-                ((Stage.Running) state(training).stage()).solvers().get(0)));
+                trains ? ((Stage.Running) project.stage()).solvers().get(0) : checker));
         training.finish();
         return training;
     }
 
+    @BeforeAll
+    static void timeARoundWithoutFaults() {
+        var training = SimulatedTraining.start(SimulatedJob.timed(LORA, 8, 2), fixed(128), SEED);
+        training.finish();
+        usualRoundSeconds = training.timeline().roundSeconds(2);
+    }
+
     @Test
+    @Tag("integration")
     void eightLoraSolversStoreUnderSevenMegabytesPerRoundAndTrainThreeQuartersOfTheTime() {
         var training = SimulatedTraining.start(SimulatedJob.timed(LORA, 8, 2), fixed(1), SEED);
         training.finish();
@@ -71,30 +95,29 @@ class RoundTimingTest {
                 .isBetween(0.75, 0.9);
         assertThat(training.troubles()).isEmpty();
 
-        assertThat(run(machine -> {}).timeline().roundSeconds(2))
+        assertThat(usualRoundSeconds)
                 .as("the same round with shortened vectors, as the other tests run it")
                 .isCloseTo(training.timeline().roundSeconds(2), Percentage.withPercentage(2));
     }
 
-    @Test
-    void aVanishedOrThreefoldSlowerSolverLengthensNoRoundByMoreThanThirtyPercent() {
-        double usual = run(machine -> {}).timeline().roundSeconds(2);
-        Map<String, Consumer<SimulatedMachine>> faults =
-                Map.of("vanished", SimulatedMachine::stop, "slow", machine -> machine.slowDown(3));
+    @ParameterizedTest
+    @CsvSource({"true, true", "true, false", "false, true", "false, false"})
+    @Tag("integration")
+    void aVanishedOrThreefoldSlowerSolverLengthensNoRoundByMoreThanThirtyPercent(boolean trains, boolean vanishes) {
 
-        faults.forEach((name, fault) -> {
-            SimulatedTraining training = run(fault);
-            List<Double> ratios = IntStream.rangeClosed(2, 4)
-                    .mapToObj(round -> training.timeline().roundSeconds(round) / usual)
-                    .toList();
-            System.out.println("seed " + SEED + ", one " + name + " solver: relative lengths of rounds " + ratios);
+        SimulatedTraining training = run(trains, vanishes ? SimulatedMachine::stop : machine -> machine.slowDown(3));
+        List<Double> ratios = IntStream.rangeClosed(2, ROUNDS)
+                .mapToObj(round -> training.timeline().roundSeconds(round) / usualRoundSeconds)
+                .toList();
+        System.out.println("seed " + SEED + ", trains " + trains + ", vanishes " + vanishes
+                + ": relative lengths of rounds " + ratios);
 
-            assertThat(state(training).summaries().get(1).accepted()).hasSize(7);
-            assertThat(ratios).as(name).allMatch(ratio -> ratio <= 1.3);
-        });
+        assertThat(state(training).summaries().get(1).accepted()).hasSize(trains ? 7 : 8);
+        assertThat(ratios).allMatch(ratio -> ratio <= 1.3);
     }
 
     @Test
+    @Tag("models")
     void aSearchRunsItsTrialsSideBySideAndStopsTheDroppedOnes() {
         var search = SimulatedSearch.run(SimulatedJob.timed(LORA, 3, 2), 4, fixed(250), SEED);
         var single = SimulatedTraining.start(SimulatedJob.timed(LORA, 3, 2), fixed(250), SEED);
@@ -109,6 +132,7 @@ class RoundTimingTest {
 
     /** Full vectors for 132 machines would not fit the heap, so they are shortened and their bytes weighted. */
     @Test
+    @Tag("models")
     void sixtyFourSolversWithEightMillionParametersMeetEveryDeadline() {
         var training = SimulatedTraining.start(SimulatedJob.timed(costs(8_000_000), 64, 2), fixed(250), SEED);
         training.finish();

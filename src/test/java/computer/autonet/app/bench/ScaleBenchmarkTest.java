@@ -29,7 +29,7 @@ class ScaleBenchmarkTest {
 
     @Test
     void theChartPlacesAPointOnItsAxisAndNamesItsCost() {
-        String svg = ScaleChart.svg(List.of(new ScalePoint(8, 21, 32, 1_536, 1.7, 1.8, 2_000, 2, 6.25, Map.of())));
+        String svg = ScaleChart.svg(List.of(new ScalePoint(8, 21, 1, 1_536, 1.7, 1.8, 2_000, 2, 6.25, Map.of())));
 
         assertThat(svg)
                 .contains(
@@ -51,7 +51,9 @@ class ScaleBenchmarkTest {
                 4, 32, tuned.batch(), tuned.learningRateMicros(), 32, tuned.optimization());
         var proxy = new ProxyModel.Characters(workload, workload.shards(4), recipe.batch(), 1);
         var network = SimulatedTraining.start(
-                SimulatedJob.of(RoundTimingTest.costs(460_800), proxy, recipe, 4), RoundTimingTest.fixed(16), 1);
+                SimulatedJob.of(RoundTimingTest.costs(460_800), new MemoizedProxy(proxy), recipe, 4),
+                RoundTimingTest.fixed(16),
+                1);
 
         assertThat(proxy.heldOutLoss(network.finish()))
                 .isCloseTo(workload.heldOutLoss(workload.rounds().averaged(recipe, 4, 1)), Offset.offset(0.03));
