@@ -62,6 +62,15 @@ record KnownWorkers(List<Amount> solvers, List<Amount> coordinators) {
                             + " ATN, and a round needs " + terms.solvers(),
                     able == 0 ? "lower --budget, which lowers the stake" : "use --solvers " + able);
         }
+        long seats = places(coordinators, terms.minimumStake(Role.COORDINATOR, law), 1);
+        if (!coordinators.isEmpty() && seats < terms.coordinators()) {
+            return tooSmall(
+                    "the network has " + Report.count(seats, "coordinator") + " that can stake, and a round needs "
+                            + terms.coordinators(),
+                    seats < RecipeFlags.MIN_COORDINATORS
+                            ? "start or fund more coordinators"
+                            : "use --coordinators " + seats);
+        }
         int fit = trials;
         while (fit > 1
                 && !(canStaff(solvers, stake, terms.solvers(), fit)

@@ -47,14 +47,27 @@ record MachineSpeed(Duration step, Duration example, Duration embedding) {
                 steps = Math.min(plan.steps(), 2 * steps);
             }
         }
+        return withEvaluation(Duration.ofNanos(fastest), job, trainer, parameters);
+    }
+
+    /** Evaluates new samples twice each, and takes the fastest first and second pass. */
+    private static MachineSpeed withEvaluation(Duration step, TrainingJob job, Trainer trainer, float[] parameters) {
+        ModelManifest manifest = job.initial().manifest();
         EncodedExamples validation = job.data().validation();
         int count = (int) Math.min(validation.count(), 1 + EVALUATION_COST / manifest.costPerExample());
-        EncodedExamples sample = validation.select(IntStream.range(0, count).toArray());
-        long first = nanosPerExample(trainer, manifest, parameters, sample);
-        long again = nanosPerExample(trainer, manifest, parameters, sample);
+        long first = Long.MAX_VALUE;
+        long again = Long.MAX_VALUE;
+        long end = System.nanoTime() + TIMING.toNanos();
+        for (int from = 0;
+                from == 0 || (from + count <= validation.count() && System.nanoTime() < end);
+                from += count) {
+            EncodedExamples sample =
+                    validation.select(IntStream.range(from, from + count).toArray());
+            first = Math.min(first, nanosPerExample(trainer, manifest, parameters, sample));
+            again = Math.min(again, nanosPerExample(trainer, manifest, parameters, sample));
+        }
         boolean cached = job.hasFrozenEncoder() && first > MIN_CACHE_GAIN * again;
-        return new MachineSpeed(
-                Duration.ofNanos(fastest), Duration.ofNanos(again), Duration.ofNanos(cached ? first - again : 0));
+        return new MachineSpeed(step, Duration.ofNanos(again), Duration.ofNanos(cached ? first - again : 0));
     }
 
     private static long nanosPerExample(

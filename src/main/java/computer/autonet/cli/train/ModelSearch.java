@@ -7,6 +7,7 @@ import computer.autonet.protocol.project.Stage;
 import computer.autonet.terminal.CliException;
 import computer.autonet.terminal.Report;
 import computer.autonet.terminal.Session;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -22,6 +23,7 @@ import java.util.stream.Collectors;
  */
 final class ModelSearch {
     private static final long POLL_MILLIS = 300;
+    private static final Duration STALL = Duration.ofMinutes(10);
 
     private final Session session;
     private final Screen screen;
@@ -96,6 +98,21 @@ final class ModelSearch {
                 .toList();
     }
 
+    /** Before its first round a search waits for workers, like any project. */
+    private void requireProgress() {
+        List<SearchTrial> training =
+                trials.stream().filter(SearchTrial::isTraining).toList();
+        if (!training.isEmpty()
+                && training.stream()
+                        .allMatch(trial ->
+                                !trial.rounds().isEmpty() && trial.isIdle() && trial.isIdleFor(STALL.toMillis()))) {
+            throw CliException.ours(
+                    "SEARCH_STALLED",
+                    "no trial has had enough workers for " + STALL.toMinutes() + " minutes",
+                    "repeat the command when workers have returned, or end the trials with project close");
+        }
+    }
+
     private void pollWhile(Predicate<SearchTrial> isAwaited, int round, String goal) throws InterruptedException {
         while (true) {
             progress.requireWorkable();
@@ -103,6 +120,7 @@ final class ModelSearch {
                 boolean stuck = trials.stream().filter(SearchTrial::isTraining).allMatch(SearchTrial::isIdle)
                         && trials.stream().anyMatch(trial -> trial.rounds().size() == round);
                 trials.forEach(trial -> trial.poll(stuck));
+                requireProgress();
                 List<SearchTrial> awaited = trials.stream().filter(isAwaited).toList();
                 if (awaited.isEmpty()) {
                     return;

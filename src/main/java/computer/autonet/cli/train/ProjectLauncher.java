@@ -119,7 +119,11 @@ record ProjectLauncher(Session session, SigningKey owner, Screen screen) {
                     "samples    raised to %s: with fewer, forging would pay at this budget",
                     samples == 0 ? "all segments" : samples);
         }
-        if (quote.isCapped() && !quote.offer().isLocal()) {
+        if (quote.offer().isLocal()) {
+            return;
+        }
+        quote.printStake(screen);
+        if (quote.isCapped()) {
             screen.line(
                     "budget     only %s ATN is used, the most that solvers' bonds cover; --samples 0 has no such limit",
                     ProjectFollower.rounded(quote.cost()));

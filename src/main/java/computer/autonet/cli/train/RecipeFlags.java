@@ -24,7 +24,7 @@ import picocli.CommandLine.Option;
 final class RecipeFlags {
     private static final int MAX_PARTICIPANTS = 64;
     /** The constitution forbids smaller committees. */
-    private static final int MIN_COORDINATORS = 3;
+    static final int MIN_COORDINATORS = 3;
     /** Forward multiply-adds of a training that takes about a second. Sampling a shorter one saves nothing worth its risk. */
     private static final double MIN_SAMPLED_COST = 2e9;
 

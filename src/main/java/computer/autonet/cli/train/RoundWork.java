@@ -53,11 +53,11 @@ public record RoundWork(
         return Math.min(law.get(Parameter.LONGEST_PHASE), Math.max(MIN_PHASE_MILLIS, MARGIN * millis * sharing));
     }
 
-    /** A project small enough for one node waits until that node, at half the owner's speed, could have run all its solvers. */
+    /** A project small enough for two nodes waits until a node, at half the owner's speed, could have run all its solvers. */
     public Quorum quorum(int sharing, PhaseTimes deadlines, Law law) {
         long least = Math.max(GRACE_MILLIS, law.get(Parameter.SHORTEST_PHASE));
         long grace = Math.max(least, Math.min(validationMillis, trainingMillis / 4));
-        long turns = (solvers <= SOLVERS_PER_NODE ? 2L * solvers : 1) * sharing;
+        long turns = (solvers <= 2 * SOLVERS_PER_NODE ? 2L * Math.min(solvers, SOLVERS_PER_NODE) : 1) * sharing;
         return new Quorum(grace, Math.min(deadlines.commitMillis(), turns * trainingMillis));
     }
 

@@ -30,6 +30,10 @@ record SearchResult(List<SearchTrial> trials, Optional<SearchTrial> best) {
         new Report().with("trials", rows(false)).text().lines().forEach(screen::note);
         trials.forEach(trial ->
                 trial.failure().ifPresent(why -> screen.line("warning    trial %d failed: %s", trial.number(), why)));
+        if (trials.stream().anyMatch(trial -> trial.job().plan().optimization().relativeEpsilonMicros() > 0)) {
+            screen.line(
+                    "note       these rates belong to the outer optimiser; do not pass them to --learning-rate, which turns it off");
+        }
         best.ifPresent(trial -> screen.line(
                 "best       trial %d, by validation loss; all trials together paid %s ATN",
                 trial.number(), ProjectFollower.rounded(paid())));

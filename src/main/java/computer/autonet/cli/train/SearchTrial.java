@@ -172,10 +172,13 @@ final class SearchTrial {
 
     /** Whether nothing has happened for as long as a solver may take, and no round or check is under way. */
     boolean isIdle() {
+        return isIdleFor(history.state().terms().phases().commitMillis());
+    }
+
+    boolean isIdleFor(long millis) {
         return isBetweenRounds()
                 && history.state().nonFinal().pending().isEmpty()
-                && session.client().timer().millis() - activeMillis
-                        > history.state().terms().phases().commitMillis();
+                && session.client().timer().millis() - activeMillis > millis;
     }
 
     private boolean isBetweenRounds() {

@@ -75,9 +75,9 @@ final class TrainingEstimate {
 
     /** How many trainings a committee replays before its round can end. */
     private double replayedTrainings() {
-        return job.hasCheckers()
-                ? 0
-                : (double) quote.draft(job).repeatedSteps() / job.plan().steps();
+        int segments = job.plan().toRecipe().segments();
+        double share = job.samples() == 0 ? 1 : Math.min(1, (double) job.samples() / segments);
+        return job.hasCheckers() ? 0 : job.solvers() * share;
     }
 
     private int busyMachines(int trials) {
@@ -96,7 +96,10 @@ final class TrainingEstimate {
 
     String advice() {
         if (speedup() >= MIN_GAIN) {
-            return String.format(Locale.ROOT, "the network should be about %.1f times as fast", speedup());
+            return String.format(
+                    Locale.ROOT,
+                    "the network should be about %.1f times as fast as the same command on this machine",
+                    speedup());
         }
         long computing = round.trainingMillis() * schedule.rounds();
         if (computing < setupMillis() + schedule.rounds() * round.expectedMillis(0)) {
@@ -121,6 +124,7 @@ final class TrainingEstimate {
                 pay.toTokens(4),
                 Report.count(updates, "update"),
                 hasBudget ? "" : "; this is an example, and --budget sets the price");
+        quote.printStake(screen);
         screen.line("upload     %,d bytes", uploadBytes);
         screen.line("advice     %s", advice());
         refusal.map(UserError::getMessage)
@@ -133,6 +137,7 @@ final class TrainingEstimate {
                 .with("cost", quote.cost())
                 .with("updates", updates)
                 .with("update pay", pay)
+                .with("solver stake", quote.solverStake())
                 .with("upload bytes", uploadBytes)
                 .with("network gains", speedup() >= MIN_GAIN)
                 .with("advice", advice())

@@ -15,6 +15,7 @@ import computer.autonet.protocol.project.PhaseTimes;
 import computer.autonet.protocol.project.ProjectBudget;
 import computer.autonet.protocol.project.ProjectTerms;
 import computer.autonet.protocol.project.SamplingBond;
+import computer.autonet.protocol.role.Role;
 import computer.autonet.protocol.task.Safeguards;
 import computer.autonet.protocol.task.ScalingTerms;
 import java.math.BigInteger;
@@ -72,8 +73,7 @@ record TrainingOffer(
     }
 
     /**
-     * Forging must not pay, so a large budget raises the samples (OWNED-19). With checkers it limits the reward instead,
-     * and reserves the part of a rollback that a forger's bond would not cover (CHECK-10).
+     * Forging must not pay, so a large budget raises the samples (OWNED-19). With checkers the reward is limited instead (CHECK-10).
      *
      * @param paidRounds the rounds among which the budget is divided
      * @param sharing how many projects compete for each machine
@@ -107,8 +107,16 @@ record TrainingOffer(
         }
         Amount reward = largest(
                 asked.reward().min(new CheckBond(asked, law).largestReward()),
-                candidate -> budget.covers(ProjectBudget.needed(priced.apply(candidate, 0), law)));
+                candidate -> isCovered(priced.apply(candidate, 0), law));
         return priced.apply(reward, 0);
+    }
+
+    /** Whether a rollback costs the owner nothing, and a solver stakes no more than a coordinator unless the law says so. */
+    private static boolean isCovered(ProjectTerms terms, Law law) {
+        Amount stake = terms.minimumStake(Role.SOLVER, law);
+        return terms.reward().share(terms.rounds(), 1).covers(ProjectBudget.needed(terms, law))
+                && (law.minimumStake(Role.COORDINATOR).covers(stake)
+                        || law.minimumStake(Role.SOLVER).covers(stake));
     }
 
     /** Bisects for the largest amount up to {@code limit} that fits. */

@@ -1,16 +1,16 @@
 package computer.autonet.cli.train;
 
 import computer.autonet.base.Amount;
+import computer.autonet.cli.progress.Screen;
 import computer.autonet.codec.RefusalWording;
 import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.law.Parameter;
 import computer.autonet.protocol.process.Code;
-import computer.autonet.protocol.project.CheckBond;
 import computer.autonet.protocol.project.OwnerData;
-import computer.autonet.protocol.project.ProjectBudget;
 import computer.autonet.protocol.project.ProjectTerms;
 import computer.autonet.protocol.project.RoundPolicies;
 import computer.autonet.protocol.rewards.Payout;
+import computer.autonet.protocol.role.Role;
 import computer.autonet.service.settings.UserError;
 import computer.autonet.terminal.Report;
 import java.util.Comparator;
@@ -31,19 +31,22 @@ record TrainingQuote(TrainingOrder order, TrainingOffer offer, KnownWorkers work
 
     /** The most that the order costs. */
     Amount cost() {
-        if (!isCapped()) {
-            return offer.budget();
-        }
-        ProjectTerms terms = draft(order.first());
-        return order.isSearch()
-                ? terms.reward().share(order.schedule().totalRounds(), 1)
-                : ProjectBudget.needed(terms, law);
+        return isCapped() ? draft(order.first()).reward().share(order.schedule().totalRounds(), 1) : offer.budget();
     }
 
-    /** Whether the reward is the largest that a solver's bond allows. */
+    /** Whether a solver's bond limits the reward to less than the budget would allow. */
     boolean isCapped() {
-        ProjectTerms terms = draft(order.first());
-        return order.first().hasCheckers() && terms.reward().covers(new CheckBond(terms, law).largestReward());
+        return !draft(order.first())
+                .reward()
+                .covers(offer.budget().share(1, order.schedule().totalRounds()));
+    }
+
+    Amount solverStake() {
+        return draft(order.first()).minimumStake(Role.SOLVER, law);
+    }
+
+    void printStake(Screen screen) {
+        screen.line("stake      a solver needs %s ATN per project", ProjectFollower.rounded(solverStake()));
     }
 
     /** The first reason why the order cannot be filled. */

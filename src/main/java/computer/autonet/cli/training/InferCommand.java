@@ -57,7 +57,7 @@ public final class InferCommand implements Callable<Integer> {
             names = "--round",
             paramLabel = "N",
             defaultValue = "0",
-            description = "The model's round; 0, the default, is the latest.")
+            description = "The model's round; 0, the default, is the latest; with checkers, the latest final one.")
     int round;
 
     @Option(
@@ -89,10 +89,7 @@ public final class InferCommand implements Callable<Integer> {
         }
         try (Session session = gateway.open(equipment.connector())) {
             RemoteModel remote = RemoteModel.find(session, project, round);
-            if (remote.model().hasWithdrawnBy()) {
-                output.progress("warning: the model of round " + round
-                        + " was withdrawn after a challenge; leave out --round for the latest good one");
-            }
+            ModelCommands.warnUnlessFinal(remote.model(), output);
             predict(remote, ModelCommands.report(remote.model()));
         }
         return 0;

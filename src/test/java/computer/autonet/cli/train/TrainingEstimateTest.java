@@ -33,6 +33,11 @@ class TrainingEstimateTest {
     }
 
     @Test
+    void samplingAddsOnlyTheSampledSegmentsToEachRound() {
+        assertThat(estimate(KnownWorkers.NONE, "--samples=2").networkMillis()).isBetween(1_600_000L, 1_900_000L);
+    }
+
+    @Test
     void aSearchAddsTimeOnlyOnOneMachine() {
         TrainingEstimate estimate = estimate(KnownWorkers.NONE, "--search=4");
 

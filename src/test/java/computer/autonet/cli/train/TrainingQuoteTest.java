@@ -94,16 +94,12 @@ class TrainingQuoteTest {
         TrainingQuote quote = penguins.quote("100000", KnownWorkers.NONE, "--rounds=2");
 
         assertThat(terms(quote).scalingOrNone().checkers()).isTrue();
-        assertThat(quote.cost()).isBetween(terms(quote).reward().share(2, 1), Amount.ofTokens(5_000));
-    }
-
-    @Test
-    void aRewardWhoseRollbackExceedsTheBondLeavesAReserveInTheBudget() {
+        assertThat(quote.cost())
+                .isEqualTo(ProjectBudget.needed(terms(quote), PenguinOrders.LAW))
+                .isLessThan(Amount.ofTokens(500));
+        assertThat(quote.solverStake()).isBetween(Amount.ofTokens(499), Amount.ofTokens(500));
         assertThat(terms(penguins.quote("200", KnownWorkers.NONE, "--rounds=2")).reward())
                 .isEqualTo(Amount.ofTokens(100));
-        assertThat(ProjectBudget.needed(
-                        terms(penguins.quote("500", KnownWorkers.NONE, "--rounds=2")), PenguinOrders.LAW))
-                .isBetween(Amount.ofTokens(499), Amount.ofTokens(500));
     }
 
     @Test
@@ -112,6 +108,7 @@ class TrainingQuoteTest {
 
         assertThat(refusal("50", workers, "--solvers=8")).contains("NETWORK_TOO_SMALL", "use --solvers 3,");
         assertThat(refusal("50", workers, "--search=16")).contains("NETWORK_TOO_SMALL", "use --search 5,");
+        assertThat(refusal("50", workers, "--coordinators=5")).contains("NETWORK_TOO_SMALL", "use --coordinators 3,");
         assertThat(refusal("50", workers, "--search=5")).isEmpty();
         assertThat(penguins.quote("50", workers, "--solvers=8").refusal(true)).isEmpty();
     }
