@@ -62,8 +62,7 @@ final class ScaleBenchmark implements Benchmark {
             }
         });
         if (parts.contains("search")) {
-            search("searchSpeedup16", lora, TRIAL_SOLVERS);
-            search("oneSolverSearchSpeedup16", lora, 1);
+            search(lora);
         }
         if (parts.contains("rounds")) {
             rounds(lora);
@@ -82,10 +81,11 @@ final class ScaleBenchmark implements Benchmark {
         return ProtocolCosts.shortened(lora.manifest().parameterCount(), BLOB_SCALE);
     }
 
-    private void search(String name, LoraCosts lora, int solvers) {
-        System.err.println("scale: " + name);
-        var search =
-                SimulatedSearch.run(SimulatedJob.timed(lora, solvers, TRIAL_ROUNDS), TRIALS, shortened(lora), SEED);
+    private void search(LoraCosts lora) {
+        String name = "searchSpeedup" + TRIALS;
+        System.err.println("scale: a search of " + TRIALS + " trials");
+        var search = SimulatedSearch.run(
+                SimulatedJob.timed(lora, TRIAL_SOLVERS, TRIAL_ROUNDS), TRIALS, shortened(lora), SEED);
         figures.put(name, search.localSeconds() / search.network().seconds());
         figures.put(name + "CpuRatio", search.network().cpuSeconds() / search.localSeconds());
         resources(name, search.network());
