@@ -20,7 +20,7 @@ import java.util.zip.GZIPInputStream;
 /**
  * A task that is cheap and keeps improving with more steps: the default {@code mlp} predicts the next character of Newton's Opticks.
  *
- * @param heldOut reported, and never used to choose a setting
+ * @param heldOut decides whether a run was long enough; no other setting is chosen on it
  */
 record CharacterWorkload(ModelFamily.Design design, LocalRounds rounds, EncodedExamples heldOut) {
     /** All other characters share one more code. */

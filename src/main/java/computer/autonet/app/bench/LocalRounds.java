@@ -75,7 +75,7 @@ record LocalRounds(ModelManifest manifest, TrainableModel model, EncodedExamples
                 manifest, seed, steps, recipe.batch(), (int) Math.max(1, rate), recipe.steps(), recipe.optimization());
     }
 
-    /** As a committee does (OWNED-15): the average of all updates, else that of the harmless ones, else the base. */
+    /** As a committee that replays does (OWNED-15): the average of all updates, else that of the harmless ones, else the base. */
     private Validated select(Validated base, Parameters start, SortedMap<Identity, Parameters> updates) {
         Validated all = validate(new FedAvg().aggregate(start, updates));
         if (all.isHarmlessAfter(base)) {

@@ -39,7 +39,7 @@ public final class ScaledDefaults {
                 plain.batch(),
                 learningRateMicros,
                 part(plain.segmentSteps()),
-                new Optimization(solvers < 16 ? 700_000 : 800_000, RELATIVE_EPSILON_MICROS, true));
+                new Optimization(solvers < 8 ? 700_000 : 800_000, RELATIVE_EPSILON_MICROS, true));
     }
 
     private static int part(int steps) {

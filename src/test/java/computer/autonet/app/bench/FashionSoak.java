@@ -23,7 +23,7 @@ class FashionSoak {
     private static final Hyperparameters TUNED = new Hyperparameters(ROUNDS, STEPS_OF_ALL_SOLVERS, 16, 4_000, 1);
 
     @Test
-    void theOuterOptimiserBeatsPlainAveraging() throws Exception {
+    void fourSolversComeWithinAPointOfOne() throws Exception {
         Campaign.run("fashion", FashionSoak::trial);
     }
 
@@ -31,7 +31,8 @@ class FashionSoak {
         var fashion = RecipeComparison.of("cnn", Path.of("fashion"), ReadOptions.DEFAULTS, Optional.empty(), seed);
         Map<String, Double> accuracies = new LinkedHashMap<>();
         accuracies.put("uninterrupted", fashion.uninterrupted(TUNED).accuracy());
-        accuracies.put("1 tuned", accuracy(fashion, TUNED, 1));
+        double one = accuracy(fashion, TUNED, 1);
+        accuracies.put("1 tuned", one);
         for (int solvers : List.of(4, 16)) {
             double plain = accuracy(fashion, fashion.plain(solvers), solvers);
             double scaled = accuracy(fashion, fashion.scaled(solvers), solvers);
@@ -39,6 +40,7 @@ class FashionSoak {
             accuracies.put(solvers + " scaled", scaled);
             assertThat(scaled).as("%s", accuracies).isGreaterThan(plain);
         }
+        assertThat(accuracies.get("4 scaled")).as("%s", accuracies).isGreaterThanOrEqualTo(one - 0.01);
         return accuracies.toString();
     }
 

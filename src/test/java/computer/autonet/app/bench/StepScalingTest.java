@@ -2,6 +2,7 @@ package computer.autonet.app.bench;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import computer.autonet.ml.model.mlp.MlpFamily;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -13,6 +14,22 @@ class StepScalingTest {
         assertThat(StepScaling.shortest(200, length -> length >= 1_000)).isEqualTo(1_056);
         assertThat(StepScaling.shortest(3_000, length -> length >= 1_000)).isEqualTo(1_056);
         assertThat(StepScaling.shortest(3_000, length -> false)).isEqualTo(StepScaling.NOT_REACHED);
+    }
+
+    @Test
+    void theMeasuredOptimiserIsTheDefaultOfTrain() {
+        CharacterWorkload workload = CharacterWorkload.load();
+        for (int solvers : new int[] {4, 8, 16}) {
+            var measured = new StepScaling(workload).recipe(solvers, 1_536);
+            var defaults = new MlpFamily()
+                    .scaledDefaults(
+                            workload.design().manifest(),
+                            workload.rounds().training().count(),
+                            solvers);
+
+            assertThat(measured.optimization()).isEqualTo(defaults.optimization());
+            assertThat(measured.learningRateMicros()).isEqualTo(defaults.learningRateMicros());
+        }
     }
 
     @Test

@@ -13,7 +13,7 @@ import java.util.function.Function;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Repeats the grid search for the recipes of bench scale, on validation data; about two CPU minutes a seed. */
+/** Repeats the grid search for the recipes of bench scale, on validation data; about four CPU minutes a seed. */
 @Tag("soak")
 class TuningSoak {
     /** Keeps tuning away from the seeds that the benchmark reports. */
@@ -45,7 +45,7 @@ class TuningSoak {
     private String alone(long seed) {
         return compare(
                 StepScaling.BASELINE,
-                grid(StepScaling.BASELINE, ALONE, 16, 32, 64),
+                grid(StepScaling.BASELINE, ALONE, 8, 16, 32, 64),
                 recipe -> workload.rounds().uninterrupted(recipe, seed));
     }
 

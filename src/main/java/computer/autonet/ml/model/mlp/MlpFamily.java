@@ -59,7 +59,8 @@ public final class MlpFamily extends CpuFamily {
 
     @Override
     public Hyperparameters scaledDefaults(ModelManifest manifest, long exampleCount, int solvers) {
-        return ScaledDefaults.withMomentum(defaults(manifest, exampleCount, solvers), exampleCount, solvers, 40_000);
+        return ScaledDefaults.withMomentum(
+                defaults(manifest, exampleCount, solvers), exampleCount, solvers, solvers < 16 ? 28_000 : 40_000);
     }
 
     @Override
