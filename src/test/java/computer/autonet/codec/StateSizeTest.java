@@ -163,7 +163,7 @@ class StateSizeTest {
                 checkers,
                 Optional.of(checkers.get(0)),
                 2,
-                Optional.of(new PanelVerdict(true, seats, seats)),
+                Optional.of(new PanelVerdict(true, seats, seats, seats.size())),
                 new CheckStep.Voting(seats, seals, true, seats, List.of(), Long.MAX_VALUE, Long.MAX_VALUE));
         int size = KindCodec.of(Kind.PROJECT)
                 .anyEvent(new ProjectEvent.CheckChanged(TASK, check))

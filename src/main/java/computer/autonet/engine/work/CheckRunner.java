@@ -65,22 +65,30 @@ final class CheckRunner {
     private CompletionStage<Void> step(Replica seen, Set<CheckJob.Action> actions) {
         return jobs(seen).stream()
                 .filter(job -> actions.contains(job.action()))
-                .min(Comparator.comparingLong(CheckJob::deadlineMillis))
+                .min(Comparator.comparingInt(CheckJob::round).thenComparingLong(CheckJob::deadlineMillis))
                 .map(job -> perform(seen, job))
                 .orElse(Duty.NOTHING);
     }
 
     private CompletionStage<Void> perform(Replica seen, CheckJob job) {
-        BooleanSupplier due = () -> jobs(seen).stream()
-                .anyMatch(open -> open.task().equals(job.task())
-                        && open.update().equals(job.update())
-                        && open.action() == job.action());
+        BooleanSupplier due = () -> !isInterrupted(seen, job)
+                && jobs(seen).stream()
+                        .anyMatch(open -> open.task().equals(job.task())
+                                && open.update().equals(job.update())
+                                && open.action() == job.action());
         // After the last round the owner waits for the checks, so other projects must not starve them.
         var state = (ProjectState.Founded) seen.state();
         var scheduling = new CheckerDuty.Scheduling(
                 () -> context.working().getAsBoolean() && due.getAsBoolean(),
                 state.countedRounds() < state.terms().rounds());
         return context.unlessOvertaken(duty.perform(job, scheduling), job.round(), due);
+    }
+
+    /** CHECK-04: a check of an older round is about to hold up the project, while this one has time to start again. */
+    private boolean isInterrupted(Replica seen, CheckJob job) {
+        return job.action() == CheckJob.Action.CHECK
+                && jobs(seen).stream()
+                        .anyMatch(open -> open.action() == CheckJob.Action.CHECK && open.round() < job.round());
     }
 
     private List<CheckJob> jobs(Replica seen) {

@@ -3,7 +3,6 @@ package computer.autonet.protocol.project;
 import computer.autonet.base.Commitment;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
-import computer.autonet.base.Tables;
 import computer.autonet.protocol.draw.Seeds;
 import computer.autonet.protocol.process.Context;
 import computer.autonet.protocol.role.Role;
@@ -12,9 +11,7 @@ import computer.autonet.protocol.task.TaskRules;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 
 /**
  * Draws checkers, rechecks and panels (CHECK-03). The network's committee keeps one beacon request per process, so checks share the
@@ -118,43 +115,78 @@ final class CheckDraws {
     private record Assignment(UpdateCheck check, List<MemberKey> candidates, MemberKey checker) {}
 
     private void drawCheckers(PendingRound round, List<UpdateCheck> waiting, CheckerPool pool, Hash beacon) {
-        Map<MemberKey, Integer> load = load();
+        var load = new Workload(progress.state());
         List<Assignment> assigned = new ArrayList<>();
-        for (UpdateCheck check : waiting) {
-            List<MemberKey> candidates = pool.order(Seeds.checkers(beacon, check.commitment()), pool.checkers(check));
-            // A recheck that had to queue would hold up the third round after it.
-            if (candidates.stream().anyMatch(member -> !check.isRecheck() || !load.containsKey(member))) {
-                assign(check, candidates, assigned, load);
+        // In slot order, the first slots would be certain to get the idle members.
+        List<UpdateCheck> shuffled = waiting.stream()
+                .sorted(Comparator.comparing(UpdateCheck::isRecheck)
+                        .thenComparing(check -> Seeds.checkers(beacon, check.commitment())))
+                .toList();
+        for (UpdateCheck check : shuffled) {
+            List<MemberKey> candidates =
+                    pool.order(Seeds.checkers(beacon, check.commitment()), pool.checkers(check)).stream()
+                            // A recheck that had to queue would hold up the third round after it.
+                            .filter(member -> !check.isRecheck() || load.of(member) == 0)
+                            .toList();
+            if (!candidates.isEmpty()) {
+                boolean last = check.equals(shuffled.get(shuffled.size() - 1));
+                assign(check, candidates, ranking(check, last, pool, load), assigned, load);
             } else if (check.isRecheck()) {
                 progress.record(new ProjectEvent.CheckChanged(round.task(), check.approved()));
             }
         }
         for (Assignment each : assigned) {
-            int queue = Tables.at(load, each.checker());
+            int queue = load.of(each.checker());
             var step = new CheckStep.Replaying(each.checker(), queue, context.timestampMillis(), deadline(queue));
             progress.record(
                     new ProjectEvent.CheckChanged(round.task(), each.check().at(step)));
+            restartLaterChecks(round, step);
         }
     }
 
-    /** Picks the least loaded candidate. If only the update's own solver is idle, it trades places with an earlier checker. */
+    /** CHECK-04: a checker serves the oldest round first, so the checks that it interrupts get new deadlines. */
+    private void restartLaterChecks(PendingRound round, CheckStep.Replaying step) {
+        progress.state().checkedRounds().stream()
+                .filter(later -> later.round() > round.round())
+                .forEach(later -> later.checked()
+                        .replayedBy(step.checker())
+                        .forEach(
+                                check -> progress.record(new ProjectEvent.CheckChanged(later.task(), check.at(step)))));
+    }
+
+    /** CHECK-03: a forger can foresee workloads, so they decide only where that keeps the project fast. */
+    private static Comparator<MemberKey> ranking(UpdateCheck check, boolean last, CheckerPool pool, Workload load) {
+        if (check.isRecheck() || !check.replaced().isEmpty()) {
+            return load.soonestFirst();
+        }
+        if (pool.isSmall()) {
+            return load.leastDrawnFirst();
+        }
+        // The last tie is left to chance, so that holding an old check never guarantees a new one.
+        return last ? load.leastFirst() : load.soonestFirst();
+    }
+
+    /** Picks the best candidate. If the update's own solver ranks higher, it trades places with an earlier checker. */
     private static void assign(
-            UpdateCheck check, List<MemberKey> candidates, List<Assignment> assigned, Map<MemberKey, Integer> load) {
-        Comparator<MemberKey> byLoad = Comparator.comparingInt(member -> load.getOrDefault(member, 0));
-        MemberKey best = candidates.stream().sorted(byLoad).findFirst().orElseThrow();
-        if (byLoad.compare(check.solver(), best) < 0) {
+            UpdateCheck check,
+            List<MemberKey> candidates,
+            Comparator<MemberKey> ranking,
+            List<Assignment> assigned,
+            Workload load) {
+        MemberKey best = candidates.stream().sorted(ranking).findFirst().orElseThrow();
+        if (ranking.compare(check.solver(), best) < 0) {
             for (int i = 0; i < assigned.size(); i++) {
                 Assignment other = assigned.get(i);
                 if (other.candidates().contains(check.solver()) && candidates.contains(other.checker())) {
                     assigned.set(i, new Assignment(other.check(), other.candidates(), check.solver()));
                     assigned.add(new Assignment(check, candidates, other.checker()));
-                    load.merge(check.solver(), 1, Integer::sum);
+                    load.add(check.solver());
                     return;
                 }
             }
         }
         assigned.add(new Assignment(check, candidates, best));
-        load.merge(best, 1, Integer::sum);
+        load.add(best);
     }
 
     private void drawPanel(PendingRound round, UpdateCheck check, CheckerPool pool, Hash beacon) {
@@ -163,12 +195,12 @@ final class CheckDraws {
                 .limit(wanted)
                 .toList();
         if (seats.size() >= TaskRules.leastSeats(wanted)) {
-            Map<MemberKey, Integer> load = load();
-            int queue = 1
-                    + seats.stream()
-                            .mapToInt(seat -> load.getOrDefault(seat, 0))
-                            .max()
-                            .orElseThrow();
+            List<MemberKey> absent = pool.absentJudges();
+            if (!absent.isEmpty()) {
+                progress.record(new ProjectEvent.JudgesAbsent(round.task(), absent));
+            }
+            var load = new Workload(progress.state());
+            int queue = 1 + seats.stream().mapToInt(load::of).max().orElseThrow();
             progress.record(new ProjectEvent.CheckChanged(
                     round.task(),
                     check.withPanel(
@@ -183,30 +215,9 @@ final class CheckDraws {
 
     /** Moves solvers with unfinished checks to the end of a draw for training. */
     List<Identity> idleFirst(List<Identity> solvers) {
-        Map<MemberKey, Integer> load = load();
+        var load = new Workload(progress.state());
         return solvers.stream()
-                .sorted(Comparator.comparingInt(solver -> load.getOrDefault(new MemberKey(Role.SOLVER, solver), 0)))
+                .sorted(Comparator.comparingInt(solver -> load.of(new MemberKey(Role.SOLVER, solver))))
                 .toList();
-    }
-
-    /** The number of trainings and replays that each member owes this project. */
-    private Map<MemberKey, Integer> load() {
-        var load = new TreeMap<MemberKey, Integer>();
-        MemberKey.all(Role.SOLVER, trainers()).forEach(solver -> load.put(solver, 1));
-        progress.state().checkedRounds().stream()
-                .flatMap(round -> round.checked().updates().stream())
-                .flatMap(check -> check.step().replaying().stream())
-                .forEach(member -> load.merge(member, 1, Integer::sum));
-        return load;
-    }
-
-    private List<Identity> trainers() {
-        Stage stage = progress.state().stage();
-        if (stage instanceof Stage.Drawing drawing) {
-            return drawing.invitation()
-                    .candidates()
-                    .subList(0, drawing.invitation().asked());
-        }
-        return stage instanceof Stage.Running running && running.committees() == 0 ? running.solvers() : List.of();
     }
 }

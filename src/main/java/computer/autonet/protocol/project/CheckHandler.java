@@ -80,6 +80,7 @@ record CheckHandler(ProjectTransition progress, PendingRound round, UpdateCheck 
 
     private Optional<Refusal> fromChecker(CheckStep.Replaying replay, CheckAnswer answer) {
         if (answer instanceof CheckAnswer.Decline) {
+            new CheckerRecords(progress).missed(replay.checker());
             replace(replay.checker());
             return Optional.empty();
         }
@@ -90,6 +91,7 @@ record CheckHandler(ProjectTransition progress, PendingRound round, UpdateCheck 
             return falseProof();
         }
         if (report.proof().isPresent()) {
+            new CheckerRecords(progress).approved(check);
             save(check.withApprover(replay.checker()).approved());
         } else {
             awaitDraw(check.withAccuser(replay.checker()));
@@ -209,9 +211,7 @@ record CheckHandler(ProjectTransition progress, PendingRound round, UpdateCheck 
         UpdateCheck judged = check.withVerdict(verdict);
         boolean appealable = check.panels() < UpdateCheck.MAX_PANELS
                 && round.checked().law().get(Parameter.COMMITTEES) > 1
-                && !new CheckerPool(progress.state(), round, progress.context().slot())
-                        .judges(judged)
-                        .isEmpty();
+                && hasJudges(judged);
         if (appealable) {
             MemberKey loser =
                     verdict.forged() ? check.solver() : check.accuser().orElseThrow();
@@ -219,6 +219,12 @@ record CheckHandler(ProjectTransition progress, PendingRound round, UpdateCheck 
         } else {
             new CheckVerdicts(progress).enforce(round, check, verdict.forged(), verdict.majority());
         }
+    }
+
+    private boolean hasJudges(UpdateCheck disputed) {
+        return !new CheckerPool(progress.state(), round, progress.context().slot())
+                .judges(disputed)
+                .isEmpty();
     }
 
     private void expireIfDue() {
@@ -233,17 +239,31 @@ record CheckHandler(ProjectTransition progress, PendingRound round, UpdateCheck 
     private void expire(long deadline) {
         if (check.step() instanceof CheckStep.Replaying replay) {
             miss(replay.checker(), deadline < replay.deadlineMillis());
-            if (check.isRecheck()) {
-                giveUp();
-            } else {
-                replace(replay.checker());
-            }
+            new CheckerRecords(progress).missed(replay.checker());
+            reassignChecksOf(replay.checker());
+        } else if (check.step() instanceof CheckStep.Waiting waiting && hasJudges(check)) {
+            // Only the beacon is missing, and stalling it must not decide a dispute.
+            save(check.at(new CheckStep.Waiting(waiting.sinceSlot(), staffingDeadline())));
         } else if (check.step() instanceof CheckStep.Voting panel) {
             MemberKey.all(Role.COORDINATOR, panel.awaited())
                     .forEach(seat -> miss(seat, quorumOf(panel).isPresent()));
             closePhase(panel);
         } else {
             giveUp();
+        }
+    }
+
+    /** CHECK-04: the checks that are queued behind a missed one do not wait for their own deadlines. */
+    private void reassignChecksOf(MemberKey checker) {
+        for (PendingRound held : progress.state().checkedRounds()) {
+            for (UpdateCheck open : held.checked().replayedBy(checker)) {
+                var handler = new CheckHandler(progress, held, open);
+                if (open.isRecheck()) {
+                    handler.giveUp();
+                } else {
+                    handler.replace(checker);
+                }
+            }
         }
     }
 
@@ -269,7 +289,12 @@ record CheckHandler(ProjectTransition progress, PendingRound round, UpdateCheck 
     }
 
     private void awaitDraw(UpdateCheck next) {
-        save(next.at(new CheckStep.Waiting(progress.context().slot())));
+        save(next.at(
+                new CheckStep.Waiting(progress.context().slot(), next.accuser().isPresent() ? staffingDeadline() : 0)));
+    }
+
+    private long staffingDeadline() {
+        return now() + progress.state().terms().phases().commitMillis();
     }
 
     private void save(UpdateCheck next) {

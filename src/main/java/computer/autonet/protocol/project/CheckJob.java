@@ -9,8 +9,8 @@ import computer.autonet.protocol.task.Update;
 import java.util.Optional;
 
 /**
- * What a check expects from one member, with the commands that answer it. In these methods, {@code secret} is the trace root of the
- * member's replay if that {@link #matches}, and empty if the update is forged.
+ * What a check expects from one member, with the commands that answer it. In these methods, {@code secret} covers the trace root and
+ * the losses of the member's replay if that {@link #matches}, and empty if the update is forged.
  */
 public record CheckJob(
         ProcessId task, int round, UpdateCheck check, MemberKey member, Action action, long deadlineMillis) {
@@ -69,9 +69,9 @@ public record CheckJob(
         return check.panels();
     }
 
-    /** Whether a replay with this encoded update and trace root is what the solver committed to. */
-    public boolean matches(BlobId plaintext, Hash traceRoot) {
-        return plaintext.equals(update().plaintext()) && check.isProvedBy(task, proof(traceRoot));
+    /** Whether a replay with this encoded update and secret is what the solver committed to. */
+    public boolean matches(BlobId plaintext, Hash secret) {
+        return plaintext.equals(update().plaintext()) && check.isProvedBy(task, proof(secret));
     }
 
     public ProjectCommand.AnswerCheck report(Optional<Hash> secret) {

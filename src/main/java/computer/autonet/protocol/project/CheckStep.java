@@ -29,8 +29,13 @@ public sealed interface CheckStep {
         return List.of();
     }
 
-    /** A checker or panel will be drawn by a beacon that is requested in this log slot or later. */
-    record Waiting(long sinceSlot) implements CheckStep {}
+    /** A checker or panel will be drawn by a beacon that is requested in this log slot or later. Only a panel has a deadline. */
+    record Waiting(long sinceSlot, long deadlineMillis) implements CheckStep {
+        @Override
+        public CheckStep extended(long byMillis) {
+            return deadlineMillis == 0 ? this : new Waiting(sinceSlot, deadlineMillis + byMillis);
+        }
+    }
 
     /** @param queue the number of trainings that the checker had to do when it was drawn, including this one */
     record Replaying(MemberKey checker, int queue, long startedMillis, long deadlineMillis) implements CheckStep {
@@ -105,7 +110,8 @@ public sealed interface CheckStep {
             boolean forged = convicting.size() > acquitting.size();
             List<Identity> majority = forged ? convicting : acquitting;
             return 2 * majority.size() > seats.size()
-                    ? Optional.of(new PanelVerdict(forged, seats, majority))
+                    ? Optional.of(
+                            new PanelVerdict(forged, seats, majority, Math.abs(convicting.size() - acquitting.size())))
                     : Optional.empty();
         }
 

@@ -11,20 +11,29 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Enforces the end of a disputed or abandoned check: fines the loser and withdraws models (CHECK-07, CHECK-10). */
 record CheckVerdicts(ProjectTransition progress) {
-    /** CHECK-05: a confirmed panel is paid, and an overruled one is slashed. */
+    /** CHECK-13: the votes of both panels count together, so the coordinators left over for an appeal cannot outvote a larger group. */
     void enforceAppeal(PendingRound round, UpdateCheck check, PanelVerdict second) {
         PanelVerdict first = check.verdict().orElseThrow();
-        List<Identity> paid = new ArrayList<>(second.majority());
         if (first.forged() == second.forged()) {
-            paid.addAll(first.majority());
-        } else {
+            enforce(
+                    round,
+                    check,
+                    first.forged(),
+                    Stream.concat(second.majority().stream(), first.majority().stream())
+                            .toList());
+        } else if (second.margin() > first.margin()) {
             new StakePenalties(progress)
                     .slash(round.checked().law(), MemberKey.all(Role.COORDINATOR, first.majority()), Optional.empty());
+            enforce(round, check, second.forged(), second.majority());
+        } else if (second.margin() < first.margin()) {
+            enforce(round, check, first.forged(), first.majority());
+        } else {
+            abandon(round, check);
         }
-        enforce(round, check, second.forged(), paid);
     }
 
     /** @param seats those that voted for this verdict */
@@ -46,9 +55,13 @@ record CheckVerdicts(ProjectTransition progress) {
         check.approvers().forEach(approver -> fine(law, approver, accuser, List.of()));
     }
 
-    /** CHECK-08: nothing is proved, so nobody is fined. */
+    /** CHECK-08: nothing is proved, so nobody is fined. An accuser is paid only if it has risked a panel's verdict. */
     void abandon(PendingRound round, UpdateCheck check) {
-        close(round, check, CheckOutcome.UNVERIFIED, List.of());
+        close(
+                round,
+                check,
+                CheckOutcome.UNVERIFIED,
+                check.panels() > 0 ? check.accuser().stream().toList() : List.of());
         withdrawFrom(round, new Rollback(round.task(), Optional.empty()));
     }
 
@@ -59,15 +72,18 @@ record CheckVerdicts(ProjectTransition progress) {
         cause.forger().ifPresent(forger -> dropOpenChecks(forger, cause));
     }
 
-    /** One bond funds one dispute, so a forger's other unsettled updates are dropped, and their checkers paid. */
+    /** One bond funds one dispute, so a forger's other unsettled updates are dropped unless a panel has already judged them. */
     private void dropOpenChecks(MemberKey forger, Rollback cause) {
         for (PendingRound round : progress.state().checkedRounds()) {
             round.checked()
                     .find(forger.identity())
-                    .filter(check -> !check.isClosed())
+                    .filter(check -> !check.isClosed() && check.verdict().isEmpty())
                     .ifPresent(check -> {
-                        List<MemberKey> checker = check.accuser().map(List::of).orElseGet(check.step()::replaying);
-                        close(round, check, CheckOutcome.UNVERIFIED, MemberKey.together(check.approvers(), checker));
+                        List<MemberKey> earners = check.accuser()
+                                .map(List::of)
+                                .orElseGet(() -> MemberKey.together(
+                                        check.approvers(), check.step().replaying()));
+                        close(round, check, CheckOutcome.UNVERIFIED, earners);
                         withdrawFrom(round, cause);
                     });
         }

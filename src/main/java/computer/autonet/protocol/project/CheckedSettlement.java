@@ -74,6 +74,7 @@ final class CheckedSettlement extends SettlementPolicy {
         long now = progress.context().timestampMillis();
         List<Identity> solvers =
                 averaging.result().accepted().stream().map(Update::solver).toList();
+        earnings.stream().map(Earning::member).forEach(new CheckerRecords(progress)::delivered);
         // Solvers earn by the outcome of their checks.
         List<Earning> certain = earnings.stream()
                 .filter(earning -> earning.member().role() != Role.SOLVER)
@@ -88,7 +89,7 @@ final class CheckedSettlement extends SettlementPolicy {
                 certain,
                 new RoundLiability(published.reference(), Optional.empty(), solvers, List.of(), List.of(), List.of()),
                 Optional.of(RoundChecks.of(
-                        law, averaging.result(), progress.context().slot())))));
+                        law, averaging.result(), progress.context().slot(), PanelRoster.ofAttempt(state))))));
         state.scalingOrInitial().rollback().ifPresent(new CheckVerdicts(progress)::withdrawOnPublication);
         return List.of();
     }
@@ -150,10 +151,11 @@ final class CheckedSettlement extends SettlementPolicy {
 
     /** CHECK-10: a forger pays workers directly, so the owner gains nothing from a rollback and the escrow awaits no refund. */
     private static void pay(ProjectTransition progress, PendingRound round) {
-        List<Earning> earnings = Stream.concat(
-                        round.earnings().stream(),
-                        round.checked().earnings(progress.state().terms()))
-                .toList();
+        List<Earning> prices = new CheckerRecords(progress)
+                .withholdForfeits(
+                        round.checked().earnings(progress.state().terms()).toList());
+        List<Earning> earnings =
+                Stream.concat(round.earnings().stream(), prices.stream()).toList();
         List<Earning> fromEscrow = round.checked()
                 .forger()
                 .map(forger -> new StakePenalties(progress).payFromStake(forger, earnings))

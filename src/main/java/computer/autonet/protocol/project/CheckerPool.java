@@ -19,12 +19,15 @@ import java.util.stream.Stream;
 /** The members that can verify the updates of one pending round (CHECK-03). */
 final class CheckerPool {
     private final ProjectState.Founded state;
+    private final PanelRoster panels;
     private final Map<Role, Roster> joined = new TreeMap<>();
+    private final Set<MemberKey> suspended = new TreeSet<>();
     private final Set<MemberKey> available = new TreeSet<>();
 
     /** @param slot in which the beacon was requested; members that joined later may have known it */
     CheckerPool(ProjectState.Founded state, PendingRound round, long slot) {
         this.state = state;
+        this.panels = round.checked().panelRoster();
         for (Role role : List.of(Role.SOLVER, Role.COORDINATOR)) {
             Roster eligible = state.eligible(role, round.checked().law());
             var places = new TreeMap<Identity, Roster.Place>();
@@ -38,6 +41,9 @@ final class CheckerPool {
             });
             joined.put(role, new Roster(places));
         }
+        state.scalingOrInitial().checkers().stream()
+                .filter(CheckerRecord::suspended)
+                .forEach(record -> suspended.add(record.member()));
         state.checkedRounds().forEach(held -> held.checked().forger().ifPresent(available::remove));
     }
 
@@ -52,15 +58,36 @@ final class CheckerPool {
                 : Role.COORDINATOR;
         List<MemberKey> best = inRole(preferred, fresh);
         if (!best.isEmpty() || check.isRecheck()) {
-            return best;
+            List<MemberKey> reliable =
+                    best.stream().filter(member -> !suspended.contains(member)).toList();
+            return reliable.isEmpty() ? best : reliable;
         }
         return fresh.isEmpty() ? all : fresh;
     }
 
     /** CHECK-05: the possible seats of a panel; empty if they are too few. */
     List<MemberKey> judges(UpdateCheck check) {
-        List<MemberKey> judges = inRole(Role.COORDINATOR, impartial(check));
+        List<MemberKey> judges = impartial(check).stream()
+                .filter(member -> panels.admits(
+                        member,
+                        Tables.at(state.roster(), member),
+                        check.verdict().isPresent()))
+                .toList();
         return owners(judges) >= TaskRules.leastSeats(UpdateCheck.panelSeats(state.terms())) ? judges : List.of();
+    }
+
+    /** CHECK-13: the coordinators that lose their place in appeals if a panel is drawn now. */
+    List<MemberKey> absentJudges() {
+        return state.roster().keySet().stream()
+                .filter(member ->
+                        !available.contains(member) && panels.admits(member, Tables.at(state.roster(), member), true))
+                .toList();
+    }
+
+    /** CHECK-03: whether there are so few solvers that their workloads would tell a forger its checker. */
+    boolean isSmall() {
+        return owners(inRole(Role.SOLVER, available))
+                <= Math.max(3, state.terms().solvers() + 1);
     }
 
     /** CHECK-06: whether a solver is left when every slot has a trainer and a checker. */

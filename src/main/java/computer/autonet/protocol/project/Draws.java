@@ -149,6 +149,11 @@ final class Draws {
                                 seat.coordinator(),
                                 silent.contains(seat.coordinator()) ? Service.SILENT : Service.UNUSED,
                                 Tables.empty())));
+        // QUORUM-06: a late seat may still be computing its vote, and could not announce its return before the draw.
+        MemberKey.all(Role.COORDINATOR, silent).stream()
+                .filter(seat -> progress.state().scalingOrInitial().late().contains(seat)
+                        && !excluded.contains(seat.identity()))
+                .forEach(seat -> progress.record(new ProjectEvent.Attending(seat, true)));
         Hash reference = Commitment.tagged("autonet/seat/1")
                 .with(running.proposal().reference())
                 .with(running.committees() + 1)

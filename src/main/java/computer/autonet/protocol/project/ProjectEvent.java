@@ -560,6 +560,26 @@ public sealed interface ProjectEvent extends Event {
         }
     }
 
+    /** These coordinators were unavailable for a panel, and judge no appeal in its round. */
+    record JudgesAbsent(ProcessId task, List<MemberKey> members) implements ProjectEvent {
+        public JudgesAbsent {
+            members = List.copyOf(members);
+        }
+
+        @Override
+        public ProjectState evolve(ProjectState state) {
+            return founded(state, this).withChecks(task, checks -> checks.withAbsentJudges(members));
+        }
+    }
+
+    /** A member's record of missed checks has changed. */
+    record CheckerRated(CheckerRecord checker) implements ProjectEvent {
+        @Override
+        public ProjectState evolve(ProjectState state) {
+            return founded(state, this).withScaling(scaling -> scaling.withRecord(checker));
+        }
+    }
+
     /** Waiting checks will be drawn by this beacon. */
     record CheckBeaconAsked(Hash reference, long slot) implements ProjectEvent {
         @Override

@@ -392,7 +392,10 @@ public sealed interface ProjectState {
         }
 
         Founded without(MemberKey key) {
-            return copy(next -> next.roster = Tables.without(roster, key));
+            return copy(next -> {
+                next.roster = Tables.without(roster, key);
+                next.scaling = scaling.map(now -> now.withoutRecord(key));
+            });
         }
 
         /** PROJ-30: the proposers of the round are drawn anew, from those who are members now. */

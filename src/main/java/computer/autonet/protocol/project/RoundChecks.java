@@ -3,6 +3,7 @@ package computer.autonet.protocol.project;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Identity;
 import computer.autonet.protocol.law.Law;
+import computer.autonet.protocol.task.Quorum;
 import computer.autonet.protocol.task.TaskResult;
 import java.util.List;
 import java.util.Optional;
@@ -25,7 +26,8 @@ public record RoundChecks(
         long paceMillis,
         long recheckSlot,
         boolean recheckPlanned,
-        Optional<MemberKey> forger) {
+        Optional<MemberKey> forger,
+        PanelRoster panelRoster) {
     /** CHECK-11: bounds the state, and the work that one conviction undoes. */
     public static final int MAX_PENDING = 3;
 
@@ -33,12 +35,12 @@ public record RoundChecks(
         updates = List.copyOf(updates);
     }
 
-    static RoundChecks of(Law law, TaskResult result, long slot) {
+    static RoundChecks of(Law law, TaskResult result, long slot, PanelRoster panelRoster) {
         List<UpdateCheck> updates = IntStream.range(0, result.accepted().size())
                 .mapToObj(i -> UpdateCheck.of(
                         result.accepted().get(i), result.commitments().get(i), slot))
                 .toList();
-        return new RoundChecks(law, updates, 0, 0, false, Optional.empty());
+        return new RoundChecks(law, updates, 0, 0, false, Optional.empty(), panelRoster);
     }
 
     public Optional<UpdateCheck> find(Identity solver) {
@@ -51,10 +53,20 @@ public record RoundChecks(
         return recheckSlot == 0 && updates.stream().allMatch(UpdateCheck::isClosed);
     }
 
-    /** CHECK-06: a recheck runs beside replacement checkers, and does not wait for them. */
-    boolean isFirstPassOver() {
+    List<UpdateCheck> replayedBy(MemberKey checker) {
         return updates.stream()
-                .allMatch(check -> check.isClosed() || !check.replaced().isEmpty());
+                .filter(check -> check.step() instanceof CheckStep.Replaying replay
+                        && replay.checker().equals(checker))
+                .toList();
+    }
+
+    /** CHECK-06: once a quorum of the checks has ended, a recheck does not wait for replacement checkers. */
+    boolean isFirstPassOver() {
+        List<UpdateCheck> open =
+                updates.stream().filter(check -> !check.isClosed()).toList();
+        return open.isEmpty()
+                || (Quorum.isReached(updates.size() - open.size(), updates.size())
+                        && open.stream().noneMatch(check -> check.replaced().isEmpty()));
     }
 
     /** QUORUM-04: a replacement gets twice the pace and later ones the full time, because the shard itself may be slow. */
@@ -87,18 +99,30 @@ public record RoundChecks(
 
     private RoundChecks map(UnaryOperator<UpdateCheck> change) {
         return new RoundChecks(
-                law, updates.stream().map(change).toList(), paceMillis, recheckSlot, recheckPlanned, forger);
+                law,
+                updates.stream().map(change).toList(),
+                paceMillis,
+                recheckSlot,
+                recheckPlanned,
+                forger,
+                panelRoster);
     }
 
     RoundChecks withPace(long millis) {
-        return new RoundChecks(law, updates, millis, recheckSlot, recheckPlanned, forger);
+        return new RoundChecks(law, updates, millis, recheckSlot, recheckPlanned, forger, panelRoster);
     }
 
     RoundChecks withRecheck(long slot) {
-        return new RoundChecks(law, updates, paceMillis, slot, true, forger);
+        return new RoundChecks(law, updates, paceMillis, slot, true, forger, panelRoster);
     }
 
     RoundChecks paidBy(MemberKey convicted) {
-        return new RoundChecks(law, updates, paceMillis, recheckSlot, recheckPlanned, Optional.of(convicted));
+        return new RoundChecks(
+                law, updates, paceMillis, recheckSlot, recheckPlanned, Optional.of(convicted), panelRoster);
+    }
+
+    RoundChecks withAbsentJudges(List<MemberKey> members) {
+        return new RoundChecks(
+                law, updates, paceMillis, recheckSlot, recheckPlanned, forger, panelRoster.withAbsent(members));
     }
 }

@@ -3,6 +3,7 @@ package computer.autonet.protocol.project;
 import computer.autonet.base.Hash;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The state of checkers and quorums that belongs to no single pending round.
@@ -13,6 +14,7 @@ import java.util.Optional;
  * @param beaconSlot the log slot in which that beacon was requested
  * @param askMillis when a refused request is repeated; 0 if none was refused
  * @param closing whether the owner has asked to end the project
+ * @param checkers the records of members that have declined or missed a check
  */
 public record ScalingState(
         List<MemberKey> late,
@@ -20,38 +22,61 @@ public record ScalingState(
         Optional<Hash> beacon,
         long beaconSlot,
         long askMillis,
-        boolean closing) {
-    static final ScalingState INITIAL = new ScalingState(List.of(), Optional.empty(), Optional.empty(), 0, 0, false);
+        boolean closing,
+        List<CheckerRecord> checkers) {
+    static final ScalingState INITIAL =
+            new ScalingState(List.of(), Optional.empty(), Optional.empty(), 0, 0, false, List.of());
 
     public ScalingState {
         late = List.copyOf(late);
+        checkers = List.copyOf(checkers);
     }
 
     ScalingState withLate(List<MemberKey> members) {
-        return new ScalingState(MemberKey.together(late, members), rollback, beacon, beaconSlot, askMillis, closing);
+        return new ScalingState(
+                MemberKey.together(late, members), rollback, beacon, beaconSlot, askMillis, closing, checkers);
     }
 
     ScalingState withRollback(Rollback cause) {
-        return new ScalingState(late, Optional.of(cause), beacon, beaconSlot, askMillis, closing);
+        return new ScalingState(late, Optional.of(cause), beacon, beaconSlot, askMillis, closing, checkers);
     }
 
     ScalingState withBeacon(Hash reference, long slot) {
-        return new ScalingState(late, rollback, Optional.of(reference), slot, 0, closing);
+        return new ScalingState(late, rollback, Optional.of(reference), slot, 0, closing, checkers);
     }
 
     ScalingState withoutBeacon(long nextAskMillis) {
-        return new ScalingState(late, rollback, Optional.empty(), 0, nextAskMillis, closing);
+        return new ScalingState(late, rollback, Optional.empty(), 0, nextAskMillis, closing, checkers);
     }
 
     ScalingState closed() {
-        return new ScalingState(late, rollback, beacon, beaconSlot, askMillis, true);
+        return new ScalingState(late, rollback, beacon, beaconSlot, askMillis, true, checkers);
     }
 
     ScalingState afterAttempt() {
-        return new ScalingState(List.of(), Optional.empty(), beacon, beaconSlot, askMillis, closing);
+        return new ScalingState(List.of(), Optional.empty(), beacon, beaconSlot, askMillis, closing, checkers);
     }
 
     ScalingState extended(long byMillis) {
         return askMillis == 0 ? this : withoutBeacon(askMillis + byMillis);
+    }
+
+    CheckerRecord recordOf(MemberKey member) {
+        return checkers.stream()
+                .filter(record -> record.member().equals(member))
+                .findFirst()
+                .orElseGet(() -> new CheckerRecord(member, 0, false, 0));
+    }
+
+    ScalingState withRecord(CheckerRecord record) {
+        return withRecords(Stream.concat(withoutRecord(record.member()).checkers.stream(), Stream.of(record)));
+    }
+
+    ScalingState withoutRecord(MemberKey member) {
+        return withRecords(checkers.stream().filter(record -> !record.member().equals(member)));
+    }
+
+    private ScalingState withRecords(Stream<CheckerRecord> records) {
+        return new ScalingState(late, rollback, beacon, beaconSlot, askMillis, closing, records.toList());
     }
 }

@@ -58,7 +58,7 @@ public record UpdateCheck(
                 Optional.empty(),
                 0,
                 Optional.empty(),
-                new CheckStep.Waiting(slot));
+                new CheckStep.Waiting(slot, 0));
     }
 
     public MemberKey solver() {

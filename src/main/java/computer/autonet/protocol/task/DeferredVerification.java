@@ -30,8 +30,8 @@ public final class DeferredVerification extends ShardVerification {
     }
 
     @Override
-    public Hash committedTrace(ProcessId task, Identity solver, Hash traceRoot) {
-        return ReplayProof.lock(task, solver, traceRoot);
+    public Hash committedTrace(ProcessId task, Identity solver, Hash result) {
+        return ReplayProof.lock(task, solver, result);
     }
 
     /** CHECK-09: a training and a check per slot, and one recheck. */

@@ -27,6 +27,27 @@ record PhaseAttendance(
                         && Quorum.isReached(phase.answered, phase.members));
     }
 
+    /** QUORUM-06: only a round's first committee leaves seats behind, because their votes may be needed to break a tie. */
+    private static boolean seatsHaveQuorum(TaskState.Seating seating) {
+        TaskTerms terms = seating.evidence().terms();
+        return RoundPolicies.quorum(terms).isPresent()
+                && terms.attempt() == 1
+                && seating.committee() == 1
+                && seating.contested().isEmpty();
+    }
+
+    /** The seats that a quorum of commitments or of votes has left behind. */
+    static List<Identity> lateSeats(TaskState.Opening s) {
+        return s.silent().stream()
+                .filter(seat -> seatsHaveQuorum(s.seating())
+                        && Quorum.isReached(
+                                s.seals().containsKey(seat)
+                                        ? s.votes().size()
+                                        : s.seals().size(),
+                                s.seats().size()))
+                .toList();
+    }
+
     /** The deadline for a quorum that is reached now. */
     long shortened(long deadlineMillis, long nowMillis) {
         Quorum quorum = RoundPolicies.quorum(terms).orElseThrow();
@@ -65,11 +86,11 @@ record PhaseAttendance(
             List<Identity> awaited = TaskState.missing(evidence.solutions().keySet(), evidence.data());
             return solvers(terms, evidence.data().size(), awaited, times.revealMillis(), true);
         }
-        if (state instanceof TaskState.Sealing s && s.seating().contested().isEmpty()) {
+        if (state instanceof TaskState.Sealing s && seatsHaveQuorum(s.seating())) {
             List<Identity> seated = s.seats().stream().map(Seat::coordinator).toList();
             return seats(terms, s.seats(), seated, s.seals(), times.sealMillis());
         }
-        if (state instanceof TaskState.Opening s && s.seating().contested().isEmpty()) {
+        if (state instanceof TaskState.Opening s && seatsHaveQuorum(s.seating())) {
             return seats(terms, s.seats(), s.seals().keySet(), s.votes(), times.openMillis());
         }
         if (state instanceof TaskState.Witnessing s

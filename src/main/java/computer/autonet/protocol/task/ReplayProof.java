@@ -22,7 +22,7 @@ public final class ReplayProof {
 
     /** The proof at a depth from 0 to {@code LINKS - 1}. */
     public static Hash at(ProcessId task, Identity solver, Hash secret, int depth) {
-        Hash start = Commitment.tagged("autonet/replay-secret/1")
+        Hash start = Commitment.tagged("autonet/replay-chain/1")
                 .with(task.hash())
                 .with(solver.address())
                 .with(secret)

@@ -240,7 +240,9 @@ final class TaskTransition {
                     List.of());
         } else {
             acts.event(new TaskEvent.CommitteeFailed(s.silent()));
-            drawCommittee(left, s.silent(), s.silent());
+            var excluded = new ArrayList<>(s.silent());
+            excluded.removeAll(PhaseAttendance.lateSeats(s));
+            drawCommittee(left, excluded, s.silent());
         }
     }
 

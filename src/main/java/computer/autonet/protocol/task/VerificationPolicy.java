@@ -70,9 +70,9 @@ public abstract sealed class VerificationPolicy permits HoldoutVerification, Ple
         return true;
     }
 
-    /** The value that a solver commits to and reveals as its trace. */
-    public Hash committedTrace(ProcessId task, Identity solver, Hash traceRoot) {
-        return traceRoot;
+    /** The value that a solver commits to and reveals as its trace, from the trace root or, with checkers, the secret of CHECK-02. */
+    public Hash committedTrace(ProcessId task, Identity solver, Hash result) {
+        return result;
     }
 
     /** OWNED-08: the number of equal parts into which the solvers' pay is divided. */

@@ -1,6 +1,7 @@
 package computer.autonet.service.work;
 
 import computer.autonet.base.Amount;
+import computer.autonet.base.BlobId;
 import computer.autonet.base.Causes;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
@@ -58,8 +59,12 @@ public final class AutoJoiner implements AutoCloseable {
 
     private static final long MAX_PAUSE_MILLIS = 30_000;
 
+    /** What the trials of one search have in common. */
+    private record Upload(Identity owner, List<BlobId> shards) {}
+
     /** This machine's part in one project. */
     private static final class Engagement {
+        final Upload upload;
         final Map<MemberKey, Participant> started = new HashMap<>();
         long activeMillis;
         int round;
@@ -68,6 +73,11 @@ public final class AutoJoiner implements AutoCloseable {
         long leftAtSlot;
 
         String said = "";
+
+        Engagement(ProjectState.Founded project) {
+            upload = new Upload(
+                    project.owner(), project.terms().ownerData().orElseThrow().shards());
+        }
     }
 
     private final NetworkClient client;
@@ -197,13 +207,20 @@ public final class AutoJoiner implements AutoCloseable {
             stakes.forget(id);
             return;
         }
-        Engagement part = engagements.computeIfAbsent(id, absent -> new Engagement());
+        Engagement part = engagements.computeIfAbsent(id, absent -> new Engagement(project));
         List<MemberKey> members = candidates.keySet().stream()
                 .filter(member -> project.roster().containsKey(member))
                 .toList();
         boolean running = JoinPolicy.isRunning(project) || project.awaitsChecks();
         if (part.started.isEmpty() || (!members.isEmpty() && (running || part.round != project.round()))) {
             part.activeMillis = nowMillis;
+        }
+        if (running) {
+            // A trial waits for the others of its search. Leaving it would lock the stake for days, and its next rung
+            // would need another.
+            engagements.values().stream()
+                    .filter(other -> !other.equals(part) && other.upload.equals(part.upload))
+                    .forEach(other -> other.activeMillis = nowMillis);
         }
         part.round = project.round();
         // After a restart, stakes that are already locked carry duties whatever the policy says.
@@ -278,14 +295,12 @@ public final class AutoJoiner implements AutoCloseable {
         for (MemberKey member : waiting) {
             ParticipantConfig job = Tables.at(candidates, member);
             Amount minimum = project.terms().minimumStake(member.role(), law);
-            // One aggregator serves every trial of a search, and its minimum is the largest.
-            boolean frugal = member.role() == Role.AGGREGATOR && job.stake().equals(Stake.USUAL);
-            Stream.of(frugal ? minimum : job.stake().of(minimum), minimum)
+            Stream.of(policy.stake(job, minimum, law), minimum)
                     .filter(stake -> stakes.grant(id, member, stake, accounts, law))
                     .findFirst()
                     .ifPresentOrElse(
                             stake -> start(id, project, part, member, Stake.fixed(stake)),
-                            () -> unfunded.add(job.identity()));
+                            () -> unfunded.add(job.identity() + " (" + minimum.toTokens(4) + " ATN)"));
         }
         if (!unfunded.isEmpty()) {
             say("skips", id, part, "--max-stake or the balance leaves no stake for " + String.join(", ", unfunded));

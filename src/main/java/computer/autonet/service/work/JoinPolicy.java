@@ -111,6 +111,20 @@ public record JoinPolicy(Amount minPay, Optional<Amount> maxStake, Optional<Proc
                 : Optional.of("its escrow does not cover another round");
     }
 
+    /** The stake to try first in a project with this minimum. */
+    Amount stake(ParticipantConfig job, Amount minimum, Law law) {
+        if (!job.stake().equals(Stake.USUAL)) {
+            return job.stake().of(minimum);
+        }
+        // One aggregator serves every trial of a search, and its minimum is the largest.
+        if (job.role() == Role.AGGREGATOR) {
+            return minimum;
+        }
+        // Doubling a bond could spend the whole limit on one project.
+        Amount usual = Stake.USUAL.of(maxStake.isPresent() ? law.minimumStake(job.role()) : minimum);
+        return usual.covers(minimum) ? usual : minimum;
+    }
+
     static boolean isRunning(ProjectState.Founded project) {
         return !(project.stage() instanceof Stage.Gathering || project.stage() instanceof Stage.Paused);
     }

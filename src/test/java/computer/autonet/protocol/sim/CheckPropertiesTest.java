@@ -11,8 +11,10 @@ import computer.autonet.protocol.project.RoundSummary;
 import computer.autonet.protocol.project.Stage;
 import computer.autonet.protocol.sim.ScriptedMember.Conduct;
 import computer.autonet.protocol.task.ScalingTerms;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -82,17 +84,31 @@ class CheckPropertiesTest {
 
     /** Plays a party that has three of nine solvers, and possibly the project. */
     private static Takings play(List<Conduct> conducts, boolean registered, boolean ownsProject) {
-        double gain = 0;
-        double work = 0;
-        for (long seed = 1; seed <= SEEDS / 6; seed++) {
-            var project = new ScriptedProject(seed, terms(4, 4), 9, 3);
+        return play(9, 3, ownsProject, project -> {
             List<ScriptedMember> party = project.solvers.subList(0, 3);
             IntStream.range(0, party.size())
                     .forEach(i -> party.get(i).conduct = conducts.get(Math.min(i, conducts.size() - 1)));
             if (registered) {
                 project.shareOwner(party);
             }
+            return party;
+        });
+    }
+
+    private static Takings play(
+            int solvers,
+            int coordinators,
+            boolean ownsProject,
+            Function<ScriptedProject, List<ScriptedMember>> prepare) {
+        double gain = 0;
+        double work = 0;
+        for (long seed = 1; seed <= SEEDS / 6; seed++) {
+            var project = new ScriptedProject(seed, terms(4, 4), solvers, coordinators);
+            List<ScriptedMember> party = prepare.apply(project);
             project.start().until(() -> project.state().stage() instanceof Stage.Complete && project.world.isQuiet());
+            assertThat(project.slashed())
+                    .as("seed %d", seed)
+                    .allMatch(key -> party.contains(project.member(key.identity())));
             gain += party.stream()
                             .mapToDouble(member -> project.gain(member.party))
                             .sum()
@@ -125,6 +141,10 @@ class CheckPropertiesTest {
             assertEarnsLess(cheat, play(List.of(cheat), false, false), honest);
         }
         assertEarnsLess("bribing checkers", play(List.of(Conduct.FORGES, Conduct.TAKES_BRIBES), false, false), honest);
+        assertEarnsLess(
+                "passing a check on",
+                play(List.of(Conduct.FORGES, Conduct.DECLINES, Conduct.TAKES_BRIBES), false, false),
+                honest);
         assertEarnsLess("reporting oneself", play(List.of(Conduct.FORGES, Conduct.HONEST), false, false), honest);
     }
 
@@ -140,5 +160,13 @@ class CheckPropertiesTest {
                 "forced rollback",
                 play(List.of(Conduct.FORGES, Conduct.HONEST), false, true),
                 play(List.of(Conduct.HONEST), false, true));
+    }
+
+    @Test
+    void everyJointAttackEarnsLessThanHonesty() {
+        Takings honest = play(5, 5, false, RingAttack.NONE::prepare);
+        for (RingAttack attack : EnumSet.complementOf(EnumSet.of(RingAttack.NONE))) {
+            assertEarnsLess(attack, play(5, 5, false, attack::prepare), honest);
+        }
     }
 }

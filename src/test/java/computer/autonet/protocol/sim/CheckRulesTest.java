@@ -65,7 +65,7 @@ class CheckRulesTest {
     }
 
     /** Has the first drawn solver of a round forge from that round on. */
-    private static ScriptedMember forgeIn(ScriptedProject project, int round) {
+    static ScriptedMember forgeIn(ScriptedProject project, int round) {
         project.until(() -> project.state().round() == round && project.state().stage() instanceof Stage.Running);
         ScriptedMember forger = project.member(
                 ((Stage.Running) project.state().stage()).solvers().get(0));
@@ -185,8 +185,11 @@ class CheckRulesTest {
         var project = new ScriptedProject(7, terms(1, 1), 2, 6).start();
         MemberKey accuser = project.awaitJob(CheckJob.Action.CHECK).member();
         project.member(accuser.identity()).conduct = Conduct.ACCUSES;
-        List<MemberKey> panel =
-                project.awaitJob(CheckJob.Action.SEAL).check().step().replaying();
+        List<MemberKey> panel = project.awaitJob(CheckJob.Action.SEAL)
+                .check()
+                .step()
+                .replaying()
+                .subList(0, 2);
         panel.forEach(seat -> project.member(seat.identity()).conduct = Conduct.ACCUSES);
         CheckJob reveal = project.awaitJob(CheckJob.Action.OPEN);
         assertThat(refusal(
@@ -231,7 +234,9 @@ class CheckRulesTest {
         var project = new ScriptedProject(10, terms(1, 1), 2, 3).start();
         forgeIn(project, 1);
         project.coordinators.forEach(seat -> seat.conduct = Conduct.DECLINES);
+        MemberKey accuser = project.awaitJob(CheckJob.Action.CHECK).member();
         project.until(() -> project.state().isWithdrawn(1));
+        assertThat(project.state().roster().get(accuser).earned()).isEqualTo(project.terms.updatePay(LAW));
         assertThat(project.charged()).isEmpty();
     }
 

@@ -78,15 +78,14 @@ class QuorumRulesTest {
 
     @ParameterizedTest
     @EnumSource(names = {"VANISHED", "SLOW"})
-    void quorum04WithoutASpareMachineTheBoundHoldsOnAverage(Conduct conduct) {
+    void quorum04WithoutASpareMachineTheBoundHoldsForEveryRound(Conduct conduct) {
         long usual = Collections.max(
                 new ScriptedProject(2, terms(3, 8), 16, 3).start().finish().roundMillis());
         var project = new ScriptedProject(2, terms(16, 8), 16, 3).start();
         project.member(project.awaitJob(CheckJob.Action.CHECK).member().identity()).conduct = conduct;
         List<Long> rounds = project.finish().roundMillis();
 
-        assertThat(rounds.stream().mapToLong(Long::longValue).average().orElseThrow())
-                .isLessThan(1.3 * usual);
+        assertThat(rounds).as("usually %d ms", usual).allMatch(millis -> millis <= 1.3 * usual);
     }
 
     @Test
@@ -135,5 +134,18 @@ class QuorumRulesTest {
                 .hasSize(15)
                 .allSatisfy(earning ->
                         assertThat(ScriptedProject.tokens(earning.amount())).isCloseTo(25.0 / 3, within(1e-6)));
+    }
+
+    @Test
+    void quorum06AWrongSeatCannotVoidARoundByLeavingASlowSeatBehind() {
+        var project = new ScriptedProject(5, terms(2, 2), 4, 3).start();
+        project.coordinators.get(0).votesWrongly = true;
+        project.coordinators.get(1).voteMillis = TRAINING_MILLIS;
+        project.finish();
+        assertThat(project.events(ProjectEvent.Excused.class)).hasSize(2);
+        assertThat(project.state().summaries()).hasSize(2);
+        assertThat(project.charged()).doesNotContain(project.coordinators.get(1).key);
+        assertThat(project.gain(project.coordinators.get(1).party)).isPositive();
+        assertThat(project.gain(project.coordinators.get(0).party)).isNotPositive();
     }
 }

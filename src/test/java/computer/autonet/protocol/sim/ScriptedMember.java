@@ -34,6 +34,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 
 /** A member of a {@link ScriptedProject}. It has one processor, on which a training takes time and yields only hashes. */
 final class ScriptedMember {
@@ -66,7 +67,12 @@ final class ScriptedMember {
     final MemberKey key;
     final Party party;
     Conduct conduct = Conduct.HONEST;
+    boolean pleads = true;
     boolean appeals = true;
+    boolean votesWrongly;
+    long voteMillis;
+    BooleanSupplier awayWhen = () -> false;
+    Predicate<TaskTerms> forgesWhen = terms -> false;
     BooleanSupplier vanishesWhen = () -> false;
     int trainings;
 
@@ -76,6 +82,7 @@ final class ScriptedMember {
     private final Map<Object, Long> finishMillis = new HashMap<>();
     private final Map<ProcessId, Hash> secrets = new HashMap<>();
     private long busyUntilMillis;
+    private Optional<CheckJob> checking = Optional.empty();
 
     ScriptedMember(ScriptedProject project, MemberKey key) {
         this.project = project;
@@ -87,6 +94,11 @@ final class ScriptedMember {
 
     boolean forged(ProcessId task) {
         return FORGED_SECRET.equals(secrets.getOrDefault(task, TRUE_SECRET));
+    }
+
+    /** Is away whenever an attempt opens, and back before its beacon. */
+    void avoidTraining() {
+        awayWhen = () -> project.state().stage() instanceof Stage.Averaging;
     }
 
     void join() {
@@ -108,7 +120,12 @@ final class ScriptedMember {
         if (member == null || conduct == Conduct.VANISHED) {
             return;
         }
-        if (member.away() && busyUntilMillis <= world.nowMillis()) {
+        interruptCheck(state.checkJobs(key));
+        if (awayWhen.getAsBoolean()) {
+            if (!member.away()) {
+                party.act(project.id, new ProjectCommand.Attend(key.role(), false));
+            }
+        } else if (member.away() && busyUntilMillis <= world.nowMillis()) {
             party.act(project.id, new ProjectCommand.Attend(key.role(), true));
         }
         if (state.stage() instanceof Stage.Running running) {
@@ -117,6 +134,30 @@ final class ScriptedMember {
             party.play(Set.of(project.id));
         }
         state.checkJobs(key).forEach(job -> answer(job).ifPresent(command -> party.act(project.id, command)));
+    }
+
+    /** Like an engine, it drops a running check for one of an older round. */
+    private void interruptCheck(List<CheckJob> jobs) {
+        checking = checking.filter(running -> busyUntilMillis > world.nowMillis());
+        if (checking.isPresent()
+                && jobs.stream()
+                        .anyMatch(job -> job.action() == CheckJob.Action.CHECK
+                                && job.round() < checking.get().round())) {
+            finishMillis.remove(
+                    List.of(checking.get().task(), checking.get().update().solver()));
+            busyUntilMillis = world.nowMillis();
+            checking = Optional.empty();
+            trainings--;
+        }
+    }
+
+    private boolean replayed(CheckJob job) {
+        int before = trainings;
+        boolean done = computed(List.of(job.task(), job.update().solver()));
+        if (trainings > before && job.action() == CheckJob.Action.CHECK) {
+            checking = Optional.of(job);
+        }
+        return done;
     }
 
     /** Starts the work if the processor is free, and returns whether it is done. */
@@ -142,7 +183,8 @@ final class ScriptedMember {
             party.act(task, new TaskCommand.ShareData(DataShare.ofRun(new BlobId(SALT))));
         } else if (state instanceof TaskState.Sealing s
                 && s.seats().stream().anyMatch(seat -> seat.coordinator().equals(me))
-                && !s.seals().containsKey(me)) {
+                && !s.seals().containsKey(me)
+                && finishMillis.computeIfAbsent(task, vote -> world.nowMillis() + voteMillis) <= world.nowMillis()) {
             party.act(
                     task,
                     new TaskCommand.SealVote(
@@ -156,7 +198,10 @@ final class ScriptedMember {
 
     private void commit(ProcessId task, TaskTerms terms) {
         secrets.putIfAbsent(
-                task, conduct == Conduct.FORGES || conduct == Conduct.COLLUDES ? FORGED_SECRET : TRUE_SECRET);
+                task,
+                conduct == Conduct.FORGES || conduct == Conduct.COLLUDES || forgesWhen.test(terms)
+                        ? FORGED_SECRET
+                        : TRUE_SECRET);
         if (forged(task) || computed(task)) {
             TaskCommand.RevealSolution update = solution(task, terms);
             party.act(
@@ -184,14 +229,14 @@ final class ScriptedMember {
         var scores = new TreeMap<Identity, Long>();
         evidence.solutions().keySet().forEach(solver -> scores.put(solver, Law.WHOLE));
         unreadable.forEach(scores::remove);
-        return new Vote(scores, List.of(), unreadable, List.of(), SALT)
+        return new Vote(scores, List.of(), unreadable, List.of(), votesWrongly ? FORGED_SECRET : SALT)
                 .with(RoundReport.of("accuracy", 0.5, 1, List.of()));
     }
 
     private Optional<ProjectCommand> answer(CheckJob job) {
         return switch (job.action()) {
             case WAIT -> Optional.empty();
-            case PLEAD -> Optional.of(job.plead(appeals));
+            case PLEAD -> pleads ? Optional.of(job.plead(appeals)) : Optional.empty();
             case OPEN -> Optional.of(job.open(finding(job), SALT));
             case CHECK, SEAL -> replay(job);
         };
@@ -207,9 +252,8 @@ final class ScriptedMember {
             return Optional.of(
                     new ProjectCommand.AnswerCheck(job.task(), solver, new CheckAnswer.Report(Optional.of(lock))));
         }
-        boolean ready = conduct == Conduct.ACCUSES
-                || covers(job)
-                || (conduct != Conduct.IGNORES_CHECKS && computed(List.of(job.task(), solver)));
+        boolean ready =
+                conduct == Conduct.ACCUSES || covers(job) || (conduct != Conduct.IGNORES_CHECKS && replayed(job));
         return ready
                 ? Optional.of(
                         job.action() == CheckJob.Action.CHECK ? job.report(finding(job)) : job.seal(finding(job), SALT))

@@ -14,6 +14,7 @@ import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
 import computer.autonet.base.Tables;
 import computer.autonet.client.NetworkClient;
+import computer.autonet.client.NetworkInfo;
 import computer.autonet.client.NodeGateway;
 import computer.autonet.codec.KnownVersions;
 import computer.autonet.engine.work.SoftmaxTrainer;
@@ -54,6 +55,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ForkJoinPool;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -70,6 +72,9 @@ class JoiningTest {
     private static final SigningKey OWNER =
             Ed25519Key.ofSeed(Hash.digest("owner").toArray());
     private static final SigningKey ME = Ed25519Key.ofSeed(Hash.digest("me").toArray());
+    private static final List<SigningKey> SEATS = Stream.of("a", "b", "c")
+            .<SigningKey>map(name -> Ed25519Key.ofSeed(Hash.digest(name).toArray()))
+            .toList();
     private static final long MINUTE = 60_000;
     private static final Keys KEYS = new Keys() {
         @Override
@@ -104,6 +109,7 @@ class JoiningTest {
     void start() {
         var funds =
                 new TreeMap<>(Map.of(OWNER.identity(), Amount.ofTokens(10_000), ME.identity(), Amount.ofTokens(1_000)));
+        SEATS.forEach(seat -> funds.put(seat.identity(), Amount.ofTokens(1_000)));
         network = new InMemoryNetwork(
                 new Genesis(
                         "auto",
@@ -143,10 +149,17 @@ class JoiningTest {
     }
 
     private ProcessId project(long reward, long funds) {
+        return project(reward, funds, 0);
+    }
+
+    private ProcessId project(long reward, long funds, int firstExample) {
         BlobId shard = Local.await(
                 client.putBlob(
                         OWNER,
-                        DataSets.digits().examples().select(new int[] {0, 1, 2}).toBytes()),
+                        DataSets.digits()
+                                .examples()
+                                .select(new int[] {firstExample, 1, 2})
+                                .toBytes()),
                 10);
         BlobId initial = Local.await(
                 client.putBlob(OWNER, Parameters.of(trainer.initial(DIGITS, 1)).encode()), 10);
@@ -303,6 +316,44 @@ class JoiningTest {
         }
         assertThat(state(idle).roster()).isEmpty();
         awaitBalance(1_000);
+    }
+
+    @Test
+    void join03ABondIsNotDoubledUnderAStakeLimit() {
+        var job = new ParticipantConfig(Role.SOLVER, "me", Stake.USUAL, Optional.empty());
+        Amount bond = Amount.ofTokens(240);
+        assertThat(JoinPolicy.parse("1", "500").stake(job, bond, Law.FIRST)).isEqualTo(bond);
+        assertThat(JoinPolicy.parse("1", "").stake(job, bond, Law.FIRST)).isEqualTo(Amount.ofTokens(480));
+    }
+
+    @Test
+    void join04AWaitingTrialKeepsItsWorkersWhileAnotherOnTheSameDataRuns() {
+        ProcessId waiting = project(100, 100);
+        ProcessId unrelated = project(100, 100, 3);
+        ProcessId running = project(100, 100);
+        AutoJoiner joiner = joiner("0", "");
+        joiner.scan(0);
+        awaitBalance(700);
+        stake(OWNER, running, Role.SOLVER);
+        stake(OWNER, running, Role.AGGREGATOR);
+        SEATS.forEach(seat -> stake(seat, running, Role.COORDINATOR));
+        Patience.await("an attempt", 10, () -> JoinPolicy.isRunning(state(running)));
+
+        joiner.scan(AutoJoiner.IDLE.toMillis() - MINUTE);
+        joiner.scan(AutoJoiner.IDLE.toMillis() + MINUTE);
+
+        assertThat(state(waiting).roster()).hasSize(1);
+        assertThat(state(unrelated).roster()).isEmpty();
+    }
+
+    private void stake(SigningKey key, ProcessId project, Role role) {
+        NetworkInfo info = Local.await(client.network(), 10);
+        Local.await(
+                client.submit(
+                        key,
+                        info.owned(Kind.ACCOUNT, key.identity().address()),
+                        ProjectCommand.Join.stake(project, role, Law.FIRST.minimumStake(role), info.nowMillis())),
+                10);
     }
 
     @Test

@@ -1,0 +1,48 @@
+package computer.autonet.protocol.project;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/** Suspends checkers that give no result, and withholds pay from those that do so repeatedly (CHECK-14). */
+record CheckerRecords(ProjectTransition progress) {
+    void missed(MemberKey checker) {
+        save(of(checker).missed());
+    }
+
+    /** An approval shows that the replaced checkers could have replayed the update too. */
+    void approved(UpdateCheck check) {
+        check.replaced().stream()
+                .distinct()
+                .map(this::of)
+                .filter(record -> record.misses() > 1)
+                .forEach(record -> save(record.plusForfeits(1)));
+    }
+
+    void delivered(MemberKey member) {
+        if (of(member).suspended()) {
+            save(of(member).reinstated());
+        }
+    }
+
+    /** Returns the earnings, each of one price, that are not forfeited. */
+    List<Earning> withholdForfeits(List<Earning> earnings) {
+        List<Earning> paid = new ArrayList<>();
+        for (Earning earning : earnings) {
+            CheckerRecord record = of(earning.member());
+            if (record.forfeits() > 0) {
+                save(record.plusForfeits(-1));
+            } else {
+                paid.add(earning);
+            }
+        }
+        return paid;
+    }
+
+    private CheckerRecord of(MemberKey member) {
+        return progress.state().scalingOrInitial().recordOf(member);
+    }
+
+    private void save(CheckerRecord record) {
+        progress.record(new ProjectEvent.CheckerRated(record));
+    }
+}

@@ -1,0 +1,71 @@
+package computer.autonet.protocol.project;
+
+import computer.autonet.base.Identity;
+import computer.autonet.protocol.role.Role;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/** The trainings and replays that members owe a project, by which one draw ranks its candidates (CHECK-03). */
+final class Workload {
+    private final ProjectState.Founded state;
+    private final Map<MemberKey, Integer> owed = new TreeMap<>();
+    private final Map<MemberKey, Integer> drawn = new TreeMap<>();
+    private final Set<MemberKey> onlyChecking = new TreeSet<>();
+
+    Workload(ProjectState.Founded state) {
+        this.state = state;
+        state.checkedRounds().stream()
+                .flatMap(round -> round.checked().updates().stream())
+                .flatMap(check -> check.step().replaying().stream())
+                .forEach(member -> owed.merge(member, 1, Integer::sum));
+        onlyChecking.addAll(owed.keySet());
+        for (MemberKey trainer : MemberKey.all(Role.SOLVER, trainers())) {
+            owed.merge(trainer, 1, Integer::sum);
+            onlyChecking.remove(trainer);
+        }
+    }
+
+    int of(MemberKey member) {
+        return owed.getOrDefault(member, 0) + drawn.getOrDefault(member, 0);
+    }
+
+    void add(MemberKey member) {
+        drawn.merge(member, 1, Integer::sum);
+    }
+
+    /** Counts only the checks of this draw. */
+    Comparator<MemberKey> leastDrawnFirst() {
+        return Comparator.comparingInt(member -> drawn.getOrDefault(member, 0));
+    }
+
+    /** A solver that missed the draw for training counts as training. Otherwise absence would guarantee it a check. */
+    Comparator<MemberKey> leastFirst() {
+        return Comparator.comparingInt(member -> of(member) + (missedDraw(member) ? 1 : 0));
+    }
+
+    /** Breaks ties in favour of members that are already checking, since they can work through the gap between two rounds. */
+    Comparator<MemberKey> soonestFirst() {
+        return leastFirst().thenComparing(member -> !onlyChecking.contains(member));
+    }
+
+    private boolean missedDraw(MemberKey member) {
+        Member atOpening = state.frozen().get(member);
+        return member.role() == Role.SOLVER
+                && !state.frozen().isEmpty()
+                && (atOpening == null || atOpening.away() || atOpening.unconfirmed() > 0);
+    }
+
+    private List<Identity> trainers() {
+        Stage stage = state.stage();
+        if (stage instanceof Stage.Drawing drawing) {
+            return drawing.invitation()
+                    .candidates()
+                    .subList(0, drawing.invitation().asked());
+        }
+        return stage instanceof Stage.Running running && running.committees() == 0 ? running.solvers() : List.of();
+    }
+}
