@@ -104,6 +104,8 @@ def encode_cycle(cycle: str, seconds: float | None) -> list[float]:
 
 def encode_number(cell: str, column: dict, form: dict) -> list[float]:
     adjustment = column.get("adjustment", {})
+    if "-" in cell and sorted(map(unicodedata.category, "".join(cell.split()))) == ["Pd", "Sc"]:
+        cell = "0"  # The accounting format shows zero as a currency sign and a dash.
     if MISSING.fullmatch(cell.lower()) or cell.lower() in form.get("missingWords", []):
         value = None
     elif "cycles" in column:

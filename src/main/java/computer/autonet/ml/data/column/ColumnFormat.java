@@ -30,8 +30,9 @@ public record ColumnFormat(
      *
      * @param order null if nothing shows it
      * @param dotted whether full stops separate day and month
+     * @param lenient whether an invalid date is read as missing, because most are valid
      */
-    public record Dates(@OmittedIfNull @Nullable DateOrder order, boolean dotted, boolean timeOnly) {}
+    public record Dates(@OmittedIfNull @Nullable DateOrder order, boolean dotted, boolean timeOnly, boolean lenient) {}
 
     public DecimalMark mark() {
         return Objects.requireNonNullElse(decimal, DecimalMark.POINT);
@@ -45,8 +46,10 @@ public record ColumnFormat(
         return new ColumnFormat(mark.orElse(null), unit, dates, missingWords, optional, respelled);
     }
 
-    public ColumnFormat withOrder(Optional<DateOrder> order) {
-        Dates ordered = dates == null ? null : new Dates(order.orElse(null), dates.dotted(), dates.timeOnly());
+    public ColumnFormat withOrder(Optional<DateOrder> order, boolean lenient) {
+        Dates ordered = dates == null
+                ? null
+                : new Dates(order.orElse(null), dates.dotted(), dates.timeOnly(), lenient || dates.lenient());
         return new ColumnFormat(decimal, unit, ordered, missingWords, optional, respelled);
     }
 }

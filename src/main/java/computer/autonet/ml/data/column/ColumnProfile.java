@@ -29,10 +29,14 @@ public final class ColumnProfile {
 
     private static final Pattern WORD = Pattern.compile("(?!.?(inf|infinity|∞)$)\\D{1,40}");
 
-    /** A value with its count, and the line and type of its first cell. */
+    /** A number with a currency sign, a short unit, or an accountant's brackets or trailing minus. */
+    private static final Pattern AMOUNT = Pattern.compile(
+            "[-(]?(\\p{Sc}\\h?)?-?\\d{1,20}([.,]\\d{3}){0,6}([.,]\\d{1,20})?([-)]|\\h?[%°/\\p{Sc}\\p{L}]{1,6})?");
+
+    /** A value with its count, and the line of its first cell. It is a typed string only if all its cells are. */
     public record Occurrence(String value, CellType type, long line, long count) {
         Occurrence plus(Occurrence other) {
-            return new Occurrence(value, type, line, count + other.count);
+            return new Occurrence(value, type == CellType.STRING ? other.type : type, line, count + other.count);
         }
     }
 
@@ -51,6 +55,7 @@ public final class ColumnProfile {
     private long missing;
     private long present;
     private long placeholders;
+    private long amounts;
     private long compactDates;
     private int width;
     private boolean fixedWidth = true;
@@ -109,6 +114,7 @@ public final class ColumnProfile {
             }
             return;
         }
+        amounts += number.isPresent() && AMOUNT.matcher(cell).matches() ? 1 : 0;
         Optional<DateText> date = DateText.of(cell);
         if (date.map(DateText::isPlaceholder).orElseGet(() -> number.isEmpty() && MissingWords.contains(cell))) {
             placeholders++;
@@ -201,6 +207,7 @@ public final class ColumnProfile {
     public boolean looksLikeDates() {
         long count = dates.count() - (compactDates < numbers.plain() ? compactDates : 0);
         return count > 0
+                && !dates.areSeasons()
                 && (isMost(count, present - placeholders)
                         || (count > MANY_VALUES
                                 && numbers.count() == 0
@@ -208,6 +215,24 @@ public final class ColumnProfile {
                                 && dates.extremes(dates.evidentOrder().orElse(DateOrder.DMY))
                                                 .distinct()
                                         > MANY_VALUES));
+    }
+
+    /** Whether it is a column of dates in this order, apart from some cells. */
+    public boolean hasStrayDates(Optional<DateOrder> order) {
+        long readable = dates.readable(order);
+        return looksLikeDates() && readable < present - placeholders && isMost(readable, dates.count());
+    }
+
+    /** Whether so many cells are ordinary numbers or amounts that any other is a mistake. */
+    public boolean isClearlyNumeric() {
+        return isMost(numbers.plain() + (overflowed || distinct.size() > MANY_VALUES ? amounts : 0), present);
+    }
+
+    /** Whether letters stand beside repeated numbers as their equals, as in sizes or chromosomes. */
+    private boolean hasLetterCodes() {
+        return !overflowed
+                && distinct.size() <= present / 2
+                && words.keySet().stream().filter(word -> word.length() <= 2).count() > 1;
     }
 
     /** Whether the column is meant to hold numbers. The more distinct numbers it has, the more other cells it may have. */
@@ -221,9 +246,13 @@ public final class ColumnProfile {
         }
         if (numbers.distinct() > MANY_VALUES) {
             return !numbers.hasCodes()
+                    && !hasLetterCodes()
                     && (words.size() <= MAX_WORDS || isMost(numbers.count(), present - placeholders));
         }
-        return numbers.hasUniformUnit()
+        // A few values such as 4G or 720p are names.
+        boolean names = numbers.distinct() <= SEVERAL_VALUES && numbers.unit().matches("[a-z]");
+        return !names
+                && numbers.hasUniformUnit()
                 && (exact == present
                         || (numbers.distinct() > SEVERAL_VALUES && numbers.count() == present - placeholders));
     }

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 public final class ColumnValues {
     private static final Pattern CODE =
             Pattern.compile("(?!(YES|MALE|LOW|HIGH|POS|NEG|PASS|FAIL|GOOD|BAD|OK|OFF)$)[A-Z]{2,5}");
-    private static final Pattern REGION = Pattern.compile("(?i)europe|asia|emea|apac|latam");
+    private static final Pattern REGION = Pattern.compile("(?i)eu|europe|asia|emea|apac|latam");
 
     private final ColumnProfile column;
     private final DecimalMark mark;
@@ -41,7 +41,8 @@ public final class ColumnValues {
         markers = column.markers().stream()
                 .filter(marker -> words
                         && (keepMarkers
-                                || (marker.value().equals("NA") && namesPlaces(column.spellings()))
+                                || (marker.value().equals("NA")
+                                        && namesPlaces(column.spellings(), meansMissing.test("NA")))
                                 || (marker.type() == CellType.STRING && !meansMissing.test(marker.value()))))
                 .toList();
         Stream.concat(column.spellings().stream(), markers.stream())
@@ -52,19 +53,27 @@ public final class ColumnValues {
                 .forEach(this::add);
     }
 
-    /** Among regions or codes, NA is North America or Namibia. */
-    private static boolean namesPlaces(Collection<Occurrence> values) {
-        return values.stream()
-                        .allMatch(each -> CODE.matcher(each.value()).matches()
-                                && CategoryMatcher.key(each.value(), each.type(), DecimalMark.POINT)
-                                        .equals(each.value()))
+    /** Among regions or short codes, NA is North America or Namibia. Codes prove less than the table's own use of NA. */
+    private static boolean namesPlaces(Collection<Occurrence> values, boolean missingElsewhere) {
+        return (!missingElsewhere
+                        && values.stream().anyMatch(each -> each.value().length() == 2)
+                        && values.stream()
+                                .allMatch(each -> CODE.matcher(each.value()).matches()
+                                        && CategoryMatcher.key(each.value(), each.type(), DecimalMark.POINT)
+                                                .equals(each.value())))
                 || values.stream().anyMatch(each -> REGION.matcher(each.value()).matches());
     }
 
     private void add(Occurrence each) {
         String key = CategoryMatcher.key(each.value(), each.type(), mark);
         String spelling = each.type() == CellType.NUMBER ? mark.spell(key) : each.value();
-        byKey.merge(key, new Occurrence(spelling, each.type(), each.line(), each.count()), Occurrence::plus);
+        Occurrence equal = byKey.get(key);
+        // The typed strings "3.1" and "3.10" are two values.
+        boolean separate = equal != null && equal.type() == CellType.STRING && each.type() == CellType.STRING;
+        byKey.merge(
+                separate ? key + "\0" + spelling : key,
+                new Occurrence(spelling, each.type(), each.line(), each.count()),
+                Occurrence::plus);
     }
 
     /** The number of values; {@link Integer#MAX_VALUE} if they are too many or too long to count. */

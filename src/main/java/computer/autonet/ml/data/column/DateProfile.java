@@ -3,26 +3,31 @@ package computer.autonet.ml.data.column;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** The dates and times of one column under each order of day, month and year, and the evidence for an order. */
 public final class DateProfile {
+    private static final Pattern SEASON = Pattern.compile("\\d{4}[-/]\\d\\d");
+
     private final Map<DateOrder, Extremes> byOrder = new EnumMap<>(DateOrder.class);
     private final CellTally ordered = new CellTally();
     private final CellTally ambiguous = new CellTally();
     private long count;
     private long times;
     private long dotted;
+    private long seasons;
 
     void add(long line, String cell, DateText date) {
         count++;
+        seasons += isSeason(cell) ? 1 : 0;
         times += date.timeOnly() ? 1 : 0;
         for (DateOrder order : DateOrder.values()) {
             if (!Double.isNaN(date.seconds(order))) {
                 extremes(order).add(date.seconds(order));
             }
         }
-        boolean swappable = date.seconds(DateOrder.DMY) != date.seconds(DateOrder.MDY);
+        boolean swappable = date.isSwappable();
         if (swappable || date.seconds(DateOrder.DMY) != date.seconds(DateOrder.YMD)) {
             ordered.add(line, cell);
             dotted += date.dotted() ? 1 : 0;
@@ -30,6 +35,26 @@ public final class DateProfile {
         if (swappable) {
             ambiguous.add(line, cell);
         }
+    }
+
+    private static boolean isSeason(String cell) {
+        return SEASON.matcher(cell).matches()
+                && (Integer.parseInt(cell, 0, 4, 10) + 1) % 100 == Integer.parseInt(cell, 5, 7, 10);
+    }
+
+    /** Whether every cell names two consecutive years, as 2005-06 does. */
+    boolean areSeasons() {
+        return seasons == count;
+    }
+
+    /** Whether nine dates in ten are the same in any order. */
+    public boolean rarelyNeedsOrder() {
+        return ordered.count() * 10 <= count;
+    }
+
+    /** The number of dates that are valid in this order, or that need none. */
+    long readable(Optional<DateOrder> order) {
+        return order.map(known -> extremes(known).count()).orElse(count - ambiguous.count());
     }
 
     long count() {

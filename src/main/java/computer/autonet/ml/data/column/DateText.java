@@ -30,21 +30,33 @@ record DateText(Map<DateOrder, LocalDate> days, double time, boolean dotted) {
     /** Two-digit years from this one on belong to the twentieth century. */
     private static final int PIVOT_YEAR = 50;
 
-    private static final Pattern CLOCK = Pattern.compile("(?:^|[ _]|(?<=\\d)t|(?<=/\\d{4}):)(?<hour>\\d{1,3})"
+    private static final Pattern CLOCK = Pattern.compile("(?:^|[ _]|(?<=\\d)t|(?<=[/a-z]\\d{4}):)(?<hour>\\d{1,3})"
             + "(?:[:h](?<minute>[0-5]\\d)(?::(?<second>[0-5]\\d(?:[.,]\\d{1,9})?))?|(?= ?[ap]\\.? ?m\\b))"
             + "(?: ?(?<half>[ap])\\.? ?m\\.?| uhr| ?h)?(?: ?(?<zone>[a-z]{1,4}))??"
             + "(?: ?(?<sign>[-+])(?<zoneHours>0?\\d|1[0-4])(?::?(?<zoneMinutes>00|30|45))?(?: [a-z]{3,4})?)?"
             + "(?: ?[(\\[][a-z/_ ]+[)\\]])?(?<year> \\d{4})?$");
     private static final Pattern COMPACT = Pattern.compile("((?:19|20)\\d\\d)(\\d\\d)(\\d\\d)");
-    private static final Pattern COMPACT_TIME = Pattern.compile("^(\\d{8})[t_ -]?(\\d\\d)(\\d\\d)(\\d\\d)");
+    /** Rewrites to a date followed by a time with colons: compact times, EXIF, times with other separators, and a leading time. */
+    private static final List<Map.Entry<Pattern, String>> RESPELLINGS = List.of(
+            Map.entry(Pattern.compile("^(\\d{8})[t_ -]?(\\d\\d)(\\d\\d)(\\d\\d)"), "$1 $2:$3:$4"),
+            Map.entry(Pattern.compile("^(\\d{8})[t_ -]?(\\d\\d)(\\d\\d)$"), "$1 $2:$3"),
+            Map.entry(Pattern.compile("^(\\d{4}):(\\d\\d):(\\d\\d)"), "$1-$2-$3"),
+            Map.entry(
+                    Pattern.compile("^(\\d++[-/.]\\w++[-/.]\\d++)[t_ -](\\d\\d?)[-.](\\d\\d)[-.](\\d\\d)"),
+                    "$1 $2:$3:$4"),
+            Map.entry(Pattern.compile("^(\\d++[-/.]\\w++[-/.]\\d++) (\\d\\d?)\\.(\\d\\d)"), "$1 $2:$3"),
+            Map.entry(Pattern.compile("^(\\d\\d?:[\\d:]++(?: ?[ap]m)?),? (\\d.{5,})"), "$2 $1"));
+
     private static final Pattern TOKEN = Pattern.compile("\\G([-/., ']*+)(\\d{1,4}+(?!\\d)|\\p{L}++|$)");
 
     static Optional<DateText> of(String cell) {
         if (cell.length() > MAX_CHARS || !startsLikeDate(cell)) {
             return Optional.empty();
         }
-        String text =
-                COMPACT_TIME.matcher(Cells.plain(cell).toLowerCase(Locale.ROOT)).replaceFirst("$1 $2:$3:$4");
+        String text = Cells.plain(cell).toLowerCase(Locale.ROOT);
+        for (var respelling : RESPELLINGS) {
+            text = respelling.getKey().matcher(text).replaceFirst(respelling.getValue());
+        }
         Matcher clock = CLOCK.matcher(text);
         if (!clock.find()) {
             return parseDate(text, 0);
@@ -192,6 +204,11 @@ record DateText(Map<DateOrder, LocalDate> days, double time, boolean dotted) {
     /** Whether it is a database's way to say "never", such as 9999-12-31. */
     boolean isPlaceholder() {
         return days.values().stream().anyMatch(day -> isPlaceholder(day.getYear()));
+    }
+
+    /** Whether the order of day and month matters. */
+    boolean isSwappable() {
+        return seconds(DateOrder.DMY) != seconds(DateOrder.MDY);
     }
 
     boolean timeOnly() {

@@ -21,7 +21,7 @@ public final class Extremes {
     private static final int MIN_ORDINARY = 10;
 
     private static final double MAX_OUTLIER_SHARE = 0.05;
-    private static final Pattern NINES = Pattern.compile("9{2,}(00|90|99)|99925|9{3,}[78]00");
+    private static final Pattern NINES = Pattern.compile("9{2,}(00|90|99)|99925|(9{3,}[78]|8{4,}|7{4,})00");
     private static final Set<Double> TYPE_LIMITS =
             Set.of(32_767.0, 32_768.0, 65_535.0, 0x1p31 - 1, 0x1p31, 0x1p32 - 1, 0x1p63);
 

@@ -3,6 +3,7 @@ package computer.autonet.ml.data.column;
 import computer.autonet.ml.data.table.DecimalMark;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -10,6 +11,10 @@ import java.util.TreeMap;
 public final class NumberProfile {
     /** A column with more suffixes holds codes, such as seats. */
     private static final int MAX_UNITS = 4;
+    /** Fuel prices and exchange rates such as €1.732 have three decimals. */
+    private static final int MAX_UNIT_PRICE = 3;
+
+    private static final Set<String> POINT_CURRENCIES = Set.of("$", "£", "¥", "₹", "₩", "₱");
 
     private final ExactMoments pointMoments = new ExactMoments();
     private final ExactMoments commaMoments = new ExactMoments();
@@ -26,6 +31,7 @@ public final class NumberProfile {
     private long commaOnly;
     private boolean ambiguousComma;
     private boolean trailingZero;
+    private boolean euroThousands;
     private int longestInteger;
 
     /** Returns false if the cell is a number under neither mark. */
@@ -52,11 +58,17 @@ public final class NumberProfile {
         } else if (point != comma) {
             ambiguous.add(line, cell);
             ambiguousComma |= number.digits().contains(",");
+            euroThousands |= cell.endsWith("€") || Math.abs(point) >= MAX_UNIT_PRICE;
             trailingZero |= number.digits().endsWith("0");
-        } else if (!number.typed()) {
+        } else if (!number.typed() && !isLimitOrPlaceholder(point)) {
             longestInteger = Math.max(longestInteger, number.digits().length() - (point < 0 ? 1 : 0));
         }
         return true;
+    }
+
+    /** People write 100 and -999 without decimals even among fractions. */
+    private static boolean isLimitOrPlaceholder(double value) {
+        return value == 100 || Math.abs(value) == 999;
     }
 
     private void add(double value, ExactMoments moments, Extremes extremes) {
@@ -122,7 +134,7 @@ public final class NumberProfile {
      * 2.200 beside 500, and neither $1,234 nor 1.234 € has three decimals.
      */
     public Optional<DecimalMark> likelyMark() {
-        boolean money = ambiguousComma ? unit().equals("$") || unit().equals("£") : unit().equals("€");
+        boolean money = ambiguousComma ? POINT_CURRENCIES.contains(unit()) : euroThousands && unit().equals("€");
         return ambiguous.count() > 0 && evidentMark().isEmpty() && (money || (trailingZero && longestInteger == 3))
                 ? Optional.of(ambiguousComma ? DecimalMark.POINT : DecimalMark.COMMA)
                 : Optional.empty();

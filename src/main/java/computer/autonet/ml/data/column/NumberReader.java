@@ -6,6 +6,7 @@ import computer.autonet.ml.data.table.DecimalMark;
 import computer.autonet.ml.data.table.TableFile;
 import computer.autonet.ml.data.table.TableRow;
 import java.math.BigDecimal;
+import java.time.LocalDate;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -15,6 +16,10 @@ import java.util.stream.Stream;
 
 /** Reads the numbers or dates of one column in a given format. The result for a cell depends on no other row. */
 public final class NumberReader {
+    public static final String INVALID_DATE = "an invalid or ambiguous date or time, read as missing";
+    /** A two-digit year that is read as this one or later is more likely a year of birth. */
+    private static final int DOUBTFUL_YEAR = 2035;
+
     /** Without such a suffix a number has another scale. */
     private static final Set<String> SCALES = Set.of("%", "‰", "k", "m", "b");
 
@@ -44,7 +49,7 @@ public final class NumberReader {
             return Double.NaN;
         }
         ColumnFormat.Dates dates = format.dates();
-        return dates == null ? readNumber(row, cell) : readDate(row, cell, dates.timeOnly());
+        return dates == null ? readNumber(row, cell) : readDate(row, cell, dates);
     }
 
     /** All digits of a number that {@link #read} accepted. */
@@ -53,10 +58,18 @@ public final class NumberReader {
                 .exact(format.mark());
     }
 
-    private double readDate(TableRow row, String cell, boolean timeOnly) {
+    private double readDate(TableRow row, String cell, ColumnFormat.Dates dates) {
+        boolean timeOnly = dates.timeOnly();
         Optional<DateText> date = DateText.of(Cells.category(cell)).filter(each -> each.timeOnly() == timeOnly);
         if (date.map(DateText::isPlaceholder).orElseGet(() -> isMissingWord(cell))) {
             return missing(row);
+        }
+        double seconds = date.filter(each -> dates.order() != null || !each.isSwappable())
+                .map(each -> each.seconds(format.order()))
+                .orElse(Double.NaN);
+        if (Double.isNaN(seconds) && dates.lenient()) {
+            notes.add(INVALID_DATE, row);
+            return seconds;
         }
         if (date.isEmpty()) {
             throw refusal(
@@ -64,12 +77,16 @@ public final class NumberReader {
                     timeOnly ? "is not a time" : "is not a date",
                     "write it like " + (timeOnly ? "14:30" : "2024-01-31"));
         }
-        double seconds = date.get().seconds(format.order());
         if (Double.isNaN(seconds)) {
             throw notes.refusal(
                     row,
                     "is not a date in the order " + format.order(),
                     "use one order in the whole column, and check --date-order");
+        }
+        int year =
+                date.get().days().getOrDefault(format.order(), LocalDate.EPOCH).getYear();
+        if (year >= DOUBTFUL_YEAR && !cell.contains(Integer.toString(year))) {
+            notes.add("a two-digit year, read as 20xx; write four digits if it means 19xx", row);
         }
         return seconds;
     }

@@ -40,6 +40,7 @@ public record Quantity(String digits, int exponent, String unit, boolean bound, 
     /** How spreadsheets are told to keep digits as text. */
     private static final Pattern ESCAPED = Pattern.compile("^'|^=\"(.*)\"$");
 
+    private static final Pattern ACCOUNTING_ZERO = Pattern.compile("\\p{Sc}\\h*-|-\\h*\\p{Sc}");
     private static final Pattern MONTH = Pattern.compile("(?i)jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec");
     private static final Set<String> ORDINALS = Set.of("st", "nd", "rd", "th");
     private static final Map<String, String> SYNONYMS = Map.of(
@@ -67,7 +68,9 @@ public record Quantity(String digits, int exponent, String unit, boolean bound, 
             }
         }
         if (!hasDigit) {
-            return Optional.empty();
+            return cell.contains("-") && ACCOUNTING_ZERO.matcher(cell).matches()
+                    ? parse(cell.replace('-', '0'))
+                    : Optional.empty();
         }
         return type == CellType.NUMBER || (bare && commas < 2)
                 ? Optional.of(new Quantity(cell, 0, "", false, type == CellType.NUMBER))

@@ -10,12 +10,17 @@ import java.util.regex.Pattern;
 public final class RunningNumbers {
     private static final Set<String> ALWAYS = Set.of("id", "index", "rowid", "row_id", "unnamed:_0");
     private static final Pattern WORD_BREAK = Pattern.compile("(?<=\\p{Ll})(?=\\p{Lu})|[^\\p{L}#]+");
-    private static final Pattern IDENTIFIER = Pattern.compile("(.* )?(id|uid|identifier|pk|key)|id .*");
-    private static final Pattern COUNTER =
-            Pattern.compile(".*(id|no|nr|num|number|nummer|n[uú]m[eé]ro|idx|index|row|serial|seq|record|#)|unnamed");
+    private static final String ENTITY =
+            "(cust|customer|client|user|member|patient|passenger|student|emp|employee|subject|person"
+                    + "|account|order|invoice|ticket|transaction|loan|product|item|sample|case|record|row|serial)";
+    private static final Pattern IDENTIFIER =
+            Pattern.compile("(.* )?(id( .*)?|uid|identifier|pk|key|" + ENTITY + " ?(id|no|nr|number|#))");
+    private static final Pattern COUNTER = Pattern.compile(
+            "(.* )?(s?no|num|number|n[uú]m[eé]ro|idx|index|row|serial|seq|record)|.*(nr|nummer|#)|unnamed|" + ENTITY);
     private static final Pattern MEASURE = Pattern.compile(
-            "(.* )?(t|ts|time|timestamp|second|minute|hour|day|date|week|month|quarter|year|period|epoch|step|age|rank)s?( .*)?");
-
+            "(.* )?(t|ts|time|timestamp|second|minute|hour|day|date|week|month|quarter|year|period|epoch|step|age|rank"
+                    + "|temp|temperature|dose|size|length|width|height|depth|weight|mass|distance|area|speed|angle|level|score|price"
+                    + "|amount|quantity|count|percent|duration|atomic|mg|kg|ml|mm|cm|km)s?( .*)?");
     /** Fewer rows are distinct by chance. */
     private static final int MIN_ROWS = 10;
 
@@ -40,7 +45,7 @@ public final class RunningNumbers {
                 || (counter && values.repetition() < 1.05 && values.range() < 3.0 * values.count());
     }
 
-    /** Whether the column counts through the table's rows, in any order, and its name is not that of a time. */
+    /** Whether the column counts through the table's rows, in any order, and its name is not that of a time or a measurement. */
     public static boolean isSequence(String name, ColumnProfile column, DecimalMark mark, long rows) {
         Extremes values = column.numbers().extremes(mark);
         return hasWholeNumbers(column, mark)

@@ -3,6 +3,7 @@ package computer.autonet.ml.data.dataset;
 import computer.autonet.ml.data.column.CellTally;
 import computer.autonet.ml.data.column.ColumnNotes;
 import computer.autonet.ml.data.column.NumberFit;
+import computer.autonet.ml.data.column.NumberReader;
 import computer.autonet.ml.data.dataset.Preprocessing.CategoricalColumn;
 import computer.autonet.ml.data.dataset.Preprocessing.NumericColumn;
 import computer.autonet.ml.data.dataset.Preprocessing.TableInput;
@@ -63,10 +64,12 @@ final class FeatureEncoder {
         notes.values().forEach(column -> column.report(progress));
     }
 
-    /** The cells so far that match no category, by column. */
+    /** The cells so far that match no category or are no valid date, by column. */
     SortedMap<String, CellTally> unknown() {
         SortedMap<String, CellTally> unknown = new TreeMap<>();
-        notes.forEach((name, column) -> column.find(UNKNOWN).ifPresent(tally -> unknown.put(name, tally)));
+        notes.forEach((name, column) -> column.find(UNKNOWN)
+                .or(() -> column.find(NumberReader.INVALID_DATE))
+                .ifPresent(tally -> unknown.put(name, tally)));
         return unknown;
     }
 

@@ -107,7 +107,7 @@ final class FileConventions {
         ColumnProfile column = profile.column(index);
         var dates = date
                 ? new ColumnFormat.Dates(
-                        null, column.dates().dotted(), column.dates().timeOnly())
+                        null, column.dates().dotted(), column.dates().timeOnly(), false)
                 : null;
         return apply(
                 index,
@@ -116,7 +116,11 @@ final class FileConventions {
 
     /** A format for numbers or dates with this file's convention. Throws if a cell needs one and nothing decides it. */
     ColumnFormat apply(int index, ColumnFormat format) {
-        return format.dates() == null ? format.withDecimal(requireMark(index)) : format.withOrder(requireOrder(index));
+        if (format.dates() == null) {
+            return format.withDecimal(requireMark(index));
+        }
+        Optional<DateOrder> order = requireOrder(index);
+        return format.withOrder(order, profile.column(index).hasStrayDates(order));
     }
 
     private Optional<DecimalMark> requireMark(int index) {
@@ -134,9 +138,10 @@ final class FileConventions {
                     "give --decimal comma or --decimal point, or write numbers like 1234.5");
         }
         DecimalMark mark = found.orElse(DecimalMark.POINT);
+        boolean unusual = mark == DecimalMark.COMMA && profile.table().format().contains("comma");
         boolean doubtful = found.isEmpty()
                 ? !evidentMarks.isEmpty() || profile.table().format().contains("semicolon")
-                : learnedMark(index).map(usual -> usual != mark).orElse(evidentMarks.isEmpty());
+                : learnedMark(index).map(usual -> usual != mark).orElse(evidentMarks.isEmpty() || unusual);
         if (doubtful || numbers.likelyMark().orElse(mark) != mark) {
             progress.accept("note: " + first(cells, index) + " is read with a decimal "
                     + mark.name().toLowerCase(Locale.ROOT) + "; --decimal chooses the mark");
@@ -166,7 +171,9 @@ final class FileConventions {
                 .filter(dates::allows)
                 .findFirst();
         CellTally cells = dates.ambiguous().count() > 0 ? dates.ambiguous() : dates.ordered();
-        if (found.isEmpty() && (dates.ambiguous().count() > 0 || dates.mayStartWithYear())) {
+        if (found.isEmpty()
+                && !dates.rarelyNeedsOrder()
+                && (dates.ambiguous().count() > 0 || dates.mayStartWithYear())) {
             throw DataException.malformed(
                     first(cells, index) + " is ambiguous: the dates could start with the day"
                             + (dates.allows(DateOrder.YMD) ? ", the month or the year" : " or the month"),

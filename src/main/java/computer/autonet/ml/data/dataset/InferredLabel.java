@@ -29,6 +29,7 @@ record InferredLabel(TargetEncoding target, ColumnFormat format, ColumnUse use, 
             throw ClassTarget.tooManyClasses(column.place());
         }
         if (column.profile.looksNumeric()
+                && column.profile.isClearlyNumeric()
                 && !column.declaredCategorical
                 && options.task().isEmpty()) {
             column.requireNumbers();
@@ -48,6 +49,12 @@ record InferredLabel(TargetEncoding target, ColumnFormat format, ColumnUse use, 
         // Measurements with many kinds of remarks are refused at the first remark, and do not become one class each.
         boolean measured = profile.isMostlyNumbers() && cardinality > profile.present() / 2;
         if (column.declaredCategorical || !(column.declaredNumeric || profile.looksNumeric() || measured)) {
+            return LearningTask.CLASSIFICATION;
+        }
+        if (!column.declaredNumeric
+                && !profile.isClearlyNumeric()
+                && profile.texts().values().size() > 1
+                && cardinality <= profile.present() / 4) {
             return LearningTask.CLASSIFICATION;
         }
         // Text data sets commonly number their many classes.

@@ -204,8 +204,29 @@ final class SchemaInference {
                 || RunningNumbers.isNamed(column.name, cells, column.mark())) {
             ignore(column.index, "a row identifier" + TO_USE);
         } else if (cells.looksNumeric()) {
-            fits.put(column, column.asNumbers(false));
-        } else if (cardinality <= Math.max(TrainingColumn.FEW_VALUES, cells.present() / 2)) {
+            tryNumbers(column, () -> fits.put(column, column.asNumbers(false)));
+        } else {
+            useWords(column);
+        }
+    }
+
+    /** A column that only resembles numbers, such as floors or addresses, is read as words if this step fails. */
+    private void tryNumbers(TrainingColumn column, Runnable step) {
+        try {
+            step.run();
+        } catch (DataException e) {
+            if (column.declaredNumeric || column.profile.isClearlyNumeric() || column.profile.looksLikeDates()) {
+                throw e;
+            }
+            progress.accept("warning: " + e.problem() + ", so the column is not read as numbers");
+            fits.remove(column);
+            useWords(column);
+        }
+    }
+
+    private void useWords(TrainingColumn column) {
+        ColumnProfile cells = column.profile;
+        if (column.values.cardinality() <= Math.max(TrainingColumn.FEW_VALUES, cells.present() / 2)) {
             useCategorical(column);
         } else if (cells.isMostlyNumbers() && cells.texts().count() > 0) {
             ignore(
@@ -237,14 +258,21 @@ final class SchemaInference {
     }
 
     private void fitNumbers() {
-        List<NumberFit> unfinished =
-                fits.values().stream().filter(NumberFit::needsRows).toList();
+        List<TrainingColumn> unfinished = fits.entrySet().stream()
+                .filter(each -> each.getValue().needsRows())
+                .map(Map.Entry::getKey)
+                .toList();
         if (!unfinished.isEmpty()) {
             var counter = new ProgressCounter("measuring " + table.name(), progress);
             table.forEach(row -> {
                 counter.increment();
                 if (labelled.test(row)) {
-                    unfinished.forEach(fit -> fit.add(row));
+                    for (TrainingColumn column : unfinished) {
+                        NumberFit fit = fits.get(column);
+                        if (fit != null) {
+                            tryNumbers(column, () -> fit.add(row));
+                        }
+                    }
                 }
             });
         }

@@ -55,8 +55,72 @@ class ColumnMeaningTest {
         assertThat(feature(24, i -> i + ":30").firstNumeric().cycles()).containsExactly(CalendarCycle.TIME_OF_DAY);
         assertThat(feature(30, i -> i == 0 ? "9999-12-31" : SUNDAY.plusDays(i)).description)
                 .contains("to 2023-01-30", "1 missing");
-        assertThatThrownBy(() -> feature(30, i -> "2023-02-" + (i + 1)))
-                .hasMessageContaining("'2023-02-29' is not a date");
+    }
+
+    @Test
+    void aStrayCellAmongDatesIsMissingAndNamed() throws IOException {
+        EncodedExamples blank = feature(40, i -> i == 7 ? "" : SUNDAY.plusDays(i)).examples;
+        ColumnFixture clean = feature(40, SUNDAY::plusDays);
+        for (String stray : List.of("2023-02-30", "soon", "45000", "02/01/2023")) {
+            IntFunction<Object> cell = i -> i == 7 ? stray : SUNDAY.plusDays(i);
+            ColumnFixture found = feature(40, cell);
+            assertThat(found.examples).as(stray).isEqualTo(blank);
+            assertThat(found.notes()).contains("line 9", stray);
+            assertThat(clean.read(table("x", 40, i -> "" + cell.apply(i))).get(7))
+                    .containsOnly(0f);
+            assertThat(clean.notes()).contains("line 9", stray);
+            assertThatThrownBy(() -> clean.read("x\n" + stray)).hasMessageContaining(stray);
+        }
+        assertThat(feature(40, i -> day(i, i == 20 ? "M/d/yyyy" : "d/M/yyyy")).notes())
+                .contains("'1/21/2023' (1 row)");
+        assertThat(feature(40, i -> "5/20/" + (45 + i)).notes()).contains("two-digit year", "(5 rows)");
+    }
+
+    @Test
+    void categoriesThatResembleNumbersOrDatesStayCategories() throws IOException {
+        List<IntFunction<Object>> columns = List.of(
+                i -> i < 40 ? "XY".substring(i % 2, i % 2 + 1) : i % 22,
+                i -> i < 40 ? "Basement " + i % 2 : i % 22,
+                i -> 3 + i % 3 + "G",
+                i -> String.format(Locale.ROOT, "%d-%02d", 2000 + i % 13, 1 + i % 13));
+        for (IntFunction<Object> cell : columns) {
+            assertThat(feature(200, cell).description).contains("x categorical");
+            assertThat(label(200, cell).model.task()).isEqualTo(LearningTask.CLASSIFICATION);
+        }
+        ColumnFixture streets = feature(200, i -> i % 30 + (i % 2 == 0 ? " Main St" : " Oak Ave"));
+        assertThat(streets.description).contains("x categorical 30 values");
+        assertThat(streets.notes()).contains("not read as numbers");
+        assertThat(label(200, i -> i < 50 ? "unknown" : i % 15).model.labels()).hasSize(16);
+    }
+
+    @Test
+    void threeDecimalsAreNotThousands() throws IOException {
+        for (String whole : List.of("100", "999", "-999")) {
+            assertThat(feature(40, i -> i == 0 ? whole : "4." + (900 + i)).value("x\n4.910"))
+                    .isCloseTo(4.91, within(1e-3));
+        }
+        assertThat(feature(41, i -> "€1." + (700 + i)).firstNumeric().mean()).isCloseTo(1.72, within(1e-3));
+        assertThat(feature(41, i -> "¥1," + (700 + i)).firstNumeric().mean()).isEqualTo(1720);
+    }
+
+    @Test
+    void naIsMissingAmongUpperCaseWordsAndWhereNumbersUseIt() throws IOException {
+        assertThat(label(90, i -> List.of("NA", "SPAM", "HAM").get(i % 3)).model.labels())
+                .containsExactly("HAM", "SPAM");
+        IntFunction<Object> code = i -> List.of("NA", "AD", "CN").get(i % 3);
+        assertThat(label(90, code).model.labels()).contains("NA");
+        String fromR = table("x,y", 90, i -> (i == 1 ? "NA" : i) + "," + code.apply(i));
+        assertThat(new ColumnFixture(temp, fromR).model.labels()).containsExactly("AD", "CN");
+    }
+
+    @Test
+    void typedStringsThatSpellOneNumberStayApart() throws IOException {
+        List<String> versions = List.of("3.1", "3.10", "dev");
+        String json = table("", 30, i -> "{\"x\":" + i + ",\"y\":\"" + versions.get(i % 3) + "\"}");
+        var found = new ColumnFixture(temp, json);
+        found.read(json);
+        assertThat(found.model.labels()).isEqualTo(versions);
+        assertThat(found.truths.subList(0, 3)).isEqualTo(versions);
     }
 
     @Test
@@ -67,7 +131,7 @@ class ColumnMeaningTest {
                 .contains("to 2023-12-01");
         assertThat(feature(12, i -> day(i, "dd.MM.yyyy")).description).contains("to 2023-01-12");
         assertThatThrownBy(() -> feature(40, i -> day(i, "yy-MM-dd"))).hasMessageContaining("--date-order ymd");
-        assertThatThrownBy(() -> feature(30, i -> day(i, i == 20 ? "M/d/yyyy" : "d/M/yyyy")))
+        assertThatThrownBy(() -> feature(30, i -> day(i, i >= 20 && i < 26 ? "M/d/yyyy" : "d/M/yyyy")))
                 .hasMessageContainingAll("line 22", "order dmy");
     }
 
@@ -126,7 +190,7 @@ class ColumnMeaningTest {
     void placeholdersAreMissingAndOtherOutliersAreClipped() throws IOException {
         for (int every : List.of(400, 3)) {
             EncodedExamples blank = feature(400, i -> i % every == 0 ? "" : 45 + i % 61).examples;
-            for (String placeholder : List.of("999999", "-999", "999.9", "65535", "99999999999")) {
+            for (String placeholder : List.of("999999", "-999", "999.9", "65535", "888888", "99999999999")) {
                 ColumnFixture found = feature(400, i -> i % every == 0 ? placeholder : 45 + i % 61);
                 assertThat(found.examples).as(placeholder).isEqualTo(blank);
                 assertThat(found.notes()).contains("line 2", "outlier", placeholder);
@@ -165,6 +229,13 @@ class ColumnMeaningTest {
         "customer_id,5000,37,true",
         "Order No.,1001,2,true",
         "line,0,1,true",
+        "CUSTID,5000,37,true",
+        "InvoiceNo,5000,17,true",
+        "SK_ID_CURR,100002,3,true",
+        "ticket,100000000,1,true",
+        "amount_paid,10,2,false",
+        "uric_acid,30,2,false",
+        "dose_mg,1,1,false",
         "year,1800,1,false",
         "paid,100,37,false",
         "area,30,2,false"
