@@ -48,7 +48,7 @@ public final class CategoryMatcher {
     }
 
     /** A spelling that equal numbers, and equal booleans, share. */
-    static String key(String cell, CellType type, DecimalMark mark) {
+    public static String key(String cell, CellType type, DecimalMark mark) {
         if (cell.equalsIgnoreCase("true") || TRUE.contains(cell)) {
             return "true";
         }

@@ -1,7 +1,9 @@
 package computer.autonet.ml.data.dataset;
 
 import computer.autonet.ml.data.DataException;
+import computer.autonet.ml.data.column.CategoryMatcher;
 import computer.autonet.ml.data.table.Cells;
+import computer.autonet.ml.data.table.DecimalMark;
 import computer.autonet.ml.data.table.TableFile;
 import computer.autonet.ml.data.table.TableRow;
 import java.nio.charset.StandardCharsets;
@@ -26,7 +28,7 @@ final class GroupSplit implements SplitRule {
     @Override
     public long group(RawExample example) {
         TableRow row = example.row.orElseThrow();
-        String value = Cells.category(row.cell(column));
+        String value = CategoryMatcher.key(Cells.category(row.cell(column)), row.type(column), DecimalMark.POINT);
         if (value.isEmpty()) {
             ungrouped.add(row.line());
         }

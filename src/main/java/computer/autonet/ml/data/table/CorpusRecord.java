@@ -154,7 +154,7 @@ public final class CorpusRecord {
             require(
                     hasReply() || !chat.get().equals("messages"),
                     "the chat has no reply of the assistant to learn from");
-        } else if (!legacy && namesPair(spellings.keySet())) {
+        } else if (!legacy && namesPair(spellings.keySet()) && !isAnnotatedText()) {
             addPair();
         } else {
             require(
@@ -170,6 +170,17 @@ public final class CorpusRecord {
                     .filter(system -> !system.isBlank())
                     .ifPresent(system -> turns.add(0, new ChatTurn(SYSTEM, system)));
         }
+    }
+
+    /** Whether it is a document beside fields that only have a pair's names, such as a list of answers. */
+    private boolean isAnnotatedText() {
+        JsonNode prompt = get(first(PROMPTS).orElseThrow());
+        JsonNode reply = get(first(REPLIES).orElseThrow());
+        return get(TEXT).isTextual()
+                && !(prompt.isArray() && reply.path(0).isObject())
+                && (reply.isNull()
+                        || Stream.of(prompt, reply, get("input"), get("context"))
+                                .anyMatch(JsonNode::isContainerNode));
     }
 
     private boolean hasReply() {

@@ -160,6 +160,12 @@ class ValidationSplitTest {
     }
 
     @Test
+    void equalNumbersNameOneGroup() throws IOException {
+        Path file = table("a,patient,y", 400, i -> i + ".1," + "0".repeat(i % 3) + i / 10 + ",c" + i / 10 % 2);
+        assertThat(split(file, by("patient"), 1).shared(10)).isEmpty();
+    }
+
+    @Test
     void theLatestRowsAreHeldOutUnlessTheirClassIsNew() throws IOException {
         var spelling = DateTimeFormatter.ofPattern("dd/MM/uuuu", Locale.ROOT);
         Path file = table(
