@@ -32,6 +32,7 @@ class SpecificationTest {
         var pages = new ArrayList<Path>();
         files(".md", "docs/spec").forEach(pages::add);
         pages.add(Path.of("docs/data.md"));
+        pages.add(Path.of("docs/columns.md"));
         for (Path page : pages) {
             for (String line : Files.readAllLines(page)) {
                 var rule = RULE.matcher(line);
