@@ -1,7 +1,6 @@
 package computer.autonet.ml.model;
 
 import computer.autonet.port.training.ModelFamily.Hyperparameters;
-import computer.autonet.protocol.learning.Optimization;
 
 /** Adapts a family's plain defaults to many solvers. docs/measurements.md has the comparisons behind the numbers. */
 public final class ScaledDefaults {
@@ -34,12 +33,13 @@ public final class ScaledDefaults {
             return compressed(plain, solvers);
         }
         return new Hyperparameters(
-                plain.rounds() * ROUND_PARTS,
-                part(plain.steps()),
-                plain.batch(),
-                learningRateMicros,
-                part(plain.segmentSteps()),
-                new Optimization(solvers < 8 ? 700_000 : 800_000, RELATIVE_EPSILON_MICROS, true));
+                        plain.rounds() * ROUND_PARTS,
+                        part(plain.steps()),
+                        plain.batch(),
+                        learningRateMicros,
+                        part(plain.segmentSteps()))
+                .withOuterOptimizer(solvers < 8 ? 700_000 : 800_000, RELATIVE_EPSILON_MICROS)
+                .withEightBitUpdates();
     }
 
     private static int part(int steps) {

@@ -49,6 +49,11 @@ public interface ModelFamily {
                     new Optimization(optimization.momentumMicros(), optimization.relativeEpsilonMicros(), true));
         }
 
+        /** The same settings with outer momentum and a relative epsilon, both in millionths, and uncompressed updates. */
+        public Hyperparameters withOuterOptimizer(int momentumMicros, int relativeEpsilonMicros) {
+            return withOptimization(new Optimization(momentumMicros, relativeEpsilonMicros, false));
+        }
+
         public Hyperparameters withOptimization(Optimization other) {
             return new Hyperparameters(rounds, steps, batch, learningRateMicros, segmentSteps, other);
         }
