@@ -14,6 +14,7 @@ import unicodedata
 from datetime import UTC, datetime, timedelta
 from decimal import Decimal
 from pathlib import Path
+from zoneinfo import ZoneInfo
 
 import numpy as np
 import onnxruntime
@@ -25,7 +26,11 @@ CURRENCIES = {"usd": "$", "us$": "$", "eur": "€", "euro": "€", "gbp": "£", 
 MAGNITUDES = {"k": 3, "m": 6, "b": 9, "bn": 9}
 CLOCKS = ["%H:%M", "%H:%M:%S", "%H:%M:%S.%f", "%I:%M %p", "%I:%M:%S %p"]
 DAYS = ["%Y-%m-%d", "%Y-%m", "%Y%m%d", "%d-%b-%Y", "%d-%b-%y", "%d-%B-%Y", "%b-%d-%Y", "%B-%d-%Y", "%b-%Y", "%B-%Y"]
+DAYS += ["%d-%B-%y", "%b-%d-%y", "%B-%d-%y"]
 ORDERS = {"DMY": ["%d-%m-%Y", "%d-%m-%y"], "MDY": ["%m-%d-%Y", "%m-%d-%y"], "YMD": ["%y-%m-%d"]}
+MONTH = "|".join([r"\d\d?", *calendar.month_abbr[1:], *calendar.month_name[1:]])
+NUMERIC_OR_ENGLISH_DAY = re.compile(rf"(?i)\d{{1,8}}|\d{{4}}(-\d\d?){{1,2}}|({MONTH})-({MONTH})-(\d\d){{1,2}}")
+TIMESTAMP = re.compile(r"(?s)(.*?)[T, ]*(?:(\d\d?:\d\d.*?)(?:[ (\[]+([A-Za-z]+/[-+/\w]+)[)\]]?)?)?")
 EPOCH = datetime(1970, 1, 1, tzinfo=UTC)
 DAY_SECONDS = 86_400
 
@@ -79,14 +84,68 @@ def parse_with(text: str, patterns: list[str]) -> datetime:
     raise ValueError(f"{text!r} is not a date or time that this script reads; use ISO 8601")
 
 
-def parse_seconds(cell: str, form: dict) -> float | None:
+class InvalidDateError(ValueError):
+    """A cell that predict does not read as a date either, unlike a spelling that only this script lacks."""
+
+
+def parse_day(text: str, order: str | None) -> datetime:
+    day = re.sub(r"[/., ]+", "-", text)
+    readings = set()
+    for each in [order] if order else ["DMY", "MDY"]:
+        try:
+            readings.add(parse_with(day, ORDERS[each] + DAYS))
+        except ValueError:
+            if not NUMERIC_OR_ENGLISH_DAY.fullmatch(day):
+                raise
+            raise InvalidDateError(text) from None
+    date = readings.pop()
+    if readings or not (1000 <= date.year <= 3000 or date.year in (1, 9999)):
+        raise InvalidDateError(text)
+    return date
+
+
+def parse_seconds(cell: str, dates: dict) -> float | None:
     """Seconds since 1970 in UTC, or since midnight without a date; None for a placeholder."""
-    day, clock = re.fullmatch(r"(.*?)[T, ]*(\d\d?:\d\d.*)?", unicodedata.normalize("NFKC", cell)).groups()
-    date = EPOCH
-    if not form["dates"]["timeOnly"]:
-        date = parse_with(re.sub(r"[/., ]+", "-", day), ORDERS.get(form["dates"].get("order"), []) + DAYS)
+    day, clock, region = TIMESTAMP.fullmatch(unicodedata.normalize("NFKC", cell)).groups()
+    if not re.search(r"\d", cell) or re.match(r"\d+(:\d\d)?:[6-9]", clock or ""):
+        raise InvalidDateError(cell)
+    date = parse_day(day, dates.get("order")) if day else EPOCH
+    if (day and int((clock or "0").split(":")[0]) > 24) or (dates["timeOnly"] and day):
+        raise InvalidDateError(cell)
     time = parse_with(clock or "0:00", [each + zone for zone in ("", "%z", " %z", " UTC") for each in CLOCKS])
-    return None if date.year in (1, 9999) else (date - EPOCH + (time - EPOCH.replace(year=1900))).total_seconds()
+    if not day and not dates["timeOnly"]:
+        raise InvalidDateError(cell)
+    if region and day and not re.search(r"[-+Z]|UTC", clock):
+        time = time.replace(tzinfo=ZoneInfo(region))
+    return None if date.year in (1, 9999) else datetime.combine(date, time.timetz()).timestamp()
+
+
+def is_missing(cell: str, form: dict) -> bool:
+    return bool(MISSING.fullmatch(cell.lower())) or cell.lower() in form.get("missingWords", [])
+
+
+def is_invalid_date(cell: str, dates: dict) -> bool:
+    try:
+        parse_seconds(cell, dates)
+    except InvalidDateError:
+        return True
+    return False
+
+
+def clear_invalid_dates(rows: list[dict[str, str]], column: str, form: dict) -> None:
+    """Invalid dates are missing if the training data had one, or if nine in ten are valid."""
+    dates = form["dates"]
+    present = [row for row in rows if not is_missing(row[column], form)]
+    invalid = [row for row in present if is_invalid_date(row[column], dates)]
+    if not invalid:
+        return
+    counts = {order: sum(is_invalid_date(row[column], dates | {"order": order}) for row in present) for order in ORDERS}
+    if min(counts.values()) < counts.get(dates.get("order"), max(counts["DMY"], counts["MDY"])):
+        raise ValueError(f"the dates of {column!r} are not in the model's order; use ISO 8601")
+    if not dates["lenient"] and len(invalid) * 10 > len(present):
+        raise ValueError(f"{invalid[0][column]!r} is not a valid date or time")
+    for row in invalid:
+        row[column] = ""
 
 
 def encode_cycle(cycle: str, seconds: float | None) -> list[float]:
@@ -106,10 +165,10 @@ def encode_number(cell: str, column: dict, form: dict) -> list[float]:
     adjustment = column.get("adjustment", {})
     if "-" in cell and sorted(map(unicodedata.category, "".join(cell.split()))) == ["Pd", "Sc"]:
         cell = "0"  # The accounting format shows zero as a currency sign and a dash.
-    if MISSING.fullmatch(cell.lower()) or cell.lower() in form.get("missingWords", []):
+    if is_missing(cell, form):
         value = None
     elif "cycles" in column:
-        value = parse_seconds(cell, form)
+        value = parse_seconds(cell, form["dates"])
     elif float(number := parse_number(cell, form)) in adjustment.get("placeholders", []):
         value = None
     else:
@@ -149,14 +208,41 @@ def encode_row(row: dict[str, str], spec: dict, conventions: dict) -> list[float
     return inputs
 
 
-def encode_image(path, spec):
-    from PIL import Image
+def read_samples(path: Path) -> tuple[np.ndarray, int]:
+    """The upright image as RGBA in its own bit depth, and the largest value of that depth."""
+    from PIL import ExifTags, Image, ImageOps
 
-    image, size = Image.open(path), spec["size"]
-    if "range" in spec and image.mode[0] in "IF":
-        levels = np.interp(np.asarray(image), [spec["range"]["low"], spec["range"]["high"]], [0, 1])
-        image = Image.fromarray(np.uint8(np.floor(levels * 255 + 0.5)))
-    pixels = np.asarray(image.convert("RGB"))
+    image = Image.open(path)
+    upright = ImageOps.exif_transpose(Image.open(path))
+    bits = image.tag_v2.get(ExifTags.Base.BitsPerSample, [1])[0] if image.format == "TIFF" else 16
+    if image.mode[0] in "IF":
+        full = 1 if image.mode == "F" else 2**bits - 1
+        grey = np.asarray(upright, np.float64)
+        return np.dstack([grey, grey, grey, np.full_like(grey, full)]), full
+    if image.format == "TIFF" and bits > 8 and image.tag_v2.get(ExifTags.Base.PlanarConfiguration) == 2:
+        raise ValueError(f"this script does not read the separate 16-bit planes of {path}; save it as PNG")
+    samples = np.asarray(upright.convert("RGBA"), np.float64)
+    if not any(re.search(";16[BLN]", str(tile.args)) for tile in image.tile):
+        return samples, 255
+
+    # Pillow keeps only the high bytes of 16-bit colour. Decoding in the opposite byte order gives the low ones.
+    def swapped(args: str | tuple) -> str | tuple:
+        if isinstance(args, tuple):
+            return (swapped(args[0]), *args[1:])
+        if not re.fullmatch("RGB[AX]?;16.", args):
+            raise ValueError(f"this script does not read the 16-bit channels of {path}; save it as RGB or grey")
+        return args[:-1] + ("L" if args[-1] == "B" or (args[-1] == "N" and sys.byteorder == "big") else "B")
+
+    image.tile = [tile._replace(args=swapped(tile.args)) for tile in image.tile]
+    return samples * 256 + np.asarray(ImageOps.exif_transpose(image).convert("RGBA")), 65_535
+
+
+def encode_image(path, spec):
+    (samples, full), size = read_samples(path), spec["size"]
+    limits = [spec["range"]["low"], spec["range"]["high"]] if "range" in spec and full != 255 else [0, full]
+    levels = np.floor(np.nan_to_num(np.interp(samples[..., :3], limits, [0, 1])) * 255 + 0.5)
+    alpha = samples[..., 3:] * 255 // full
+    pixels = (levels * alpha + 255 * (255 - alpha) + 127) // 255
     blocks = pixels.reshape(size["height"], len(pixels) // size["height"], size["width"], -1, 3)
     return np.floor(blocks.mean(axis=(1, 3)) + 0.5).transpose(2, 0, 1) / 255
 
@@ -205,7 +291,11 @@ def main(folder, data, pretrained=None):
     spec = preprocessing["input"]
     tensors = load_file(folder / "model.safetensors")
     if spec["type"] in ("table", "extended-table"):
-        inputs = np.float32([encode_row(row, spec, preprocessing.get("conventions", {})) for row in read_rows(data)])
+        rows, conventions = read_rows(data), preprocessing.get("conventions", {})
+        for column in spec["numeric"]:
+            if "cycles" in column:
+                clear_invalid_dates(rows, column["column"], conventions[column["column"]])
+        inputs = np.float32([encode_row(row, spec, conventions) for row in rows])
         outputs = {"onnx": run_onnx(folder, inputs), "safetensors": run_mlp(tensors, inputs)}
     elif spec["type"] in ("image", "deep-image"):
         outputs = {"onnx": run_onnx(folder, [encode_image(path, spec) for path in sorted(data.glob("*/*"))])}

@@ -1,12 +1,14 @@
-"""Writes the files in the current folder. Needs pandas, pyarrow, polars, openpyxl, xlsxwriter and pillow."""
+"""Writes the files in the current folder. Needs pandas, pyarrow, polars, openpyxl, xlsxwriter, tifffile and pillow."""
 
 import datetime as dt
 from decimal import Decimal
 
+import numpy as np
 import openpyxl
 import polars
 import pyarrow as pa
 import pyarrow.parquet as pq
+import tifffile
 import xlsxwriter
 from PIL import Image
 
@@ -104,6 +106,25 @@ def images() -> None:
         deep.convert(mode).save(f"deep-{name}")
 
 
+def unusual_images() -> None:
+    """On white, the left half is at 20 % of the full scale and the right half at 100 %."""
+    grey = np.array([[51] * 4 + [255] * 4] * 4, np.uint8)
+    tifffile.imwrite("grey-signed.tif", np.int8(grey - 128.0))
+    tifffile.imwrite("grey-unsigned.tif", np.uint32(grey) * 0x01010101)
+    tifffile.imwrite("grey-half.tif", np.float16(grey / 255))
+    tifffile.imwrite("grey-big.tif", np.float32(grey[:, ::-1] / 255), bigtiff=True, extratags=[(274, "H", 1, 3)])
+    tifffile.imwrite("grey-infrared.tif", np.dstack([grey] * 4), photometric="rgb", extrasamples=[0])
+    faded = np.array([[[26, 230]] * 4 + [[99, 99]] * 4] * 4, np.uint8)
+    tifffile.imwrite("grey-premultiplied.tif", faded, photometric="minisblack", extrasamples=[1])
+    Image.fromarray(np.float32(grey / 255)).save("grey-predicted.tif", compression="tiff_lzw", tiffinfo={317: 3})
+    Image.fromarray(grey).resize((256, 256), Image.Resampling.NEAREST).save("grey-flat.webp", lossless=True)
+    Image.fromarray(np.array([[[0, 0, 0, 204], [0, 0, 0, 0]]], np.uint8)).save("grey-alpha.webp")
+    frame = Image.new("RGBA", (8, 4))
+    frame.paste((51, 51, 51, 255), (0, 0, 4, 4))
+    frame.save("grey-cropped.webp", save_all=True, append_images=[frame.rotate(180)], lossless=True)
+
+
 parquet()
 workbooks()
 images()
+unusual_images()

@@ -14,6 +14,7 @@ import computer.autonet.client.market.PaidAnswer;
 import computer.autonet.codec.Ids;
 import computer.autonet.ml.inference.MarketJson;
 import computer.autonet.port.training.ExampleSchema;
+import computer.autonet.port.training.ModelManifest;
 import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.market.MarketCommand;
 import computer.autonet.protocol.market.MarketRules;
@@ -21,6 +22,7 @@ import computer.autonet.protocol.market.MarketState;
 import computer.autonet.protocol.market.MarketTab;
 import computer.autonet.service.serve.PaidPredictions;
 import computer.autonet.service.serve.RemoteModel;
+import computer.autonet.service.serve.RequestImages;
 import computer.autonet.terminal.CliContext;
 import computer.autonet.terminal.CliException;
 import computer.autonet.terminal.GivenFlags;
@@ -151,6 +153,12 @@ public final class MarketInferOptions implements InferenceSource {
             int round = call.round() == 0 ? client.servedRound() : call.round();
             RemoteModel published =
                     RemoteModel.find(session, client.terms().project().toString(), round);
+            if (RemoteModel.definition(published.model()) instanceof ModelManifest manifest
+                    && manifest.schema().input() instanceof ExampleSchema.Pixels
+                    && !manifest.preprocessing().isEmpty()) {
+                request = request.map(json ->
+                        RequestImages.encode(json, () -> published.preprocessing(manifest), call.output()::progress));
+            }
             Report report = new Report()
                     .with("market", client.id())
                     .with("round", round)

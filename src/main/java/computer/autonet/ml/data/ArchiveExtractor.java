@@ -2,6 +2,7 @@ package computer.autonet.ml.data;
 
 import computer.autonet.ml.data.table.Cells;
 import computer.autonet.port.file.FileFormat;
+import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -15,6 +16,7 @@ import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 import org.apache.commons.io.IOUtils;
 import org.apache.commons.io.input.ProxyInputStream;
+import org.jspecify.annotations.Nullable;
 
 /** Unpacks zip and tar archives into a scratch folder. It creates no links, and refuses names that leave the folder. */
 public final class ArchiveExtractor {
@@ -83,7 +85,7 @@ public final class ArchiveExtractor {
         SizeBudget declared = file.budget();
         var special = new NoteTally();
         try (InputStream in = file.open();
-                var tar = new TarArchiveInputStream(header.meter(in), "UTF-8")) {
+                var tar = new CompleteTar(header.meter(in))) {
             InputStream content = new ProxyInputStream(tar) {
                 @Override
                 protected void afterRead(int count) {
@@ -162,6 +164,22 @@ public final class ArchiveExtractor {
             }
         } catch (IOException e) {
             throw DataException.scratchFailed(e);
+        }
+    }
+
+    /** Requires the end marker. The library takes a file that is cut between entries, or inside a header, for complete. */
+    private static final class CompleteTar extends TarArchiveInputStream {
+        CompleteTar(InputStream in) {
+            super(in, "UTF-8");
+        }
+
+        @Override
+        protected byte @Nullable [] readRecord() throws IOException {
+            byte[] record = super.readRecord();
+            if (record == null && !isAtEOF()) {
+                throw new EOFException();
+            }
+            return record;
         }
     }
 }

@@ -102,7 +102,12 @@ public final class DataFile {
                         expanded,
                         "bytes once unpacked, over " + DataLimits.MAX_EXPANSION + " times its size",
                         "if you trust it, unpack it or save it as CSV")
-                : SizeBudget.of(name, options.maxBytes(), "bytes of data", "use a sample of it");
+                : absoluteBudget();
+    }
+
+    /** A new count of bytes whose limit does not depend on the file's size. */
+    SizeBudget absoluteBudget() {
+        return SizeBudget.of(name, options.maxBytes(), "bytes of data", "use a sample of it");
     }
 
     /** A file or folder that was unpacked from this one. */

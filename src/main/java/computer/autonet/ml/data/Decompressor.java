@@ -29,17 +29,20 @@ final class Decompressor {
         InputStream in = new BufferedInputStream(Files.newInputStream(file.path()), BUFFER);
         try {
             for (int layers = 0; ; layers++) {
-                in.mark(FileFormat.HEAD_BYTES);
-                Optional<FileFormat> format =
-                        FileFormat.of(in.readNBytes(FileFormat.HEAD_BYTES)).filter(FORMATS::contains);
-                in.reset();
+                Optional<FileFormat> format = peek(in).filter(FORMATS::contains);
                 if (format.isEmpty()) {
                     return in;
                 }
                 if (layers == DataLimits.MAX_LAYERS) {
                     throw DataLimits.exceeded(file.name(), layers, "layers of compression", "unpack it first");
                 }
-                in = new BufferedInputStream(file.budget().meter(decode(in, file.name(), format.get())), BUFFER);
+                in = new BufferedInputStream(decode(in, file.name(), format.get()), BUFFER);
+                // Earlier releases read gzipped text at any ratio, and it takes neither heap nor disk.
+                boolean gzippedText = layers == 0
+                        && format.get() == FileFormat.GZIP
+                        && !ScratchFolder.isUnpacked(file.path())
+                        && peek(in).map(FileFormat::isText).orElse(true);
+                in = new BufferedInputStream((gzippedText ? file.absoluteBudget() : file.budget()).meter(in), BUFFER);
             }
         } catch (IOException | RuntimeException e) {
             in.close();
@@ -66,5 +69,12 @@ final class Decompressor {
         } catch (IOException e) {
             throw DataException.damaged(name, format, e);
         }
+    }
+
+    private static Optional<FileFormat> peek(InputStream in) throws IOException {
+        in.mark(FileFormat.HEAD_BYTES);
+        byte[] head = in.readNBytes(FileFormat.HEAD_BYTES);
+        in.reset();
+        return FileFormat.of(head);
     }
 }

@@ -1,17 +1,14 @@
 package computer.autonet.ml.data;
 
-import computer.autonet.port.file.FileFormat;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
-import java.util.Set;
 
 /** Chooses a text's encoding: Unicode if the bytes show it, else the user's choice, else Windows-1252 if that is plausible. */
 final class EncodingDetector {
     private static final Charset WESTERN = Charset.forName("windows-1252");
-    private static final Set<FileFormat> TEXT_FORMATS = Set.of(FileFormat.JSON, FileFormat.UTF_16, FileFormat.UTF_32);
 
     /** In Western text, far fewer than one in this many accents form a UTF-8 sequence by chance. */
     private static final int CHANCE_SEQUENCES = 10;
@@ -32,16 +29,19 @@ final class EncodingDetector {
     private EncodingDetector() {}
 
     static Charset detect(DataFile file) throws IOException {
-        file.format().filter(format -> !TEXT_FORMATS.contains(format)).ifPresent(format -> {
+        file.format().filter(format -> !format.isText()).ifPresent(format -> {
             throw DataException.malformed(
                     file.name() + " is " + format.description(),
                     "give a table in CSV, TSV, JSON Lines, xlsx or Parquet, or a folder or zip of images");
         });
         var text = new EncodingDetector();
-        text.scan(file);
+        Optional<Charset> marked = fromHead(new String(file.head(), StandardCharsets.ISO_8859_1));
+        if (marked.isEmpty()) {
+            text.scan(file);
+        }
         Optional<Charset> chosen = file.options().encoding().map(Charset::forName);
-        Optional<Charset> evident = fromHead(new String(file.head(), StandardCharsets.ISO_8859_1))
-                .or(() -> Optional.of(StandardCharsets.UTF_8).filter(utf8 -> text.invalid == 0 && text.valid > 0));
+        Optional<Charset> evident = marked.or(
+                () -> Optional.of(StandardCharsets.UTF_8).filter(utf8 -> text.invalid == 0 && text.valid > 0));
         if (evident.isEmpty()) {
             return chosen.orElseGet(() -> text.guess(file));
         }

@@ -54,6 +54,10 @@ public final class ScratchFolder implements AutoCloseable {
         return path.toString();
     }
 
+    static boolean isUnpacked(Path path) {
+        return !nameOf(path).equals(path.toString());
+    }
+
     /** Copies a stream that cannot be read twice, such as a pipe, to a file. */
     public Path spool(InputStream in, String name, long limit) throws IOException {
         Path file = newPath();

@@ -69,24 +69,30 @@ public final class ZipArchive implements Closeable {
         try (FileChannel channel = FileChannel.open(file.path())) {
             int length = (int) Math.min(channel.size(), ZIP64_LOCATOR_BYTES + END_BYTES + MAX_COMMENT_BYTES);
             ByteBuffer tail = read(channel, channel.size() - length, length);
-            int end = length - END_BYTES;
-            while (end >= 0 && tail.getInt(end) != END_SIGNATURE) {
-                end--;
+            // With bytes after the archive, ZipFile may choose any record up to the one whose comment ends the file.
+            for (int end = length - END_BYTES; end >= 0; end--) {
+                if (tail.getInt(end) == END_SIGNATURE) {
+                    checkEndRecord(file, channel, tail, end);
+                    if (end + END_BYTES + tail.getChar(end + 20) == length) {
+                        return;
+                    }
+                }
             }
-            if (end < 0) {
-                throw new ZipException("no end record");
-            }
-            long bytes = Integer.toUnsignedLong(tail.getInt(end + 12));
-            int locator = end - ZIP64_LOCATOR_BYTES;
-            if (locator >= 0 && tail.getInt(locator) == ZIP64_LOCATOR_SIGNATURE) {
-                ByteBuffer end64 = read(channel, tail.getLong(locator + 8), 48);
-                SizeBudget.of(file.name(), DataLimits.MAX_FILES, "files", "use a sample of them")
-                        .spend(end64.getLong(32));
-                bytes = bytes == 0xFFFFFFFFL ? end64.getLong(40) : bytes;
-            }
-            SizeBudget.of(file.name(), MAX_DIRECTORY_BYTES, "bytes in its list of files", "unpack it first")
-                    .spend(bytes);
         }
+    }
+
+    private static void checkEndRecord(DataFile file, FileChannel channel, ByteBuffer tail, int end)
+            throws IOException {
+        long bytes = Integer.toUnsignedLong(tail.getInt(end + 12));
+        int locator = end - ZIP64_LOCATOR_BYTES;
+        if (locator >= 0 && tail.getInt(locator) == ZIP64_LOCATOR_SIGNATURE) {
+            ByteBuffer end64 = read(channel, tail.getLong(locator + 8), 48);
+            SizeBudget.of(file.name(), DataLimits.MAX_FILES, "files", "use a sample of them")
+                    .spend(end64.getLong(32));
+            bytes = bytes == 0xFFFFFFFFL ? end64.getLong(40) : bytes;
+        }
+        SizeBudget.of(file.name(), MAX_DIRECTORY_BYTES, "bytes in its list of files", "unpack it first")
+                .spend(bytes);
     }
 
     private static ByteBuffer read(FileChannel channel, long position, int length) throws IOException {
@@ -99,9 +105,17 @@ public final class ZipArchive implements Closeable {
         return zip.entries().asIterator();
     }
 
-    public Optional<ZipEntry> find(String entry) {
+    private Optional<ZipEntry> find(String entry) {
         return Optional.ofNullable(zip.getEntry(entry))
                 .or(() -> Optional.ofNullable(zip.getEntry(entry.replace('/', '\\'))));
+    }
+
+    /** A part of an Office file, whose name matches in any case. */
+    public Optional<ZipEntry> findPart(String part) {
+        return find(part)
+                .or(() -> zip.stream()
+                        .filter(entry -> entry.getName().equalsIgnoreCase(part))
+                        .findFirst());
     }
 
     /** Whether this is an Office or OpenDocument file rather than an archive of files. */

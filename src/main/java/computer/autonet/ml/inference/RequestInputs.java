@@ -6,6 +6,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import computer.autonet.ml.data.column.CellTally;
+import computer.autonet.ml.data.column.ColumnFormat;
+import computer.autonet.ml.data.column.RegionZones;
 import computer.autonet.ml.data.dataset.PredictionInputs;
 import computer.autonet.ml.data.dataset.Preprocessing;
 import computer.autonet.ml.data.dataset.ReadOptions;
@@ -136,7 +138,12 @@ final class RequestInputs {
         require(inputs.size() <= EncodedExamples.maxCount(schema), "the batch is too large", "split it");
         var examples = EncodedExamples.builder(schema);
         // The answers of a model without conventions are fixed (MARKET-12).
-        boolean legacy = Preprocessing.from(preprocessing).conventions() == null;
+        Map<String, ColumnFormat> conventions =
+                Preprocessing.from(preprocessing).conventions();
+        boolean legacy = conventions == null;
+        if (conventions != null && conventions.values().stream().anyMatch(format -> format.dates() != null)) {
+            inputs.forEach(RequestInputs::requireOffsets);
+        }
         ReadOptions options = legacy
                 ? ReadOptions.of(Optional.empty(), Optional.empty(), Optional.of(DecimalMark.POINT))
                 : ReadOptions.DEFAULTS;
@@ -166,6 +173,15 @@ final class RequestInputs {
         }
         require(examples.count() == inputs.size(), "an input is empty", "leave it out");
         return new Raw(examples.build(), legacy ? Map.of() : unknown);
+    }
+
+    /** Providers and jurors may have different rules for a region. */
+    private static void requireOffsets(JsonNode value) {
+        require(
+                !value.isTextual() || !RegionZones.areNeededFor(value.asText()),
+                "a time names a region but no offset",
+                "add one such as +01:00, or buy with infer --input");
+        value.forEach(RequestInputs::requireOffsets);
     }
 
     private static void writeRows(List<JsonNode> rows, Path file) throws IOException {

@@ -63,6 +63,11 @@ public enum FileFormat {
         return description;
     }
 
+    /** Whether it is text that may hold a table or a request. */
+    public boolean isText() {
+        return this == JSON || this == UTF_16 || this == UTF_32;
+    }
+
     /** The format of content that starts with these bytes. */
     public static Optional<FileFormat> of(byte[] content) {
         String head = new String(content, 0, Math.min(content.length, HEAD_BYTES), StandardCharsets.ISO_8859_1);

@@ -3,6 +3,7 @@ package computer.autonet.service.serve;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import computer.autonet.base.Causes;
+import computer.autonet.port.file.FileFormat;
 import java.io.ByteArrayOutputStream;
 import java.time.Duration;
 import java.time.Instant;
@@ -98,9 +99,7 @@ final class ApiRoutes {
     }
 
     private void handle(String path, HttpRequest request, byte[] body, ApiResponder responder) {
-        var type = request.entity().getContentType().mediaType();
-        if (path.equals(PREDICT)
-                && FILE_TYPE.matcher(type.mainType() + "/" + type.subType()).matches()) {
+        if (path.equals(PREDICT) && isFile(request, body)) {
             predictions(find(request.getUri().query().get("model")), responder).answerFile(body);
             return;
         }
@@ -111,6 +110,13 @@ final class ApiRoutes {
             case EMBEDDINGS -> EmbeddingEndpoint.answer(model, fields, responder);
             default -> CompletionEndpoint.answer(model, path.equals(CHAT), fields, responder);
         }
+    }
+
+    /** Only text needs its media type, because a table in JSON resembles a request. */
+    private static boolean isFile(HttpRequest request, byte[] body) {
+        var type = request.entity().getContentType().mediaType();
+        return FILE_TYPE.matcher(type.mainType() + "/" + type.subType()).matches()
+                || FileFormat.of(body).filter(format -> !format.isText()).isPresent();
     }
 
     private static PredictionEndpoint predictions(ServedModel model, ApiResponder responder) {

@@ -48,13 +48,17 @@ public record PaidPredictions(ModelDefinition model, MarketBuyer buyer, BiFuncti
 
     private JsonNode json(Sample sample) {
         if (model instanceof ModelManifest && model.schema().input() instanceof ExampleSchema.Pixels) {
-            byte[] pixels = new byte[sample.getValuesCount()];
-            for (int i = 0; i < pixels.length; i++) {
-                pixels[i] = (byte) Math.round(sample.getValues(i) * 255);
-            }
-            return MarketJson.object().put("pixels", pixels);
+            return pixels(sample);
         }
         return MarketJson.object().putPOJO("values", sample.getValuesList()).putPOJO("codes", sample.getCodesList());
+    }
+
+    static JsonNode pixels(Sample image) {
+        byte[] pixels = new byte[image.getValuesCount()];
+        for (int i = 0; i < pixels.length; i++) {
+            pixels[i] = (byte) Math.round(image.getValues(i) * 255);
+        }
+        return MarketJson.object().put("pixels", pixels);
     }
 
     /** The size of an embedding is not in the schema, so a provider may also ask for a smaller batch. */

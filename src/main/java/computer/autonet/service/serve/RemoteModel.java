@@ -131,7 +131,7 @@ public final class RemoteModel {
     public Predictor predictor(ModelManifest manifest) {
         return new Predictor(
                 manifest,
-                fetch(manifest.preprocessing(), MAX_PREPROCESSING_BYTES),
+                preprocessing(manifest),
                 inputs ->
                         inference
                                 .apply(IntStream.range(0, inputs.count())
@@ -174,8 +174,12 @@ public final class RemoteModel {
         return new SavedModel(
                 manifest,
                 fetch(manifest.frozen(), Runtime.getRuntime().maxMemory() / 4),
-                fetch(manifest.preprocessing(), MAX_PREPROCESSING_BYTES),
+                preprocessing(manifest),
                 parameters);
+    }
+
+    public Map<String, byte[]> preprocessing(ModelManifest manifest) {
+        return fetch(manifest.preprocessing(), MAX_PREPROCESSING_BYTES);
     }
 
     private static Parameters decode(byte[] encoded) {

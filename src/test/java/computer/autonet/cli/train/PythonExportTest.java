@@ -12,6 +12,9 @@ import computer.autonet.ml.data.folder.ModelFolder;
 import computer.autonet.ml.data.hub.PretrainedModel;
 import computer.autonet.testkit.LocalModels;
 import computer.autonet.testkit.PythonPeer;
+import java.awt.color.ColorSpace;
+import java.awt.image.BufferedImage;
+import java.awt.image.DataBuffer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,6 +27,8 @@ import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import javax.imageio.ImageIO;
+import javax.imageio.ImageTypeSpecifier;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -123,9 +128,12 @@ class PythonExportTest {
     }
 
     private void assertOnlyTheCurrentScriptReads(Path data, String label) throws Exception {
+        assertOnlyTheCurrentScriptReads(data, ReadOptions.labelled(label));
+    }
+
+    private void assertOnlyTheCurrentScriptReads(Path data, ReadOptions options) throws Exception {
         Path model = temp.resolve("model");
-        ModelFolder.write(
-                model, LocalModels.train(data, ReadOptions.labelled(label), Optional.empty()), LocalModels.CARD);
+        ModelFolder.write(model, LocalModels.train(data, options, Optional.empty()), LocalModels.CARD);
         String python = PythonPeer.run(Path.of("src/test/python/model_folder.py"), model.toString(), data.toString());
         assertAgree(
                 "onnx",
@@ -133,7 +141,7 @@ class PythonExportTest {
                 new ObjectMapper().readTree(python).path("onnx"));
         assertThatThrownBy(() -> PythonPeer.run(
                         Released.AEA9C0EA.file("python/model_folder.py"), model.toString(), data.toString()))
-                .hasMessageContaining("KeyError");
+                .hasMessageContaining(Files.isDirectory(data) ? "IsADirectoryError" : "KeyError");
     }
 
     @Test
@@ -155,5 +163,44 @@ class PythonExportTest {
                 LocalModels.TEXT,
                 Optional.of(pretrained),
                 "safetensors");
+    }
+
+    @Test
+    void unusualAndInvalidDatesAgree() throws Exception {
+        List<String> invalid = List.of("31.2.24", "2024-13-01", "soon", "5.3.24 25:00", "30 Feb 2024");
+        assertOnlyTheCurrentScriptReads(
+                table(
+                        "day,at,y",
+                        i -> (i < invalid.size() ? invalid.get(i) : (1 + i % 28) + "." + (1 + i % 12) + ".24")
+                                + ",2024-" + (1 + i % 12) + "-05 " + i % 24 + ":30 Europe/Berlin,c" + i % 2),
+                "y");
+    }
+
+    @Test
+    void unusualDepthsOfColourAgree() throws Exception {
+        var type = ImageTypeSpecifier.createInterleaved(
+                ColorSpace.getInstance(ColorSpace.CS_sRGB), new int[] {0, 1, 2}, DataBuffer.TYPE_USHORT, false, false);
+        for (int i = 0; i < 12; i++) {
+            BufferedImage image = type.createBufferedImage(8, 8);
+            int base = 1_000 + 50 * i;
+            image.getRaster()
+                    .setPixels(
+                            0,
+                            0,
+                            8,
+                            8,
+                            IntStream.range(0, 192)
+                                    .map(k -> base + k * 37 % 900)
+                                    .toArray());
+
+            assertThat(ImageIO.write(
+                            image,
+                            "png",
+                            Files.createDirectories(temp.resolve("deep/c" + i / 6))
+                                    .resolve((10 + i) + ".png")
+                                    .toFile()))
+                    .isTrue();
+        }
+        assertOnlyTheCurrentScriptReads(temp.resolve("deep"), ReadOptions.DEFAULTS);
     }
 }

@@ -19,6 +19,7 @@ import computer.autonet.port.market.MarketModel;
 import computer.autonet.port.training.BlobSource;
 import computer.autonet.port.training.ExampleSchema;
 import computer.autonet.port.training.SavedModel;
+import computer.autonet.service.serve.RequestImages;
 import computer.autonet.testkit.LocalModels;
 import computer.autonet.testkit.TinyLlama;
 import java.awt.image.BufferedImage;
@@ -214,5 +215,33 @@ class MarketModelsTest {
                     "{'messages':[{'role':'user'}]}",
                     "{'prompt':'" + "a".repeat(300) + "'}");
         }
+    }
+
+    @Test
+    void aBuyerEncodesOtherImageFormatsAsPredictDoes() throws IOException {
+        SavedModel saved = train(LocalModels.images(folder.resolve("images")), Optional.empty());
+        MarketModel model = open(saved);
+        for (String name : List.of("cmyk.jpg", "plain.bmp", "frames.gif", "turned.tif", "lossy.webp")) {
+            Path image = Path.of("src/test/resources/formats", name);
+            var request = MarketJson.object();
+            request.putArray("images").add(Base64.getEncoder().encodeToString(Files.readAllBytes(image)));
+            assertSameProbabilities(
+                    ask(
+                            model,
+                            RequestImages.encode(request, saved::preprocessing, note -> {})
+                                    .toString(),
+                            1),
+                    local(saved, image));
+        }
+    }
+
+    @Test
+    void anAnswerNeverDependsOnTheRulesOfATimeZone() throws IOException {
+        Path table = Files.writeString(
+                folder.resolve("t.csv"), "x,y\n" + "2024-03-05 10:00,a\n2024-03-05 15:00,b\n".repeat(10));
+        MarketModel model = open(train(table, Optional.of("y")));
+        assertInvalid(model, 1, "{'rows':[{'x':'2024-03-05 14:30 Europe/Berlin'}]}");
+        assertThat(ask(model, "{'rows':[{'x':'2024-03-05T14:30+01:00[Europe/Berlin]'}]}", 1))
+                .isEqualTo(ask(model, "{'rows':[{'x':'2024-03-05 13:30'}]}", 1));
     }
 }

@@ -11,6 +11,7 @@ import static org.assertj.core.api.Assertions.within;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import computer.autonet.ml.data.dataset.ReadOptions;
+import computer.autonet.ml.data.dataset.SampleFiles;
 import computer.autonet.ml.data.folder.ModelFolder;
 import computer.autonet.port.language.ChatTurn;
 import computer.autonet.port.language.GeneratedText;
@@ -27,8 +28,10 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -309,5 +312,35 @@ class ServeCommandTest {
         assertThatThrownBy(() -> ServerUnderTest.start("absent", "--project=ab"))
                 .hasMessageStartingWith("OPTIONS_INVALID");
         assertThatThrownBy(() -> ServerUnderTest.start("absent")).hasMessageStartingWith("MODEL_NOT_FOUND");
+    }
+
+    @Test
+    void everyFileFormatIsServed() throws IOException {
+        List<List<Object>> table = List.of(List.of("text"), List.of("good"), List.of("bad"));
+        byte[] csv = "text\ngood\nbad\n".getBytes(UTF_8);
+        for (byte[] file : List.of(
+                SampleFiles.xlsx(table),
+                SampleFiles.parquet(table),
+                SampleFiles.compress("zstd", csv),
+                SampleFiles.zip(Map.of("t", csv)))) {
+            assertThat(ok(server.post("/predict?model=reviews", "application/octet-stream", file))
+                            .findValuesAsText("class"))
+                    .containsExactly("up", "down");
+        }
+        for (String name : List.of("cmyk.jpg", "plain.bmp", "frames.gif", "turned.tif", "lossy.webp")) {
+            Path image = SampleFiles.FIXTURES.resolve(name);
+            byte[] file = Files.readAllBytes(image);
+            assertThat(error(
+                            server.post("/predict?model=colours", "application/octet-stream", Arrays.copyOf(file, 60))))
+                    .as(name)
+                    .isEqualTo("400 invalid_value input");
+            assertThat(server.answer(
+                                    "/predict",
+                                    "{'model':'colours','input':['"
+                                            + Base64.getEncoder().encodeToString(file) + "']}")
+                            .findValues("probabilities"))
+                    .isEqualTo(LocalModels.predict(folder.resolve("colours"), image)
+                            .findValues("probabilities"));
+        }
     }
 }

@@ -208,6 +208,7 @@ public final class ColumnProfile {
         long count = dates.count() - (compactDates < numbers.plain() ? compactDates : 0);
         return count > 0
                 && !dates.areSeasons()
+                && !dates.areVersions()
                 && (isMost(count, present - placeholders)
                         || (count > MANY_VALUES
                                 && numbers.count() == 0

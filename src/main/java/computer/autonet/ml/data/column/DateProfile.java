@@ -13,6 +13,7 @@ public final class DateProfile {
     private final Map<DateOrder, Extremes> byOrder = new EnumMap<>(DateOrder.class);
     private final CellTally ordered = new CellTally();
     private final CellTally ambiguous = new CellTally();
+    private final VersionNumbers versions = new VersionNumbers();
     private long count;
     private long times;
     private long dotted;
@@ -20,6 +21,7 @@ public final class DateProfile {
 
     void add(long line, String cell, DateText date) {
         count++;
+        versions.add(cell);
         seasons += isSeason(cell) ? 1 : 0;
         times += date.timeOnly() ? 1 : 0;
         for (DateOrder order : DateOrder.values()) {
@@ -45,6 +47,10 @@ public final class DateProfile {
     /** Whether every cell names two consecutive years, as 2005-06 does. */
     boolean areSeasons() {
         return seasons == count;
+    }
+
+    boolean areVersions() {
+        return versions.areMostOf(count);
     }
 
     /** Whether nine dates in ten are the same in any order. */

@@ -21,8 +21,9 @@ import java.util.regex.Pattern;
  * @param days the date under each order that makes it valid; empty for a time without a date
  * @param time seconds since midnight
  * @param dotted whether full stops separate the date's numbers
+ * @param region a zone such as {@code europe/berlin} whose offset is still part of {@code time}; otherwise empty
  */
-record DateText(Map<DateOrder, LocalDate> days, double time, boolean dotted) {
+record DateText(Map<DateOrder, LocalDate> days, double time, boolean dotted, String region) {
     static final int DAY_SECONDS = 86_400;
 
     private static final int MAX_CHARS = 80;
@@ -35,6 +36,7 @@ record DateText(Map<DateOrder, LocalDate> days, double time, boolean dotted) {
             + "(?: ?(?<half>[ap])\\.? ?m\\.?| uhr| ?h)?(?: ?(?<zone>[a-z]{1,4}))??"
             + "(?: ?(?<sign>[-+])(?<zoneHours>0?\\d|1[0-4])(?::?(?<zoneMinutes>00|30|45))?(?: [a-z]{3,4})?)?"
             + "(?: ?[(\\[][a-z/_ ]+[)\\]])?(?<year> \\d{4})?$");
+    private static final Pattern REGION = Pattern.compile("(?: ?[(\\[]| )([a-z]{2,}+/[a-z][-+/\\w]++)[)\\]]?$");
     private static final Pattern COMPACT = Pattern.compile("((?:19|20)\\d\\d)(\\d\\d)(\\d\\d)");
     /** Rewrites to a date followed by a time with colons: compact times, EXIF, times with other separators, and a leading time. */
     private static final List<Map.Entry<Pattern, String>> RESPELLINGS = List.of(
@@ -50,6 +52,11 @@ record DateText(Map<DateOrder, LocalDate> days, double time, boolean dotted) {
     private static final Pattern TOKEN = Pattern.compile("\\G([-/., ']*+)(\\d{1,4}+(?!\\d)|\\p{L}++|$)");
 
     static Optional<DateText> of(String cell) {
+        return parse(cell).filter(date -> date.region.isEmpty() || RegionZones.isKnown(date.region));
+    }
+
+    /** As {@link #of}, but the region may be unknown. */
+    static Optional<DateText> parse(String cell) {
         if (cell.length() > MAX_CHARS || !startsLikeDate(cell)) {
             return Optional.empty();
         }
@@ -57,16 +64,21 @@ record DateText(Map<DateOrder, LocalDate> days, double time, boolean dotted) {
         for (var respelling : RESPELLINGS) {
             text = respelling.getKey().matcher(text).replaceFirst(respelling.getValue());
         }
-        Matcher clock = CLOCK.matcher(text);
+        Matcher region = REGION.matcher(text);
+        boolean named = region.find();
+        Matcher clock = CLOCK.matcher(named ? text.substring(0, region.start()) : text);
         if (!clock.find()) {
-            return parseDate(text, 0);
+            return parseDate(text, 0, "");
         }
         String date = text.substring(0, clock.start()) + Objects.requireNonNullElse(clock.group("year"), "");
         double time = parseTime(clock, date.isEmpty());
         if (Double.isNaN(time)) {
             return Optional.empty();
         }
-        return date.isEmpty() ? Optional.of(new DateText(Map.of(), time, false)) : parseDate(date, time);
+        boolean local = named && clock.group("sign") == null && clock.group("zone") == null;
+        return date.isEmpty()
+                ? Optional.of(new DateText(Map.of(), time, false, ""))
+                : parseDate(date, time, local ? region.group(1) : "");
     }
 
     /** Spares most text the patterns. */
@@ -108,7 +120,7 @@ record DateText(Map<DateOrder, LocalDate> days, double time, boolean dotted) {
     }
 
     /** Reduces the date to its numbers and a shape: Y for four digits, N for one or two, M for a month's name. */
-    private static Optional<DateText> parseDate(String text, double time) {
+    private static Optional<DateText> parseDate(String text, double time, String region) {
         Matcher compact = COMPACT.matcher(text);
         Matcher token = TOKEN.matcher(compact.matches() ? compact.replaceFirst("$1-$2-$3") : text);
         var shape = new StringBuilder();
@@ -122,7 +134,7 @@ record DateText(Map<DateOrder, LocalDate> days, double time, boolean dotted) {
                 boolean dotted = separator.startsWith(".");
                 // Versions, scores and fractions resemble short dates.
                 boolean lookalike = switch (shape.toString()) {
-                    case "NNN" -> lastDigits < 2 || separator.isBlank() || (dotted && digits < 6);
+                    case "NNN" -> lastDigits < 2 || separator.isBlank();
                     case "YN", "NY" -> dotted || (digits < 6 && !separator.isBlank());
                     case "MN" -> lastDigits < 2 || separator.equals(" ");
                     default -> false;
@@ -131,7 +143,12 @@ record DateText(Map<DateOrder, LocalDate> days, double time, boolean dotted) {
                 for (DateOrder order : DateOrder.values()) {
                     resolve(shape.toString(), numbers, order).ifPresent(day -> days.put(order, day));
                 }
-                return lookalike || days.isEmpty() ? Optional.empty() : Optional.of(new DateText(days, time, dotted));
+                if (dotted && digits < 6 && shape.toString().equals("NNN")) {
+                    days.remove(DateOrder.YMD);
+                }
+                return lookalike || days.isEmpty()
+                        ? Optional.empty()
+                        : Optional.of(new DateText(days, time, dotted, region));
             } else if (Character.isDigit(word.charAt(0)) && word.length() != 3) {
                 shape.append(word.length() == 4 ? 'Y' : 'N');
                 numbers.add(Integer.valueOf(word));
@@ -218,6 +235,10 @@ record DateText(Map<DateOrder, LocalDate> days, double time, boolean dotted) {
     /** Seconds since 1970, or since midnight without a date; NaN if the date is invalid in this order. */
     double seconds(DateOrder order) {
         LocalDate day = timeOnly() ? LocalDate.EPOCH : days.get(order);
-        return day == null ? Double.NaN : (double) day.toEpochDay() * DAY_SECONDS + time;
+        if (day == null) {
+            return Double.NaN;
+        }
+        double seconds = (double) day.toEpochDay() * DAY_SECONDS + time;
+        return region.isEmpty() ? seconds : seconds - RegionZones.offset(region, seconds);
     }
 }

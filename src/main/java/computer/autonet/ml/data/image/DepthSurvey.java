@@ -65,6 +65,7 @@ public final class DepthSurvey {
                                 i % width * image.getWidth() / width,
                                 i / width % height * image.getHeight() / height,
                                 i / width / height))
+                .map(file::value)
                 .filter(sample -> Math.abs(sample) < Float.MAX_VALUE)
                 .sorted()
                 .toArray();

@@ -25,7 +25,7 @@ public final class ImageDecoder {
             PixelGrid stored = source.orientation() > 4
                     ? new PixelGrid(grid.channels(), /* height= */ grid.width(), /* width= */ grid.height())
                     : grid;
-            var rows = new PixelRows(image, range);
+            var rows = new PixelRows(source, image, range);
             byte[] pixels = stored.resize(image.getHeight(), image.getWidth(), rows::row);
             if (PixelRows.isDeep(image.getColorModel()) != range.isPresent()) {
                 losses.accept(
@@ -36,9 +36,7 @@ public final class ImageDecoder {
             if (rows.clippedShare() > NOTABLE_CLIPPING) {
                 losses.accept("pixel values outside the model's range are clipped");
             }
-            if (image.getRaster().getNumBands()
-                    > image.getColorModel().getNumColorComponents()
-                            + (image.getColorModel().hasAlpha() ? 1 : 0)) {
+            if (source.hasExtraChannels(image.getColorModel())) {
                 losses.accept("extra channels are left out");
             }
             if (source.hasMoreFrames()) {

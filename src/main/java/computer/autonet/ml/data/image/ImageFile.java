@@ -11,7 +11,9 @@ import computer.autonet.ml.data.ScratchFolder;
 import computer.autonet.ml.data.SizeBudget;
 import computer.autonet.port.file.FileFormat;
 import java.awt.image.BufferedImage;
+import java.awt.image.ColorModel;
 import java.awt.image.DataBuffer;
+import java.awt.image.WritableRaster;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
@@ -25,13 +27,20 @@ import javax.imageio.ImageIO;
 import javax.imageio.ImageReadParam;
 import javax.imageio.ImageReader;
 import javax.imageio.stream.ImageInputStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An open image whose declared size is within the limits.
  *
  * @param orientation from 1 to 8, as EXIF numbers them
  */
-record ImageFile(FileFormat format, ImageReader reader, int orientation) {
+record ImageFile(
+        FileFormat format,
+        byte[] bytes,
+        ImageReader reader,
+        int orientation,
+        @Nullable TiffDirectory tiff,
+        @Nullable WebpChunks webp) {
     /** Larger images are subsampled while they are decoded, which bounds the heap that one image needs. */
     private static final int MAX_DECODED_PIXELS = 16 << 20;
 
@@ -61,11 +70,19 @@ record ImageFile(FileFormat format, ImageReader reader, int orientation) {
             case WEBP -> new WebPImageReaderSpi().createReaderInstance(null);
             default -> builtIn(format);
         };
-        try (var in = new ByteArrayImageInputStream(bytes)) {
-            reader.setInput(in, false, true);
-            checkSize(name, reader.getWidth(0), reader.getHeight(0));
-            checkParts(name, format, reader, bytes);
-            return reading.from(new ImageFile(format, reader, ImageMetadata.orientation(bytes, format)));
+        try {
+            TiffDirectory tiff = format == FileFormat.TIFF ? new TiffDirectory(bytes) : null;
+            WebpChunks webp = format == FileFormat.WEBP ? new WebpChunks(bytes) : null;
+            try (ImageInputStream in = webp != null
+                    ? new WebpStream(bytes, webp.pixels())
+                    : tiff != null ? new UnsizedImageStream(bytes) : new ByteArrayImageInputStream(bytes)) {
+                reader.setInput(in, false, true);
+                checkSize(name, reader.getWidth(0), reader.getHeight(0));
+                int orientation = tiff != null ? tiff.orientation() : ImageMetadata.orientation(bytes, format);
+                var image = new ImageFile(format, bytes, reader, orientation, tiff, webp);
+                image.checkParts(name);
+                return reading.from(image);
+            }
         } catch (DataException e) {
             throw e;
         } catch (IOException | RuntimeException e) {
@@ -95,18 +112,17 @@ record ImageFile(FileFormat format, ImageReader reader, int orientation) {
     }
 
     /** Tiles, frames and embedded images have sizes of their own. */
-    private static void checkParts(String name, FileFormat format, ImageReader reader, byte[] bytes)
-            throws IOException {
+    private void checkParts(String name) throws IOException {
         if (format == FileFormat.TIFF) {
             checkSize(name, reader.getTileWidth(0), reader.isImageTiled(0) ? reader.getTileHeight(0) : 1);
             requireAtMost(name, pixelBits(reader), MAX_TIFF_BITS, "bits per pixel");
-        } else if (format == FileFormat.WEBP) {
-            WebpChunks chunks = WebpChunks.of(bytes);
+        } else if (webp != null) {
+            checkSize(name, webp.canvas().width, webp.canvas().height);
             long heap = Runtime.getRuntime().maxMemory();
-            long canvas = (long) reader.getWidth(0) * reader.getHeight(0);
+            long frame = (long) reader.getWidth(0) * reader.getHeight(0);
             String unit = "pixels, the limit for WebP with this heap";
-            requireAtMost(name, chunks.lossyPixels(), heap / LOSSY_WEBP_BYTES, unit);
-            requireAtMost(name, Math.max(canvas, chunks.losslessPixels()), heap / LOSSLESS_WEBP_BYTES, unit);
+            requireAtMost(name, webp.lossyPixels(), heap / LOSSY_WEBP_BYTES, unit);
+            requireAtMost(name, Math.max(frame, webp.pixels()), heap / LOSSLESS_WEBP_BYTES, unit);
         } else if (format == FileFormat.BMP && bytes[14] >= 40 && (bytes[30] == 4 || bytes[30] == 5)) {
             throw new IOException("a JPEG or PNG inside a BMP");
         }
@@ -129,20 +145,53 @@ record ImageFile(FileFormat format, ImageReader reader, int orientation) {
 
     /** Further images in a JPEG file are only previews. */
     boolean hasMoreFrames() throws IOException {
-        return format != FileFormat.JPEG && reader.getNumImages(true) > 1;
+        if (tiff != null) {
+            return tiff.hasMorePages();
+        }
+        return webp != null ? webp.hasMoreFrames() : format != FileFormat.JPEG && reader.getNumImages(true) > 1;
+    }
+
+    /** Whether the file has channels besides colour and transparency. */
+    boolean hasExtraChannels(ColorModel colours) {
+        return tiff != null && tiff.channels() > colours.getNumColorComponents() + (colours.hasAlpha() ? 1 : 0);
+    }
+
+    /** The value of a decoded sample. A raster takes all 32-bit integers as signed. */
+    double value(double sample) {
+        return sample < 0 && tiff != null && !tiff.hasSignedIntegers() && !tiff.hasFloats() ? sample + 0x1p32 : sample;
     }
 
     /** The first frame. */
     BufferedImage decode() throws IOException {
-        if (format != FileFormat.TIFF
-                || reader.getRawImageType(0).getSampleModel().getDataType() < DataBuffer.TYPE_FLOAT) {
-            return decode(reader);
+        if (tiff != null && tiff.hasFloats()) {
+            return tiff.hasExtendedFloats() ? decodeExtendedFloats() : decodeFloats();
         }
-        // TwelveMonkeys reads more kinds of TIFF than the JDK does, but clamps floating-point samples to 1.
+        BufferedImage image = decode(reader);
+        if (tiff != null && tiff.hasSignedIntegers() && tiff.bits() == Byte.SIZE) {
+            DataBuffer samples = image.getRaster().getDataBuffer();
+            for (int bank = 0; bank < samples.getNumBanks(); bank++) {
+                for (int i = 0; i < samples.getSize(); i++) {
+                    samples.setElem(bank, i, samples.getElem(bank, i) ^ 0x80);
+                }
+            }
+        }
+        return webp == null ? image : webp.complete(image);
+    }
+
+    /** TwelveMonkeys leaves floats unclamped only in a raster, which it copies and cannot subsample. */
+    private BufferedImage decodeExtendedFloats() throws IOException {
+        if ((long) reader.getWidth(0) * reader.getHeight(0) * pixelBits(reader) / Byte.SIZE
+                > Runtime.getRuntime().maxMemory() / 8) {
+            throw new IOException("too many floating-point samples for this heap");
+        }
+        ColorModel colours = reader.getRawImageType(0).getColorModel();
+        return new BufferedImage(
+                colours, (WritableRaster) reader.readRaster(0, null), colours.isAlphaPremultiplied(), null);
+    }
+
+    private BufferedImage decodeFloats() throws IOException {
         ImageReader builtIn = builtIn(format);
-        try {
-            var in = (ImageInputStream) reader.getInput();
-            in.seek(0);
+        try (var in = new ByteArrayImageInputStream(bytes)) {
             builtIn.setInput(in, true, true);
             // The JDK decodes a whole strip or tile, even to subsample it.
             if ((long) builtIn.getTileWidth(0)
@@ -173,9 +222,17 @@ record ImageFile(FileFormat format, ImageReader reader, int orientation) {
         List<String> warnings = new ArrayList<>();
         reader.addIIOReadWarningListener((source, warning) -> warnings.add(warning));
         double weight = format == FileFormat.TIFF ? Math.max(1, pixelBits(reader) / 32.0) : 1;
-        int step = (int) Math.ceil(Math.sqrt(weight * reader.getWidth(0) * reader.getHeight(0) / MAX_DECODED_PIXELS));
+        int step = webp != null
+                ? 1
+                : (int) Math.ceil(Math.sqrt(weight * reader.getWidth(0) * reader.getHeight(0) / MAX_DECODED_PIXELS));
         ImageReadParam sampling = reader.getDefaultReadParam();
         sampling.setSourceSubsampling(step, step, 0, 0);
+        if (tiff != null && tiff.channels() == 4) {
+            // The default destination takes any fourth channel of RGB for straight alpha.
+            sampling.setDestination(reader.getRawImageType(0)
+                    .createBufferedImage(
+                            (reader.getWidth(0) + step - 1) / step, (reader.getHeight(0) + step - 1) / step));
+        }
         BufferedImage image = reader.read(0, sampling);
         for (String warning : warnings) {
             if (DAMAGE.matcher(warning).find()) {

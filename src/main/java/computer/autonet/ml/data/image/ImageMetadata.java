@@ -25,9 +25,9 @@ final class ImageMetadata {
             return switch (format) {
                 case PNG -> ofPng(bytes);
                 case JPEG -> ofJpeg(bytes);
-                case TIFF -> ofTiff(bytes);
+
                 case WEBP ->
-                    WebpChunks.of(file)
+                    new WebpChunks(file)
                             .exif()
                             .map(exif -> exif.getInt(0) == JPEG_EXIF
                                     ? exif.position(6).slice()

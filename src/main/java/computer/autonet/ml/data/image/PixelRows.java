@@ -10,6 +10,7 @@ import java.util.Optional;
 
 /** Turns the rows of a decoded image into 8-bit RGB on a white background. */
 final class PixelRows {
+    private final ImageFile source;
     private final BufferedImage image;
     private final ColorModel colours;
     private final SampleRange fullScale;
@@ -17,7 +18,8 @@ final class PixelRows {
     private long clipped;
 
     /** {@code range} applies only to an image of more than 8 bits. */
-    PixelRows(BufferedImage image, Optional<SampleRange> range) {
+    PixelRows(ImageFile source, BufferedImage image, Optional<SampleRange> range) {
+        this.source = source;
         this.image = image;
         colours = image.getColorModel();
         fullScale = fullScale(colours);
@@ -60,7 +62,11 @@ final class PixelRows {
         int[] row = new int[image.getWidth()];
         for (int x = 0; x < row.length; x++) {
             raster.getPixel(x, y, samples);
+            Arrays.setAll(samples, c -> source.value(samples[c]));
             for (int c = 0; c < components; c++) {
+                if (colours.isAlphaPremultiplied() && samples[components] > 0) {
+                    samples[c] *= fullScale.high() / samples[components];
+                }
                 levels[c] = scale.level(samples[c]);
                 clipped += samples[c] >= scale.low() && samples[c] <= scale.high() ? 0 : 1;
             }

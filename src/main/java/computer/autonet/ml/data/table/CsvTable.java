@@ -12,14 +12,17 @@ import java.util.function.Consumer;
 /** A table of delimited text. */
 final class CsvTable extends GridTable {
     private final CsvDialect dialect;
+    private final SwallowedRows swallowedRows;
 
     /** Differs from the header's width if only the header, or only the data rows, end with a separator. */
     private final int rowWidth;
 
-    private CsvTable(DataFile file, CsvDialect dialect, TableRow header, int commonWidth) {
+    private CsvTable(DataFile file, CsvDialect dialect, TableRow header, List<TableRow> sample) {
         super(file, header);
         this.dialect = dialect;
-        this.rowWidth = Math.max(header.usedWidth(), commonWidth);
+        this.rowWidth = Math.max(header.usedWidth(), CsvDialect.commonWidth(sample));
+        swallowedRows = new SwallowedRows(
+                sample.stream().filter(row -> row.line() > header.line()).toList(), dialect.delimiter());
     }
 
     static CsvTable open(DataFile file, String sample, Set<String> expected) throws IOException {
@@ -30,9 +33,8 @@ final class CsvTable extends GridTable {
             dialect.read(file, row -> row.usedWidth() == 0);
         }
         TableRow header = findHeader(rows, expected).orElseThrow(() -> empty(file.name()));
-        int width = CsvDialect.commonWidth(rows);
         if (dialect.delimiter() == '\t' && !file.options().legacy()) {
-            var literal = new CsvTable(file, CsvDialect.UNQUOTED_TAB, header, width);
+            var literal = new CsvTable(file, CsvDialect.UNQUOTED_TAB, header, rows);
             long line = literal.firstStrayQuote();
             if (line > 0) {
                 file.note(literal.locate(line)
@@ -40,7 +42,7 @@ final class CsvTable extends GridTable {
                 return literal;
             }
         }
-        return new CsvTable(file, dialect, header, width);
+        return new CsvTable(file, dialect, header, rows);
     }
 
     /** The first line with a stray quote, provided that every line of the file is a whole row; otherwise 0. */
@@ -74,6 +76,20 @@ final class CsvTable extends GridTable {
             if (admit(row)) {
                 requireRegular(row);
                 int swallowed = StrayQuotes.swallowedLines(row, dialect.delimiter());
+                List<TableRow> recovered =
+                        swallowed == 0 || file.options().legacy() ? List.of() : swallowedRows.recover(row);
+                if (!recovered.isEmpty()) {
+                    findings.add(
+                            "stray quotes around whole rows are read as ordinary characters",
+                            "line " + row.line() + " to " + (row.line() + swallowed));
+                    for (TableRow each : recovered) {
+                        if (admit(each)) {
+                            requireRegular(each);
+                            rows.accept(each);
+                        }
+                    }
+                    return true;
+                }
                 if (swallowed > 0) {
                     findings.add(
                             "lines that look like rows are read as one quoted cell; check for a stray quote",

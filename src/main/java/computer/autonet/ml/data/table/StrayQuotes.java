@@ -1,6 +1,7 @@
 package computer.autonet.ml.data.table;
 
 import java.util.List;
+import java.util.stream.Collectors;
 
 /** Recognizes quotes in delimited text that were not meant to enclose a cell. */
 final class StrayQuotes {
@@ -19,7 +20,9 @@ final class StrayQuotes {
     static int swallowedLines(TableRow row, char delimiter) {
         for (String cell : row.cells()) {
             if (cell.indexOf('\n') >= 0) {
-                List<String> lines = String.join(String.valueOf(delimiter), row.cells())
+                List<String> lines = row.cells().stream()
+                        .map(each -> each.contains("\n") ? each : each.replace(delimiter, ' '))
+                        .collect(Collectors.joining(String.valueOf(delimiter)))
                         .lines()
                         .skip(1)
                         .toList();

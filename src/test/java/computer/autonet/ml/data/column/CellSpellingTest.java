@@ -70,6 +70,11 @@ class CellSpellingTest {
             2024. 03. 05. | DMY | 2024-03-05T00:00:00Z
             20240305 | DMY | 2024-03-05T00:00:00Z
             2024年3月5日 | DMY | 2024-03-05T00:00:00Z
+            5.3.24 | DMY | 2024-03-05T00:00:00Z
+            2024-03-05 14:30:00 Europe/Berlin | DMY | 2024-03-05T13:30:00Z
+            2024-07-05T14:30[Europe/Berlin] | DMY | 2024-07-05T12:30:00Z
+            2024-10-27T02:30+01:00[Europe/Berlin] | DMY | 2024-10-27T01:30:00Z
+            7/1/2024 2:30 PM America/Port-au-Prince | MDY | 2024-07-01T18:30:00Z
             5.3.2024 | DMY | 2024-03-05T00:00:00Z
             05.03.24 14:30 Uhr | DMY | 2024-03-05T14:30:00Z
             3/5/24 | MDY | 2024-03-05T00:00:00Z
@@ -115,7 +120,9 @@ class CellSpellingTest {
     @ParameterizedTest
     @ValueSource(
             strings = {
-                "1.2.10",
+                "1.2.3",
+                "1.0.10",
+                "2024-03-05 14:30 Europe/Atlantis",
                 "10.0.0.1",
                 "18-24",
                 "1/2",

@@ -266,4 +266,14 @@ class ColumnMeaningTest {
         assertThat(feature(20, i -> i < 9 ? 500 : "2.200").examples)
                 .isEqualTo(feature(20, i -> i < 9 ? 500 : 2200).examples);
     }
+
+    @Test
+    void shortDottedDatesAreToldFromVersions() throws IOException {
+        assertThat(feature(60, i -> (1 + i % 28) + "." + (1 + i % 12) + ".24").examples)
+                .isEqualTo(feature(60, i -> "2024-" + (1 + i % 12) + "-" + (1 + i % 28)).examples);
+        assertThat(feature(60, i -> "1." + (1 + i % 12) + "." + (20 + i / 12)).examples)
+                .isEqualTo(feature(60, i -> (2020 + i / 12) + "-" + (1 + i % 12) + "-1").examples);
+        assertThat(feature(60, i -> (1 + i % 2) + "." + (1 + i % 3) + "." + (10 + i % 4)).description)
+                .contains("x categorical");
+    }
 }

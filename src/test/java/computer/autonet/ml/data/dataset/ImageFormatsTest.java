@@ -129,4 +129,24 @@ class ImageFormatsTest {
                         Files.write(temp.resolve("packed"), tar(files)), ReadOptions.DEFAULTS, 1))
                 .isEqualTo(TableImportTest.fingerprint(temp, ReadOptions.DEFAULTS, 1));
     }
+
+    @Test
+    void unusualSamplesAndFramesKeepTheirValues() {
+        for (String name : List.of(
+                "signed.tif",
+                "unsigned.tif",
+                "half.tif",
+                "big.tif",
+                "premultiplied.tif",
+                "predicted.tif",
+                "flat.webp",
+                "alpha.webp",
+                "cropped.webp",
+                "infrared.tif")) {
+            assertThat(halves(FIXTURES.resolve("grey-" + name), 1, Optional.empty()))
+                    .as(name)
+                    .containsExactly(51, 255);
+        }
+        assertThat(notes).containsExactly("extra channels are left out");
+    }
 }

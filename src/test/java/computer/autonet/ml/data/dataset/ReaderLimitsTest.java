@@ -23,6 +23,7 @@ import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HexFormat;
@@ -62,6 +63,8 @@ class ReaderLimitsTest {
         archives();
         workbooks();
         parquetFiles();
+        tiffFiles();
+        webpFiles();
         String output = SampleFiles.runWithHeap(256, ReaderLimitsTest.class, temp);
         System.out.println(output);
         expected.forEach((name, reason) -> assertThat(output.lines().filter(line -> line.startsWith(name)))
@@ -91,6 +94,8 @@ class ReaderLimitsTest {
         refuse("damaged", patched(zip, directory + 24, 2));
         refuse("damaged", patched(zip, directory + 16, 0));
         refuse("list of files", patched(zip, zip.length - 10, 1 << 30));
+        byte[] twoEnds = Arrays.copyOf(patched(zip, zip.length - 10, 1 << 30), zip.length + 30);
+        refuse("list of files", patched(patched(twoEnds, zip.length - 2, 30), zip.length, 0x06054B50));
     }
 
     private static byte[] patched(byte[] content, int offset, int value) {
@@ -139,6 +144,62 @@ class ReaderLimitsTest {
         // Footers whose list of schema elements, or of a row group's columns, declares 2^30 - 1 items.
         refuse("damaged", HexFormat.of().parseHex("50415231150219fcffffffff030900000050415231"));
         refuse("damaged", HexFormat.of().parseHex("504152311502391c19fcffffffff030b00000050415231"));
+    }
+
+    private void tiffFiles() throws IOException {
+        refuse("tag 277", tiff(1, 277, 4, 1, 1 << 30));
+        refuse("tag 323", tiff(1, 323, 4, 1, -1));
+        refuse("8 MiB of tags", tiff(1, 273, 4, 1 << 29, 8));
+        refuse("obsolete JPEG", tiff(1, 259, 3, 1, 6));
+        refuse("StripOffsets", tiff(1, 34_675, 7, 1_000, 0));
+        // Each of these private tags covers the whole file.
+        refuse("StripOffsets", tiff(5_000, 60_000, 4, 16_000, 8));
+    }
+
+    /** One pixel without data, and copies of one more tag. */
+    private static byte[] tiff(int copies, int tag, int type, int count, int value) {
+        ByteBuffer file = ByteBuffer.allocate(1 << 16)
+                .order(ByteOrder.LITTLE_ENDIAN)
+                .put(utf8("II*\0"))
+                .putInt(8)
+                .putShort((short) (2 + copies));
+        file.putInt(4 << 16 | 256)
+                .putInt(1)
+                .putInt(1)
+                .putInt(4 << 16 | 257)
+                .putInt(1)
+                .putInt(1);
+        for (int i = 0; i < copies; i++) {
+            file.putInt(type << 16 | tag).putInt(count).putInt(value);
+        }
+        return file.array();
+    }
+
+    private void webpFiles() throws IOException {
+        String onlyZero = "1000";
+        String only255 = "10111111111";
+        String predictorTransform = "1000000" + onlyZero.repeat(5);
+        refuse("too much memory", losslessWebp(1_024, predictorTransform.repeat(2_000)));
+        refuse("truncated", losslessWebp(8, "101".repeat(16)));
+        // One block names the Huffman group 65,535.
+        refuse("too much memory", losslessWebp(1, "0010000" + only255.repeat(2) + onlyZero.repeat(3 + 5 * 65_536)));
+    }
+
+    private static byte[] losslessWebp(int side, String bits) {
+        byte[] data = new byte[bits.length() / 16 * 2 + 3];
+        for (int i = 0; i < bits.length(); i++) {
+            data[i / 8] |= (byte) ((bits.charAt(i) - '0') << i % 8);
+        }
+        return ByteBuffer.allocate(25 + data.length)
+                .order(ByteOrder.LITTLE_ENDIAN)
+                .put(utf8("RIFF"))
+                .putInt(17 + data.length)
+                .put(utf8("WEBPVP8L"))
+                .putInt(5 + data.length)
+                .put((byte) 0x2F)
+                .putInt((side - 1) << 14 | (side - 1))
+                .put(data)
+                .array();
     }
 
     public static void main(String[] arguments) throws IOException {

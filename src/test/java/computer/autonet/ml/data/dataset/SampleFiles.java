@@ -49,9 +49,9 @@ import org.apache.parquet.format.Type;
 import org.apache.parquet.format.Util;
 
 /** Writes tables and archives. The first row of a table is its header; a cell is a string, a decimal, a date or a boolean. */
-final class SampleFiles {
+public final class SampleFiles {
     /** Files from other programs, made by the script {@code write.py} beside them. */
-    static final Path FIXTURES = Path.of("src/test/resources/formats");
+    public static final Path FIXTURES = Path.of("src/test/resources/formats");
 
     private static final int GROUP_ROWS = 5_000;
 
@@ -61,7 +61,7 @@ final class SampleFiles {
         return text.getBytes(StandardCharsets.UTF_8);
     }
 
-    static byte[] compress(String codec, byte[] content) throws IOException {
+    public static byte[] compress(String codec, byte[] content) throws IOException {
         var bytes = new ByteArrayOutputStream();
         try (OutputStream out = new CompressorStreamFactory().createCompressorOutputStream(codec, bytes)) {
             out.write(content);
@@ -69,7 +69,7 @@ final class SampleFiles {
         return bytes.toByteArray();
     }
 
-    static byte[] zip(Map<String, byte[]> entries) throws IOException {
+    public static byte[] zip(Map<String, byte[]> entries) throws IOException {
         var bytes = new ByteArrayOutputStream();
         try (var out = new ZipOutputStream(bytes)) {
             out.setLevel(1);
@@ -119,7 +119,7 @@ final class SampleFiles {
         return utf8(text.toString());
     }
 
-    static byte[] xlsx(List<List<Object>> rows) throws IOException {
+    public static byte[] xlsx(List<List<Object>> rows) throws IOException {
         Map<Object, Integer> strings = new LinkedHashMap<>();
         var sheet = new StringBuilder();
         for (List<Object> row : rows) {
@@ -158,7 +158,7 @@ final class SampleFiles {
                 "xl/worksheet.xml", utf8("<worksheet><sheetData>" + rows + "</sheetData></worksheet>")));
     }
 
-    static byte[] parquet(List<List<Object>> rows) throws IOException {
+    public static byte[] parquet(List<List<Object>> rows) throws IOException {
         return parquet(rows, header -> {}, footer -> {});
     }
 

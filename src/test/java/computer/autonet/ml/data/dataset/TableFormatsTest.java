@@ -20,13 +20,17 @@ import computer.autonet.ml.data.table.CellType;
 import computer.autonet.ml.data.table.NumberRows;
 import computer.autonet.ml.data.table.TableFile;
 import computer.autonet.ml.data.table.TableRow;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.math.BigDecimal;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -233,5 +237,76 @@ class TableFormatsTest {
                 assertThat(temp.toFile().list()).containsExactly("t");
             }
         }
+    }
+
+    @Test
+    void rowsBetweenStrayQuotesAreRecoveredAndRealCellsAreKept() throws IOException {
+        byte[] table = utf8("n,text,y\n1,fine,up\n2,\"Best,down\n3.5,plain,up\n\n4,27\",down\n5,\"a,b\",up\n");
+        assertThat(read(table))
+                .containsExactly("n|text|y", "1|fine|up", "2|\"Best|down", "3.5|plain|up", "4|27\"|down", "5|a,b|up");
+        assertThat(rows).extracting(TableRow::line).containsExactly(2L, 3L, 4L, 6L, 7L);
+        assertThat(notes.toString()).contains("ordinary characters: line 3 to 6");
+        assertThat(read(table, FileOptions.DEFAULTS.asLegacy())).hasSize(4);
+        for (String cell :
+                List.of("Ann\n12, High St\n3, Leeds", "Hi\nwell,yes\nbye,Bo", "Paid\n1,200", "x\n1,a\n2,b\nend")) {
+            assertThat(read(utf8("n,text\n1,a\n2,\"" + cell + "\"\n"))).endsWith("1|a", "2|" + cell);
+        }
+    }
+
+    @Test
+    void onlyGzippedTextMayUnpackAtAnyRatio() throws IOException {
+        byte[] mebibyte = compress("gz", utf8("1,a\n".repeat(1 << 18)));
+        var text = new ByteArrayOutputStream();
+        Collections.nCopies(257, mebibyte).forEach(text::writeBytes);
+        Path file = Files.write(temp.resolve("t"), text.toByteArray());
+        assertThat(unpackedSize(DataFile.of(file))).isEqualTo(257L << 20);
+        assertThatThrownBy(() -> read(text.toByteArray(), FileOptions.DEFAULTS.limitedTo(1 << 20)))
+                .hasMessageStartingWith("DATASET_TOO_LARGE");
+        assertThatThrownBy(() -> read(zip(Map.of("t", text.toByteArray())))).hasMessageContaining("250 times");
+    }
+
+    private static long unpackedSize(DataFile file) throws IOException {
+        try (var in = file.open()) {
+            return in.transferTo(OutputStream.nullOutputStream());
+        }
+    }
+
+    @Test
+    void aTarThatIsCutBetweenEntriesIsRefused() throws IOException {
+        byte[] whole = tar(Map.of("a", utf8("x\n1\n"), "b", utf8("x\n2\n")));
+        int second = (whole.length - 1_024) / 2;
+        for (int length : new int[] {second, second + 100}) {
+            assertThatThrownBy(() -> read(Arrays.copyOf(whole, length))).hasMessageContaining("truncated");
+        }
+    }
+
+    @Test
+    void aParquetColumnThatTheSchemaLacksIsRefused() throws IOException {
+        byte[] file = parquet(List.of(List.of("x", "y"), List.of("a", "b")), page -> {}, footer -> {
+            footer.getSchema().remove(1);
+            footer.getSchema().get(0).setNum_children(1);
+        });
+        assertThatThrownBy(() -> read(file)).hasMessageContaining("damaged");
+    }
+
+    @Test
+    void aWorkbooksDatesSurviveUnusualPathsAndFormats() throws IOException {
+        Map<String, byte[]> parts = new HashMap<>(
+                Map.of(
+                        "xl/workbook.xml", utf8("<workbook><sheet name='One' id='a'/></workbook>"),
+                        "xl/_rels/workbook.xml.rels",
+                                utf8(
+                                        "<r><r Id='a' Type='/worksheet' Target='./a.xml'/><r Id='b' Type='/styles' Target='../xl/styles.xml'/></r>"),
+                        "xl/Styles.xml",
+                                utf8(
+                                        "<s><numFmts><numFmt numFmtId='164' formatCode='d/m/yy h:mm:ss\\.000'/></numFmts><cellXfs><xf numFmtId='164'/><xf numFmtId='81'/></cellXfs></s>"),
+                        "xl/a.xml",
+                                utf8(
+                                        "<w><sheetData><row><c t='str'><v>x</v></c></row><row><c><v>45356.5</v></c></row><row><c s='1'><v>45356</v></c></row><row><c t='str'><f>A1</f></c></row></sheetData></w>")));
+        assertThat(read(zip(parts))).containsExactly("x", "2024-03-05T12:00:00", "2024-03-05");
+        assertThat(notes.toString()).contains("without a saved result", "A4");
+        parts.remove("xl/Styles.xml");
+        assertThat(read(zip(parts))).endsWith("45356");
+        assertThat(notes.toString()).contains("dates are read as numbers");
     }
 }

@@ -75,6 +75,12 @@ final class ParquetFooter extends Util.FileMetaDataConsumer {
             if (footer.groups.stream().mapToLong(Group::rows).sum() < footer.declaredRows) {
                 throw new IOException("row groups are missing");
             }
+            long columns = footer.schema.stream()
+                    .filter(field -> field.getNum_children() == 0)
+                    .count();
+            if (footer.groups.stream().anyMatch(group -> group.chunks.size() != columns)) {
+                throw new IOException("the schema does not match the row groups");
+            }
             return footer;
         }
     }

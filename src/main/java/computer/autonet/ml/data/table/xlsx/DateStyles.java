@@ -57,14 +57,29 @@ final class DateStyles {
     }
 
     private static Display builtIn(int id) {
-        if (id >= 18 && id <= 21 || id == 32 || id == 33 || id == 45 || id == 47) {
+        if (id >= 18 && id <= 21
+                || id == 32
+                || id == 33
+                || id == 45
+                || id == 47
+                || id == 75
+                || id == 76
+                || id == 78
+                || id == 80) {
             return Display.TIME;
         }
-        return id >= 14 && id <= 22 || id >= 27 && id <= 36 || id >= 50 && id <= 58 ? Display.DATE : Display.NUMBER;
+        return id >= 14 && id <= 22
+                        || id >= 27 && id <= 36
+                        || id >= 50 && id <= 58
+                        || id >= 71 && id <= 74
+                        || id == 77
+                        || id == 81
+                ? Display.DATE
+                : Display.NUMBER;
     }
 
     private static Display ofCode(String code) {
-        String symbols = LITERALS.matcher(code).replaceAll("").replaceAll("s[.,]0+", "s");
+        String symbols = LITERALS.matcher(code).replaceAll("").replaceAll("s[.,]?0+", "s");
         if (ELAPSED.matcher(code).find() || symbols.contains("0") || symbols.contains("#")) {
             return Display.NUMBER;
         }

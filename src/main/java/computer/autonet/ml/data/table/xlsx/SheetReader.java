@@ -107,16 +107,20 @@ final class SheetReader {
         String type = xml.attribute("t");
         int style = xml.integer("s", 0);
         boolean formula = false;
+        boolean saved = false;
         String value = "";
         for (int parent = xml.depth(); xml.nextIn(parent); ) {
             switch (xml.name()) {
                 case "f" -> formula = true;
-                case "v" -> value = xml.text();
+                case "v" -> {
+                    value = xml.text();
+                    saved = true;
+                }
                 case "is" -> value = xml.richText();
                 default -> {}
             }
         }
-        if (formula && value.isEmpty() && !type.equals("str")) {
+        if (formula && value.isEmpty() && !(saved && type.equals("str"))) {
             missing("formulas without a saved result are read as missing (save the file in a spreadsheet program)");
         } else if (formula && value.equals("0") && workbook.isUncalculated()) {
             findings.add(

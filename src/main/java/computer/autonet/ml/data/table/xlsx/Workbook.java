@@ -16,17 +16,20 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.zip.ZipEntry;
+import org.apache.commons.io.FilenameUtils;
 import org.jspecify.annotations.Nullable;
 
 /** An open xlsx file: its list of sheets, and the strings and styles that they share. */
 public final class Workbook implements Closeable {
     private static final int MAX_SHEETS = 1_000;
+    private static final int MAX_PATH_CHARS = 1_000;
 
     /** For the styles, the list of sheets and the links between parts, whose content stays in the heap. */
     private static final int MAX_INDEX_BYTES = 32 << 20;
@@ -80,6 +83,9 @@ public final class Workbook implements Closeable {
                 }
             }
         }
+        if (linked(links, "styles").filter(part -> zip.findPart(part).isEmpty()).isPresent()) {
+            file.note(file.name() + " has lost its styles, so any dates are read as numbers");
+        }
         loadIfPresent(linked(links, "styles"), MAX_INDEX_BYTES, styles::load);
         loadIfPresent(linked(links, "sharedStrings"), DataLimits.MAX_BYTES, strings::load);
     }
@@ -106,18 +112,23 @@ public final class Workbook implements Closeable {
                             file.name(), DataLimits.MAX_ROW_CHARS, "characters of links", "save it as CSV");
                     while (xml.nextIn(0)) {
                         String type = xml.attribute("Type");
-                        String target = xml.attribute("Target").replaceFirst("^\\./", "");
+                        String target = xml.attribute("Target");
                         kept.spend((long) folder.length()
                                 + target.length()
                                 + xml.attribute("Id").length());
                         links.put(
                                 xml.attribute("Id"),
-                                new Link(
-                                        type.substring(type.lastIndexOf('/') + 1),
-                                        target.startsWith("/") ? target.substring(1) : folder + target));
+                                new Link(type.substring(type.lastIndexOf('/') + 1), resolve(folder, target)));
                     }
                 });
         return links;
+    }
+
+    private static String resolve(String folder, String target) {
+        String path = target.startsWith("/") ? target.substring(1) : folder + target;
+        return path.length() > MAX_PATH_CHARS
+                ? path
+                : Objects.requireNonNullElse(FilenameUtils.normalize(path, true), path);
     }
 
     private static Optional<String> linked(Map<String, Link> links, String type) {
@@ -128,7 +139,7 @@ public final class Workbook implements Closeable {
     }
 
     private void loadIfPresent(Optional<String> name, long limit, Consumer<XmlPart> loader) throws IOException {
-        if (name.isPresent() && zip.find(name.get()).isPresent()) {
+        if (name.isPresent() && zip.findPart(name.get()).isPresent()) {
             try (XmlPart xml = part(name.get(), limit)) {
                 loader.accept(xml);
             }
@@ -137,7 +148,7 @@ public final class Workbook implements Closeable {
 
     private XmlPart part(String name, long limit) throws IOException {
         ZipEntry entry =
-                zip.find(name).orElseThrow(() -> XmlPart.damaged(file.name(), Cells.quote(name) + " is missing"));
+                zip.findPart(name).orElseThrow(() -> XmlPart.damaged(file.name(), Cells.quote(name) + " is missing"));
         if (entry.getSize() > limit) {
             throw DataLimits.exceeded(
                     Cells.quote(name) + " in " + file.name(), limit, "bytes", "save the table as CSV");
