@@ -455,6 +455,7 @@ class ArchitectureTest {
             "javax.imageio",
             "javax.xml.stream",
             "com.github.luben.zstd",
+            "com.sun.management",
             "com.twelvemonkeys",
             "org.apache.commons",
             "org.apache.parquet",
