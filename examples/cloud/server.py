@@ -3,6 +3,7 @@
 import json
 import math
 import struct
+from decimal import Decimal
 from email.message import Message
 from functools import cache
 from pathlib import Path
@@ -31,18 +32,26 @@ def linear(name: str, inputs: list[float]) -> list[float]:
     return [y + bias for y, bias in zip(multiply(name, inputs), tensor(f"{name}.bias"), strict=True)]
 
 
+def encode_number(value: object, column: dict[str, Any]) -> list[float]:
+    """A placeholder such as 999999 is missing. Other numbers are shifted and clipped as in training."""
+    adjustment = column.get("adjustment", {})
+    if value is None or float(str(value)) in adjustment.get("placeholders", []):
+        return [0.0, 1.0] if column["missingFlag"] else [0.0]
+    shifted = float(Decimal(str(value)) - Decimal(adjustment.get("offset", 0)))
+    clipped = min(max(shifted, adjustment.get("min", -math.inf)), adjustment.get("max", math.inf))
+    standardised = (clipped - column["mean"]) / column["scale"]
+    return [standardised, 0.0] if column["missingFlag"] else [standardised]
+
+
 def encode(row: Any) -> list[float]:
-    """Standardised numbers, then one-hot categories. An absent column counts as missing."""
+    """Standardised numbers, then one-hot categories, spelled as in config.json. An absent column counts as missing."""
     table = CONFIG["preprocessing"]["input"]
     names = [column["column"] for column in table["numeric"] + table["categorical"]]
     if not isinstance(row, dict) or not row.keys() <= set(names):
         raise ValueError(f"send a JSON object with keys from {names}")
     inputs = []
     for column in table["numeric"]:
-        value = row.get(column["column"])
-        inputs.append(0.0 if value is None else (float(str(value)) - column["mean"]) / column["scale"])
-        if column["missingFlag"]:
-            inputs.append(float(value is None))
+        inputs += encode_number(row.get(column["column"]), column)
     for column in table["categorical"]:
         value = row.get(column["column"])
         text = value if isinstance(value, str) else json.dumps(value)
@@ -60,7 +69,8 @@ def predict(path: str, _headers: Message, body: bytes) -> object:
     outputs = [a + b for a, b in zip(linear("head", hidden), multiply("skip", inputs), strict=True)]
     target = CONFIG["preprocessing"]["target"]
     if target["type"] == "regression":
-        return {"value": outputs[0] * target["scale"] + target["mean"]}
+        offset = float(target.get("adjustment", {}).get("offset", 0))
+        return {"value": outputs[0] * target["scale"] + target["mean"] + offset}
     best = max(outputs)
     probability = 1 / sum(math.exp(y - best) for y in outputs)
     return {"label": target["labels"][outputs.index(best)], "probability": round(probability, 4)}
@@ -69,5 +79,7 @@ def predict(path: str, _headers: Message, body: bytes) -> object:
 if __name__ == "__main__":
     if CONFIG["family"] != "mlp":
         raise SystemExit(f"this example serves table models, not {CONFIG['family']}")
+    if any("cycles" in column for column in CONFIG["preprocessing"]["input"]["numeric"]):
+        raise SystemExit("this example does not read dates or times; train with --ignore for those columns")
     print(f"serving model {CONFIG['model']}", flush=True)
     serve(predict)

@@ -45,6 +45,10 @@ record KnownWorkers(List<Amount> solvers, List<Amount> coordinators) {
         return session.await(session.client().account(owner.address())).state().balance();
     }
 
+    int count() {
+        return solvers.size() + coordinators.size();
+    }
+
     /** How many of an order's projects compete for each solver. With no solver known, all of them may. */
     int sharing(TrainingOrder order) {
         int slots = order.first().solvers();

@@ -8,6 +8,7 @@ import computer.autonet.engine.work.training.DatasetUpload;
 import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.protocol.account.AccountCommand;
 import computer.autonet.protocol.crypto.SigningKey;
+import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.project.OwnerData;
 import computer.autonet.protocol.project.ProjectCommand;
 import computer.autonet.protocol.project.ProjectState;
@@ -24,6 +25,7 @@ import java.util.concurrent.ForkJoinPool;
 /** Uploads an order and creates its funded projects, exactly once. The trials of a search are funded for their first rung. */
 record ProjectLauncher(Session session, SigningKey owner, Screen screen) {
     private static final long POLL_MILLIS = 500;
+    private static final long RECOUNT_MILLIS = 3_000;
 
     /** Whether the same order and offer were launched before, and can be continued. */
     boolean isLaunched(TrainingOrder order, TrainingOffer offer) {
@@ -41,11 +43,7 @@ record ProjectLauncher(Session session, SigningKey owner, Screen screen) {
         }
         if (projects.size() < names.size()) {
             screen.status("checking the terms");
-            var quote = new TrainingQuote(
-                    order,
-                    offer,
-                    offer.isLocal() ? KnownWorkers.NONE : KnownWorkers.on(session),
-                    session.await(session.client().law()));
+            TrainingQuote quote = quote(order, offer, waitsForWorkers || !projects.isEmpty());
             if (projects.isEmpty()) {
                 accept(quote, waitsForWorkers);
             }
@@ -59,6 +57,25 @@ record ProjectLauncher(Session session, SigningKey owner, Screen screen) {
         }
         projects.forEach(this::awaitCreation);
         return projects;
+    }
+
+    /** A starting node announces its workers one by one, so a shortage is recounted until their number stops growing. */
+    private TrainingQuote quote(TrainingOrder order, TrainingOffer offer, boolean acceptsShortage) {
+        Law law = session.await(session.client().law());
+        var quote =
+                new TrainingQuote(order, offer, offer.isLocal() ? KnownWorkers.NONE : KnownWorkers.on(session), law);
+        int counted = 0;
+        while (!acceptsShortage && quote.workers().count() > counted && quote.lacksOnlyWorkers()) {
+            counted = quote.workers().count();
+            sleep(RECOUNT_MILLIS);
+            quote = new TrainingQuote(order, offer, KnownWorkers.on(session), law);
+        }
+        return quote;
+    }
+
+    private void sleep(long millis) {
+        CompletableFuture.runAsync(() -> {}, session.client().timer().after(millis))
+                .join();
     }
 
     private ProcessId create(TrainingQuote quote, ProjectTerms terms) {
@@ -77,8 +94,7 @@ record ProjectLauncher(Session session, SigningKey owner, Screen screen) {
         screen.status("the budget is paid; waiting for the network to create %s", project);
         Optional<ProjectState.Founded> state = session.created(project, ProjectState.Founded.class);
         while (state.isEmpty()) {
-            CompletableFuture.runAsync(() -> {}, session.client().timer().after(POLL_MILLIS))
-                    .join();
+            sleep(POLL_MILLIS);
             state = session.created(project, ProjectState.Founded.class);
         }
         return state.get();

@@ -76,7 +76,9 @@ final class TrainingEstimate {
     /** How many trainings a committee replays before its round can end. */
     private double replayedTrainings() {
         int segments = job.plan().toRecipe().segments();
-        double share = job.samples() == 0 ? 1 : Math.min(1, (double) job.samples() / segments);
+        // A large budget raises the samples above those of the job.
+        int samples = quote.draft(job).samples();
+        double share = samples == 0 ? 1 : Math.min(1, (double) samples / segments);
         return job.hasCheckers() ? 0 : job.solvers() * share;
     }
 

@@ -63,6 +63,10 @@ record TrainingQuote(TrainingOrder order, TrainingOffer offer, KnownWorkers work
                         : workers.shortage(terms, order.jobs().size(), law));
     }
 
+    boolean lacksOnlyWorkers() {
+        return refusal(false).isPresent() && refusal(true).isEmpty();
+    }
+
     private Optional<UserError> unfitTerms() {
         return order.jobs().stream()
                 .flatMap(job -> draft(job).unfit(law).stream())

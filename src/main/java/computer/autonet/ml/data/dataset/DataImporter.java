@@ -136,6 +136,10 @@ public sealed class DataImporter implements AutoCloseable permits LegacyImporter
     public ImportedData split(DataAnalysis data, Optional<Path> test, long seed, int solvers) {
         SplitOptions splitting = probes.contains(data) ? SplitOptions.RANDOM : sources.splitting();
         DataSplitter splitter = splitter(data, test, seed, solvers);
+        if (probes.contains(data) && isIdx(data.path) && splitter.hasTest()) {
+            // Such a probe never reads the validation set, and a benchmark's score must be comparable across releases.
+            return splitter.splitOffFirst();
+        }
         return splitting
                 .validation()
                 .map(path -> splitter.validateOn(sources.open(path, data.files(), SourceOpener.Purpose.TESTING)))

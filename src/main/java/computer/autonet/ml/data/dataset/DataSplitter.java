@@ -51,6 +51,10 @@ final class DataSplitter {
         test.flush();
     }
 
+    boolean hasTest() {
+        return testCount > 0;
+    }
+
     /** Trains on all the data, and validates on {@code other}. */
     ImportedData validateOn(DataAnalysis other) {
         var sample = new SeededShuffle(scratch, seed);
