@@ -12,7 +12,7 @@ import {
 import { toHex, withKind } from "./ids.js";
 import { download, type DownloadedModel } from "./models.js";
 
-/** A training project. Round 0 stands for its latest model; with checkers, the latest settled one. */
+/** A training project. Round 0 stands for its latest model. */
 export class Project {
   readonly id: string;
   readonly #client: Client;

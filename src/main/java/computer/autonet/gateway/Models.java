@@ -27,43 +27,20 @@ final class Models {
 
     /** @param round 0 asks for the latest */
     CompletionStage<Model> find(computer.autonet.v1.ProcessId project, int round) {
-        ProcessId id = Queries.idOf(Kind.PROJECT, project);
-        return queries.state(id, ProjectState.class)
-                .thenApply(found -> find(id, found.domain().getFounded(), round));
-    }
-
-    static Model find(ProcessId id, ProjectState.Founded state, int round) {
-        List<Model> models = models(id, state);
-        if (round < 0 || round > models.size() || models.isEmpty()) {
-            throw Problem.of(
-                    Status.Code.NOT_FOUND,
-                    "NO_SUCH_MODEL",
-                    models.isEmpty()
-                            ? "the project has published no model"
-                            : "round " + round + " has published no model, the last one is " + models.size(),
-                    models.isEmpty()
-                            ? "retry when a round is published; project show reports the progress"
-                            : "wait for the round, or ask for round 0, the latest");
-        }
-        if (round > 0) {
-            return models.get(round - 1);
-        }
-        boolean beingChecked = state.getFinality().getPendingList().stream().anyMatch(held -> held.hasChecks());
-        return latest(beingChecked ? settled(models) : models);
-    }
-
-    /** CHECK-12: a model that awaits its checkers has not been replayed at all. */
-    private static List<Model> settled(List<Model> models) {
-        List<Model> settled =
-                models.stream().filter(model -> !model.getPending()).toList();
-        if (settled.isEmpty()) {
-            throw Problem.of(
-                    Status.Code.NOT_FOUND,
-                    "NO_SUCH_MODEL",
-                    "the project's models are still being checked",
-                    "retry when a round is settled, or name a round to get its unchecked model");
-        }
-        return settled;
+        return list(project).thenApply(models -> {
+            if (round < 0 || round > models.size() || models.isEmpty()) {
+                throw Problem.of(
+                        Status.Code.NOT_FOUND,
+                        "NO_SUCH_MODEL",
+                        models.isEmpty()
+                                ? "the project has published no model"
+                                : "round " + round + " has published no model, the last one is " + models.size(),
+                        models.isEmpty()
+                                ? "retry when a round is published; project show reports the progress"
+                                : "wait for the round, or ask for round 0, the latest");
+            }
+            return round == 0 ? latest(models) : models.get(round - 1);
+        });
     }
 
     /** CHAL-06. */

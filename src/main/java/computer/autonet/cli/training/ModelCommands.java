@@ -151,7 +151,7 @@ public final class ModelCommands implements Runnable {
                             names = "--round",
                             paramLabel = "N",
                             defaultValue = "0",
-                            description = "0, the default, is the latest; with checkers, the latest final one.")
+                            description = "0, the default, is the latest.")
                     int round,
             @Option(
                             names = "--layer",

@@ -186,7 +186,7 @@ public sealed interface ProjectState {
             return settled == 0 ? Optional.empty() : Optional.of(models.get(settled - 1));
         }
 
-        /** CHECK-12: the round whose model consumers get by default; 0 if there is none. */
+        /** CHECK-12: the round whose model a market serves by default; 0 if there is none. */
         public int servedRound() {
             return RoundPolicies.settlement(terms).servedRound(this);
         }
