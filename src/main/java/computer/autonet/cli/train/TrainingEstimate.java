@@ -2,6 +2,7 @@ package computer.autonet.cli.train;
 
 import computer.autonet.base.Amount;
 import computer.autonet.cli.progress.Screen;
+import computer.autonet.protocol.project.RoundPolicies;
 import computer.autonet.service.settings.UserError;
 import computer.autonet.terminal.Report;
 import java.util.Locale;
@@ -77,8 +78,8 @@ final class TrainingEstimate {
     private double replayedTrainings() {
         int segments = job.plan().toRecipe().segments();
         // A large budget raises the samples above those of the job.
-        int samples = quote.draft(job).samples();
-        double share = samples == 0 ? 1 : Math.min(1, (double) samples / segments);
+        int samples = RoundPolicies.verification(quote.draft(job)).scope().shownSegments();
+        double share = samples == 0 ? 1 : (double) samples / segments;
         return job.hasCheckers() ? 0 : job.solvers() * share;
     }
 
