@@ -13,7 +13,7 @@ import computer.autonet.protocol.task.VerificationPolicy;
 import java.util.List;
 
 /**
- * The part of a training's result that verification needs. It omits the parameters, so many can be cached.
+ * The part of a training's result that verification needs. It omits the parameters to keep caches small.
  *
  * @param update the id of the encoded update
  * @param losses of each step

@@ -224,7 +224,7 @@ public final class ColumnProfile {
         return looksLikeDates() && readable < present - placeholders && isMost(readable, dates.count());
     }
 
-    /** Whether so many cells are ordinary numbers or amounts that any other is a mistake. */
+    /** Whether the share of numbers and amounts is high enough to treat other cells as mistakes. */
     public boolean isClearlyNumeric() {
         return isMost(numbers.plain() + (overflowed || distinct.size() > MANY_VALUES ? amounts : 0), present);
     }
