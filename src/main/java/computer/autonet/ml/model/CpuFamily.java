@@ -24,6 +24,7 @@ public abstract class CpuFamily extends ReproducibleFamily {
         var frozen = new FrozenWeights(blobs);
         NeuralNetwork network = network(manifest.schema(), settings, frozen);
         float penalty = settings.fraction(PENALTY);
+        ClassWeights classWeights = ClassWeights.read(settings, manifest.schema());
         settings.requireAllRead();
         if (network.layout().size() != manifest.parameterCount()
                 || network.costPerExample() != manifest.costPerExample()) {
@@ -31,7 +32,7 @@ public abstract class CpuFamily extends ReproducibleFamily {
                     + network.layout().size() + " parameters and a cost of " + network.costPerExample());
         }
         frozen.load();
-        return new CpuModel(network, Objective.of(manifest.schema()), penalty, Backend.cpu(threads));
+        return new CpuModel(network, Objective.of(manifest.schema()), classWeights, penalty, Backend.cpu(threads));
     }
 
     @Override

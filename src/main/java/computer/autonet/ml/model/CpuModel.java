@@ -23,7 +23,8 @@ import java.util.stream.IntStream;
  *
  * @param penalty the coefficient of the L2 penalty
  */
-public record CpuModel(NeuralNetwork network, Objective objective, float penalty, Backend backend)
+public record CpuModel(
+        NeuralNetwork network, Objective objective, ClassWeights classWeights, float penalty, Backend backend)
         implements TrainableModel, BackendSwitchable<TrainableModel> {
     private interface OutputVisitor {
         void visit(int index, float[] output, float loss);
@@ -31,7 +32,7 @@ public record CpuModel(NeuralNetwork network, Objective objective, float penalty
 
     @Override
     public TrainableModel on(Backend other) {
-        return new CpuModel(network, objective, penalty, other);
+        return new CpuModel(network, objective, classWeights, penalty, other);
     }
 
     @Override
@@ -77,7 +78,9 @@ public record CpuModel(NeuralNetwork network, Objective objective, float penalty
         Function<String, T> weights = network.layout().bind(slot -> ops.parameter(slot.read(parameters)));
         T losses = objective.losses(ops, network.forward(ops, weights, examples, indices), examples, indices);
         float[] shares = new float[indices.length];
-        Arrays.fill(shares, share);
+        for (int i = 0; i < shares.length; i++) {
+            shares[i] = share * classWeights.weight(examples, indices[i]);
+        }
         ops.backward(losses, shares);
         for (Slot slot : network.layout().slots()) {
             float[] gradient = ops.gradient(weights.apply(slot.name()));
@@ -86,8 +89,9 @@ public record CpuModel(NeuralNetwork network, Objective objective, float penalty
             }
         }
         double total = 0;
-        for (float loss : ops.values(losses)) {
-            total += loss;
+        float[] values = ops.values(losses);
+        for (int i = 0; i < values.length; i++) {
+            total += values[i] * classWeights.weight(examples, indices[i]);
         }
         return total;
     }
@@ -97,7 +101,8 @@ public record CpuModel(NeuralNetwork network, Objective objective, float penalty
         double[] losses = new double[examples.count()];
         int[] outcomes = new int[examples.count()];
         infer(parameters, examples, (index, output, loss) -> {
-            losses[index] = loss < objective.maxLoss() ? loss : objective.maxLoss();
+            double capped = loss < objective.maxLoss() ? loss : objective.maxLoss();
+            losses[index] = capped * classWeights.weight(examples, index);
             outcomes[index] = objective.outcome(output);
         });
         return objective.summarize(losses, outcomes, examples);

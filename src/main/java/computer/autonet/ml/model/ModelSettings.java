@@ -14,6 +14,11 @@ public final class ModelSettings {
         this.unread = new TreeMap<>(settings);
     }
 
+    /** Whether an optional setting is present and still unread. */
+    public boolean has(String name) {
+        return unread.containsKey(name);
+    }
+
     /** A non-negative integer from {@code min} to {@code max}, inclusive. */
     public int integer(String name, int min, int max) {
         String text = unread.remove(name);
