@@ -475,8 +475,14 @@ class ArchitectureTest {
     static final ArchRule weights = only("ml.weights", "port", "com.fasterxml.jackson", "com.google.protobuf");
 
     @ArchTest
-    static final ArchRule model =
-            only("ml.model", "port", "base", ROOT + "ml.tensor", ROOT + "ml.weights", "com.fasterxml.jackson");
+    static final ArchRule model = only(
+            "ml.model",
+            "port",
+            "base",
+            ROOT + "protocol.learning",
+            ROOT + "ml.tensor",
+            ROOT + "ml.weights",
+            "com.fasterxml.jackson");
 
     @ArchTest
     static final ArchRule kernelsArePortable = noClasses()

@@ -98,7 +98,7 @@ final class LanguageBenchmark {
     }
 
     /** The peak resident memory; empty except on Linux. */
-    private static OptionalDouble peakMegabytes(ProcessHandle process) throws IOException {
+    static OptionalDouble peakMegabytes(ProcessHandle process) throws IOException {
         Path status = Path.of("/proc", Long.toString(process.pid()), "status");
         return Files.isReadable(status)
                 ? Files.readAllLines(status).stream()

@@ -51,6 +51,7 @@ final class TrainingBenchmark implements Benchmark {
                                 TrainingWorkloads.encoder(),
                                 scratch.resolve("network"),
                                 SHARD_SIZE * Math.max(1, seconds / 10))));
+        parts.put("trees", (scratch, seconds) -> TreeBenchmark.measure(scratch));
         return parts;
     }
 

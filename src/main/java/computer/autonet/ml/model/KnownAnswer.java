@@ -73,10 +73,9 @@ public record KnownAnswer(ModelFamily.Design design, EncodedExamples examples, S
     /** Hashes the state after two steps on all examples, their losses, and the evaluation that follows. */
     public String compute(ReproducibleFamily family, int threads) {
         TrainableModel model = family.build(design.manifest(), design.frozen(), threads);
-        // Not the usual initialization, whose zeros would leave some gradients untested.
-        float[] start = FloatMatrix.uniform(1, design.manifest().parameterCount(), 0.3, new SplittableRandom(1))
-                .values();
-        var plan = new TrainingPlan(design.manifest(), 2, 2, examples.count(), 10_000, 2);
+        float[] start = family.knownAnswerStart(design.manifest());
+        var plan = new TrainingPlan(
+                design.manifest(), 2, 2, Math.min(examples.count(), TrainingPlan.MAX_BATCH), 10_000, 2);
         TrainedSegment segment = model.advance(plan, TrainingPoint.start(start), examples);
         Trainer.Measured measured = model.evaluate(segment.end().parameters(), examples);
         ByteBuffer figures = ByteBuffer.allocate(Double.BYTES * (examples.count() + 2));

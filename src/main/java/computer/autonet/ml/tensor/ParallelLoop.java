@@ -8,7 +8,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 
 /** Splits a loop with independent iterations among up to {@code threads} threads, the caller included. */
-record ParallelLoop(int threads) {
+public record ParallelLoop(int threads) {
     static final ParallelLoop SERIAL = new ParallelLoop(1);
 
     /** Waking a thread costs about as much as this many scalar operations. */
@@ -20,18 +20,18 @@ record ParallelLoop(int threads) {
     private static final Executor POOL = Executors.newCachedThreadPool(DaemonThreads.named("autonet-kernels"));
 
     /** The iterations from {@code from}, inclusive, to {@code to}, exclusive. */
-    interface Body {
+    public interface Body {
         void run(int from, int to);
     }
 
-    ParallelLoop {
+    public ParallelLoop {
         if (threads < 1) {
             throw new IllegalArgumentException("threads: " + threads);
         }
     }
 
     /** Runs {@code count} iterations, which together take roughly {@code cost} scalar operations. */
-    void run(int count, long cost, Body body) {
+    public void run(int count, long cost, Body body) {
         int parts = (int) Math.min(Math.min(threads, count), cost / MIN_COST_PER_THREAD);
         if (parts < 2) {
             body.run(0, count);

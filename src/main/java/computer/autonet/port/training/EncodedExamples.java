@@ -228,7 +228,7 @@ public final class EncodedExamples implements Examples {
     public BlobId id() {
         BlobId known = id;
         if (known == null) {
-            known = BlobId.of(toBytes());
+            known = BlobId.of(bytes.array());
             id = known;
         }
         return known;

@@ -2,6 +2,7 @@ package computer.autonet.ml.model;
 
 import computer.autonet.ml.model.jepa.JepaFamily;
 import computer.autonet.ml.model.llama.SampleDecoder;
+import computer.autonet.ml.model.trees.SampleTrees;
 import computer.autonet.ml.tensor.CpuFeatures;
 import computer.autonet.port.training.TrainingException;
 import computer.autonet.port.training.TrainingPlan;
@@ -25,6 +26,7 @@ public final class PortabilityProbe {
             GENERATION 580721a7e56aa6bc145df2b6c25c984d
             JEPA 92adef09ca953b82c7329bebc3d7bf45
             ROUNDS 6cd13133a5c1bc266ff54834272d2845
+            TREES 8b9ad293c9ae7fc1 bad0e43110ee8ef1 19c9132c585cc17c
             TABLE 9d1e22b1b67549537e79160507f4a411
             REGRESSION 85ac652b95065117d0085758ccf8225d
             IMAGE f5a6e502b81bb7190c1eedd7adce2eb1
@@ -78,6 +80,7 @@ public final class PortabilityProbe {
         return SampleDecoder.hashes(threads)
                 + jepaHash(threads)
                 + roundsHash()
+                + SampleTrees.hashes(threads)
                 + Stream.of(SampleModel.values())
                         .map(sample -> sample + " "
                                 + new KnownAnswer(sample.design(), sample.examples(60), "")

@@ -1,0 +1,142 @@
+package computer.autonet.ml.model.trees;
+
+import java.util.Arrays;
+
+/** Finds the best split of one leaf in its histogram (TREE-06). Among equal gains, the first one tried wins. */
+final class SplitSearch {
+    /**
+     * A way to divide a leaf.
+     *
+     * @param bin the last numeric bin, or the one category bin, that goes left
+     * @param leftSum the packed gradients of the rows that go left
+     */
+    record Split(int leaf, BinnedColumn column, int bin, boolean missingLeft, long leftSum, double gain) {
+        float threshold() {
+            return column.thresholds()[bin - 1];
+        }
+
+        /** For each bin, 1 if its rows go left. */
+        byte[] goesLeft() {
+            byte[] sides = new byte[column.binCount()];
+            sides[0] = (byte) (missingLeft ? 1 : 0);
+            Arrays.fill(sides, column.categorical() ? bin : 1, bin + 1, (byte) 1);
+            return sides;
+        }
+    }
+
+    private final Histograms layout;
+    private final long[] histogram;
+    private final long total;
+    private final int minHessian;
+    private final double penalty;
+
+    private double bestScore;
+    private int bestColumn = -1;
+    private int bestBin;
+    private boolean bestMissingLeft;
+    private long bestLeft;
+    private long checksum;
+
+    /** Each side needs {@code minShare} of the leaf's Hessian. The L2 {@code penalty} is in Hessian units. */
+    SplitSearch(Histograms layout, long[] histogram, long total, double minShare, double penalty) {
+        this.layout = layout;
+        this.histogram = histogram;
+        this.total = total;
+        this.penalty = penalty;
+        minHessian = 1 + (int) (minShare * Gradients.hessian(total));
+        bestScore = score(total);
+    }
+
+    /** Tries every threshold or category of a column. */
+    void tryAll(int column) {
+        int offset = layout.offset(column);
+        BinnedColumn binned = layout.columns().get(column);
+        long missing = binned.categorical() ? 0 : histogram[offset];
+        long left = 0;
+        for (int bin = 1; bin <= binned.thresholds().length; bin++) {
+            long sum = histogram[offset + bin];
+            if (sum != 0 || bin == 1) {
+                left = binned.categorical() ? sum : left + sum;
+                tryBothSides(column, bin, left, missing);
+            }
+        }
+    }
+
+    /** Tries one threshold of a numeric column, at {@code position} from 0 to 1 between the leaf's first and last bin. */
+    void tryOne(int column, double position) {
+        int offset = layout.offset(column);
+        int first = 1;
+        int last = layout.columns().get(column).binCount() - 1;
+        tryBothSides(column, first, histogram[offset + first], histogram[offset]);
+        while (first < last && histogram[offset + first] == 0) {
+            first++;
+        }
+        while (first < last && histogram[offset + last] == 0) {
+            last--;
+        }
+        if (first < last) {
+            int chosen = first + (int) (position * (last - first));
+            long left = 0;
+            for (int bin = first; bin <= chosen; bin++) {
+                left += histogram[offset + bin];
+            }
+            tryBothSides(column, chosen, left, histogram[offset]);
+        }
+    }
+
+    private void tryBothSides(int column, int bin, long left, long missing) {
+        consider(column, bin, false, left);
+        if (missing != 0) {
+            consider(column, bin, true, left + missing);
+        }
+    }
+
+    private void consider(int column, int bin, boolean missingLeft, long left) {
+        if (Gradients.hessian(left) >= minHessian && Gradients.hessian(total - left) >= minHessian) {
+            double score = score(left) + score(total - left);
+            checksum += Double.doubleToRawLongBits(score);
+            if (score > bestScore) {
+                bestScore = score;
+                bestColumn = column;
+                bestBin = bin;
+                bestMissingLeft = missingLeft;
+                bestLeft = left;
+            }
+        }
+    }
+
+    private double score(long sum) {
+        double gradient = Gradients.gradient(sum);
+        return gradient * gradient / (Gradients.hessian(sum) + penalty);
+    }
+
+    /** The sum of the bits of every tried split's score. */
+    long checksum() {
+        return checksum;
+    }
+
+    boolean found() {
+        return bestColumn >= 0;
+    }
+
+    /** The best split, if one was {@link #found}. */
+    Split best(int leaf) {
+        BinnedColumn column = layout.columns().get(bestColumn);
+        double gain = bestScore - score(total);
+        if (column.categorical()) {
+            return new Split(leaf, column, bestBin, false, bestLeft, gain);
+        }
+        int offset = layout.offset(bestColumn);
+        // A threshold directly after the left rows moves to the middle of the gap, the best guess for unseen rows.
+        int gapEnd = bestBin;
+        while (histogram[offset + bestBin] != 0
+                && gapEnd < column.thresholds().length
+                && histogram[offset + gapEnd + 1] == 0) {
+            gapEnd++;
+        }
+        int bin = (bestBin + gapEnd) / 2;
+        // Without missing values to learn from, they follow the column's mean.
+        boolean missingLeft = histogram[offset] == 0 ? column.thresholds()[bin - 1] >= 0 : bestMissingLeft;
+        return new Split(leaf, column, bin, missingLeft, bestLeft, gain);
+    }
+}

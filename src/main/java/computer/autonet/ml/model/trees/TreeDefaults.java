@@ -1,0 +1,68 @@
+package computer.autonet.ml.model.trees;
+
+import computer.autonet.port.training.ExampleSchema;
+import computer.autonet.port.training.ModelFamily;
+import computer.autonet.port.training.TrainingPlan;
+import computer.autonet.protocol.learning.Tree;
+import computer.autonet.protocol.learning.TreeEnsemble;
+import java.util.List;
+
+/** The settings and schedule of a new model, from the size of its table. docs/spec/trees.md says how they were chosen. */
+record TreeDefaults(ExampleSchema schema, long rows) {
+    /** A new model has room for the default schedule of this many solvers. */
+    static final int USUAL_SOLVERS = 3;
+
+    private static final int STEPS = 25;
+    private static final int MIN_ROUNDS = 8;
+    private static final int WIDE_INPUTS = 200;
+    private static final int RATE_MICROS = 200_000;
+    private static final int WARM_UP_STEPS = 3 * USUAL_SOLVERS * STEPS;
+
+    /** The largest model that a gateway serves. */
+    private static final int SERVED_PARAMETERS = 4 << 20;
+
+    TreeSettings settings() {
+        // Among many inputs few may matter, and a split must have a good chance to find them.
+        return TreeSettings.inputs(schema) > WIDE_INPUTS
+                ? settings(leaves(), 1, 1_000, 75, 35)
+                : settings(leaves(), 1, 1_000, 50, 50);
+    }
+
+    /** Shallower, deeper, smoother, greedier and more strongly penalized trees. */
+    List<TreeSettings> variants() {
+        return List.of(
+                settings(Math.max(3, leaves() / 4), 1, 3_000, 50, 50),
+                settings(2 * leaves(), 1, 300, 50, 50),
+                settings(leaves(), 1, 1_000, 70, 100),
+                settings(leaves(), 1, 300, 100, 0),
+                settings(leaves(), 3, 10_000, 25, 50));
+    }
+
+    private int leaves() {
+        int max = rows < 50_000 ? 31 : rows < 300_000 ? 63 : 127;
+        return (int) Math.max(6, Math.min(max, rows / 20 / BoostingLoss.outputs(schema)));
+    }
+
+    private TreeSettings settings(
+            int wantedLeaves, int minRowsFactor, int penaltyMillis, int columnPercent, int randomPercent) {
+        int inputs = TreeSettings.inputs(schema);
+        int bins = rows < 2_000 || inputs > WIDE_INPUTS ? 64 : BinnedColumn.MAX_BINS;
+        int maxTreeSize = SERVED_PARAMETERS / (USUAL_SOLVERS * MIN_ROUNDS * STEPS * BoostingLoss.outputs(schema));
+        int leaves = Math.min(wantedLeaves, TreeSettings.maxLeaves(schema, bins));
+        while (Tree.size(leaves) > maxTreeSize) {
+            leaves--;
+        }
+        int minRows = rows < 200 ? 2 : rows < 50_000 ? 5 : 20;
+        return new TreeSettings(
+                leaves, minRowsFactor * minRows, bins, penaltyMillis, 70, columnPercent, randomPercent, WARM_UP_STEPS);
+    }
+
+    /** The rounds are a ceiling for early stopping. Where the vector is too small for them, rounds are cut before steps. */
+    ModelFamily.Hyperparameters schedule(TreeEnsemble.Shape shape, int solvers) {
+        int served = Math.min(Tree.MAX_VALUE, (SERVED_PARAMETERS - TreeEnsemble.HEADER_SIZE) / shape.stepSize());
+        int wanted = rows < 500 ? MIN_ROUNDS : rows < 50_000 ? 16 : 24;
+        int rounds = Math.max(MIN_ROUNDS, Math.min(wanted, served / (solvers * STEPS)));
+        int steps = Math.max(1, Math.min(STEPS, TreesFamily.maxCapacity(shape) / (solvers * rounds)));
+        return new ModelFamily.Hyperparameters(rounds, steps, TrainingPlan.MAX_BATCH, RATE_MICROS, steps);
+    }
+}
