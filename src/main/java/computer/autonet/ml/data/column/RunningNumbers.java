@@ -12,9 +12,10 @@ public final class RunningNumbers {
     private static final Pattern WORD_BREAK = Pattern.compile("(?<=\\p{Ll})(?=\\p{Lu})|[^\\p{L}#]+");
     private static final String ENTITY =
             "(cust|customer|client|user|member|patient|passenger|student|emp|employee|subject|person"
-                    + "|account|order|invoice|ticket|transaction|loan|product|item|sample|case|record|row|serial)";
+                    + "|account|order|invoice|ticket|transaction|loan|product|item|sample|case|record|row|serial"
+                    + "|kunden|mitglieds|patienten|personal|konto|bestell|auftrags|rechnungs|vertrags|artikel|serien)";
     private static final Pattern IDENTIFIER =
-            Pattern.compile("(.* )?(id( .*)?|uid|identifier|pk|key|" + ENTITY + " ?(id|no|nr|number|#))");
+            Pattern.compile("(.* )?(id( .*)?|uid|identifier|pk|key|" + ENTITY + " ?(id|no|nr|number|nummer|#))");
     private static final Pattern COUNTER = Pattern.compile(
             "(.* )?(s?no|num|number|n[uú]m[eé]ro|idx|index|row|serial|seq|record)|.*(nr|nummer|#)|unnamed|" + ENTITY);
     private static final Pattern MEASURE = Pattern.compile(

@@ -153,7 +153,8 @@ final class DataSplitter {
         if (!leaking.isEmpty()) {
             notes.accept(
                     "warning: " + (leaking.size() == 1 ? "the column " : "each of the columns ") + Cells.list(leaking)
-                            + " alone gives the label away; if that is a leak, and unknown when you predict, leave it out with --ignore");
+                            + " alone gives the label away; if that is a leak, and unknown when you predict, leave it out with --ignore;"
+                            + " if it names a group of rows, such as a patient, use --split-by");
         }
         return new ImportedData(shards, training, validation.get(0), test, testCount);
     }

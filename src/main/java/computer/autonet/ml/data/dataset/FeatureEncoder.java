@@ -86,6 +86,8 @@ final class FeatureEncoder {
                 found.add(NumberFit.CLIPPED, row);
             } else if (deviations > UNUSUAL_DEVIATIONS) {
                 found.add(UNUSUAL, row);
+            } else if (Double.isNaN(value) && !column.missingFlag()) {
+                found.add("never missing in the training data, so its mean is used", row);
             }
             column.encode(value, out);
         };

@@ -231,6 +231,8 @@ class ColumnMeaningTest {
         "line,0,1,true",
         "CUSTID,5000,37,true",
         "InvoiceNo,5000,17,true",
+        "Kundennr.,5000,17,true",
+        "Rechnungsnummer,5000,17,true",
         "SK_ID_CURR,100002,3,true",
         "ticket,100000000,1,true",
         "amount_paid,10,2,false",

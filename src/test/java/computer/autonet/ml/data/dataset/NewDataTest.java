@@ -50,6 +50,15 @@ class NewDataTest {
     }
 
     @Test
+    void aMissingNumberIsNamedIfTheTrainingDataHadNone() throws IOException {
+        ColumnFixture flats = german();
+        flats.read("rent;rooms\n500;\n");
+        assertThat(flats.notes).isEmpty();
+        flats.read("rent;rooms\n500;3\n;3\n");
+        assertThat(flats.notes()).contains("line 3", "rent", "its mean is used");
+    }
+
+    @Test
     void aModelWithoutConventionsKeepsItsReadingAndItsBytes() throws IOException {
         ColumnFixture flats = german();
         flats.model = new Preprocessing(

@@ -217,7 +217,7 @@ class ValidationSplitTest {
                         i -> noise[i]
                                 + (i % 3 == 0 ? "," + (i + 1) + ",gone" : ",0,here")
                                 + (i % 3 == 0 || i == 1 ? ",yes" : ",no"))))
-                .contains("columns 'Refund', 'Status' alone gives the label away");
+                .contains("columns 'Refund', 'Status' alone gives the label away", "--ignore", "--split-by");
         assertThat(inspect(table(
                         "a,tax,y", 300, i -> noise[i] + noise[299 - i] / 4 + "," + noise[i] / 5 + "," + noise[i])))
                 .contains("the column 'tax' alone");
