@@ -113,7 +113,7 @@ export class Tab {
     }
   }
 
-  /** Tries the providers of the newest model on offer, cheapest first, and pays at most one, per input or token. */
+  /** Tries the providers of the best model on offer, cheapest first, and pays at most one, per input or token. */
   async ask(request: MarketRequest, maxPrice?: bigint): Promise<PaidAnswer> {
     const plaintext = Buffer.from(JSON.stringify(request));
     const inputs = request.rows ?? request.texts ?? request.images ?? request.samples;
@@ -150,8 +150,11 @@ export class Tab {
       .filter(({ round }) => models.some((model) => model.round === round && !model.withdrawnBy))
       .filter(({ price }) => maxPrice === undefined || BigInt(price) <= maxPrice)
       .sort((a, b) => Number(a.unreliable) - Number(b.unreliable) || Number(BigInt(a.price) - BigInt(b.price)));
-    const newest = Math.max(...offers.map(({ round }) => round));
-    return offers.filter(({ round }) => round === newest);
+    // An older gateway sends no ranks, so the newest round wins.
+    const best = models
+      .sort((a, b) => a.rank - b.rank || b.round - a.round)
+      .find((model) => offers.some(({ round }) => round === model.round));
+    return offers.filter(({ round }) => round === best?.round);
   }
 
   /** Returns the failures that cost nothing, and throws all others. */

@@ -97,7 +97,7 @@ class Tab:
                 raise
 
     def ask(self, request: Mapping[str, Any], max_price: int | None = None) -> PaidAnswer:
-        """Tries the providers of the newest model on offer, cheapest first. At most one is paid.
+        """Tries the providers of the best model on offer, cheapest first. At most one is paid.
 
         A request is, for example, {"rows": [...]} or {"messages": [...]}. A price is per input or per token.
         """
@@ -127,17 +127,18 @@ class Tab:
 
     def _ranked(self, state: MarketState, max_price: int | None) -> list[MarketState.ProvidersPair]:
         models = Project(self._client, state.terms.project.hash.hex()).models()
-        rounds = {model.round for model in models if not model.HasField("withdrawn_by")}
+        ranks = {model.round: model.rank for model in models if not model.HasField("withdrawn_by")}
         usable = [
             row
             for row in state.providers
             if row.value.status == PROVIDER_STATUS_ACTIVE
-            and row.value.offer.round in rounds
+            and row.value.offer.round in ranks
             and (max_price is None or int(row.value.offer.price) <= max_price)
         ]
-        newest = max((row.value.offer.round for row in usable), default=0)
+        # An older gateway sends no ranks, so the newest round wins.
+        best = min((row.value.offer.round for row in usable), key=lambda number: (ranks[number], -number), default=0)
         usable.sort(key=lambda row: (self._is_unreliable(row), int(row.value.offer.price)))
-        return [row for row in usable if row.value.offer.round == newest]
+        return [row for row in usable if row.value.offer.round == best]
 
     def _attempt(
         self, provider: MarketState.ProvidersPair, plaintext: bytes, units: int, answer_millis: int

@@ -3,6 +3,8 @@ package computer.autonet.gateway;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
 import computer.autonet.codec.Ids;
+import computer.autonet.codec.KindCodec;
+import computer.autonet.protocol.project.ProjectState.Founded;
 import computer.autonet.v1.Model;
 import computer.autonet.v1.ProjectState;
 import computer.autonet.v1.RoundSummary;
@@ -21,11 +23,10 @@ final class Models {
 
     CompletionStage<List<Model>> list(computer.autonet.v1.ProcessId project) {
         ProcessId id = Queries.idOf(Kind.PROJECT, project);
-        return queries.state(id, ProjectState.class)
-                .thenApply(found -> models(id, found.domain().getFounded()));
+        return queries.state(id, ProjectState.class).thenApply(found -> models(id, found.domain()));
     }
 
-    /** @param round 0 asks for the latest */
+    /** @param round 0 asks for the project's result */
     CompletionStage<Model> find(computer.autonet.v1.ProcessId project, int round) {
         return list(project).thenApply(models -> {
             if (round < 0 || round > models.size() || models.isEmpty()) {
@@ -37,17 +38,17 @@ final class Models {
                                 : "round " + round + " has published no model, the last one is " + models.size(),
                         models.isEmpty()
                                 ? "retry when a round is published; project show reports the progress"
-                                : "wait for the round, or ask for round 0, the latest");
+                                : "wait for the round, or ask for round 0, the result so far");
             }
-            return round == 0 ? latest(models) : models.get(round - 1);
+            return round == 0 ? result(models) : models.get(round - 1);
         });
     }
 
-    /** CHAL-06. */
-    private static Model latest(List<Model> models) {
+    /** BEST-04, CHAL-06. */
+    private static Model result(List<Model> models) {
         return models.stream()
-                .filter(model -> !model.hasWithdrawnBy())
-                .reduce((earlier, later) -> later)
+                .filter(model -> model.getRank() == 1)
+                .findFirst()
                 .orElseThrow(() -> Problem.of(
                         Status.Code.NOT_FOUND,
                         "NO_SUCH_MODEL",
@@ -55,13 +56,18 @@ final class Models {
                         "wait for the next round; model list names the trials"));
     }
 
-    private static List<Model> models(ProcessId project, ProjectState.Founded state) {
+    private static List<Model> models(ProcessId project, ProjectState message) {
+        ProjectState.Founded state = message.getFounded();
+        List<Integer> ranked = KindCodec.of(Kind.PROJECT).stateFromProto(message) instanceof Founded founded
+                ? founded.ranking().rounds()
+                : List.of();
         List<Model> models = new ArrayList<>();
         for (int i = 0; i < state.getModelsCount(); i++) {
             int round = i + 1;
             var model = Model.newBuilder()
                     .setProject(Ids.toProto(project))
                     .setRound(round)
+                    .setRank(ranked.indexOf(round) + 1)
                     .setId(state.getModels(i))
                     .setRecipe(state.getTerms().getRecipe());
             for (RoundSummary summary : state.getSummariesList()) {

@@ -141,7 +141,7 @@ final class BridgeProjectCommands {
     @Command(
             name = "record",
             mixinStandardHelpOptions = true,
-            description = "Prove a project's newest anchored round on the chain, and register its model's shards. "
+            description = "Prove a project's best anchored round on the chain, and register its model's shards. "
                     + "The wallet that owns the project's contract also sets the mature model.",
             footer = "Example: autonet bridge record --project ID --wallet w.json")
     static final class RecordRounds extends OnProject {

@@ -102,7 +102,7 @@ public final class ProjectPublisher {
     }
 
     /**
-     * Records the newest round that a final checkpoint covers, and publishes its model.
+     * Records the newest and the best of the rounds that a final checkpoint covers, and publishes the best model (BEST-04).
      *
      * @param named the project's contract; by default the one that was deployed from this folder, or a new one
      * @param all whether to record the earlier rounds too, so that their pay counts for forwarding
@@ -120,22 +120,28 @@ public final class ProjectPublisher {
                     "no final checkpoint covers a round of " + project.brief(),
                     "retry two checkpoints and one challenge window after a round is final");
         }
-        int proved = 0;
-        for (Map.Entry<Long, FinalRound> row : rounds.subList(all ? 0 : rounds.size() - 1, rounds.size())) {
-            proved += chain.recordRound(proof.epoch(), row.getKey(), row.getValue(), proof.tree()) ? 1 : 0;
-        }
         FinalRound newest = rounds.get(rounds.size() - 1).getValue();
+        FinalRound best = state.ranking().rounds().stream()
+                .flatMap(number -> rounds.stream().map(Map.Entry::getValue).filter(round -> round.round() == number))
+                .findFirst()
+                .orElse(newest);
+        int proved = 0;
+        for (Map.Entry<Long, FinalRound> row : rounds) {
+            if (all || row.getValue().equals(best) || row.getValue().equals(newest)) {
+                proved += chain.recordRound(proof.epoch(), row.getKey(), row.getValue(), proof.tree()) ? 1 : 0;
+            }
+        }
         Bytes contract =
                 named.or(this::knownContract).orElseGet(() -> offer(SYMBOL, Optional.empty(), Optional.empty()));
-        if (chain.owner(contract).equals(link.address()) && chain.modelVersion(contract) < newest.round()) {
-            chain.setMatureModel(contract, newest.round(), newest.model());
+        if (chain.owner(contract).equals(link.address()) && chain.modelVersion(contract) < best.round()) {
+            chain.setMatureModel(contract, best.round(), best.model());
         }
         return new Publication(
-                newest,
+                best,
                 proved,
                 contract,
-                chain.matureModel(contract).equals(newest.model().hash()),
-                registerShards(newest.model()),
+                chain.matureModel(contract).equals(best.model().hash()),
+                registerShards(best.model()),
                 forward(contract));
     }
 
@@ -145,7 +151,7 @@ public final class ProjectPublisher {
     }
 
     private boolean isComplete() {
-        return state.stage() instanceof Stage.Complete;
+        return state.stage() instanceof Stage.Complete || state.hasStoppedEarly();
     }
 
     private void requireBound(Bytes contract) {

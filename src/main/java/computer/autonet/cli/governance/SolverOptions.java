@@ -40,7 +40,7 @@ final class SolverOptions {
             names = "--round",
             paramLabel = "N",
             defaultValue = "0",
-            description = "The model's round; 0, the default, is the latest.")
+            description = "The model's round; 0, the default, is the project's result.")
     int round;
 
     @Option(names = "--input", paramLabel = "FILE|SET:INDEX", description = "For --model: as for the command infer.")

@@ -91,7 +91,7 @@ final class MarketServeCommand implements Callable<Integer> {
     @Option(
             names = "--round",
             paramLabel = "N",
-            description = "The round whose model to serve. Default: follow the latest.")
+            description = "The round whose model to serve. Default: follow the project's result.")
     int round;
 
     @Option(names = "--threads", paramLabel = "N", description = "Threads for the model (default: ${DEFAULT-VALUE}).")

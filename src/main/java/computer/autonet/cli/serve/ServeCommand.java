@@ -60,7 +60,10 @@ public final class ServeCommand implements Callable<Integer> {
     @Nullable
     String project;
 
-    @Option(names = "--round", paramLabel = "N", description = "The model's round; 0, the default, is the latest.")
+    @Option(
+            names = "--round",
+            paramLabel = "N",
+            description = "The model's round; 0, the default, is the project's result.")
     int round;
 
     @Option(

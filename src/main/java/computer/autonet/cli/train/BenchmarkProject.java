@@ -42,7 +42,7 @@ public final class BenchmarkProject {
     /** The terms that {@code train} offers a network for the uploaded data. */
     public ProjectTerms terms(OwnerData uploaded, Duration stepTime, Amount budget, Law law) {
         return new TrainingOffer(budget, List.of(), Optional.empty(), Optional.of(plan -> stepTime), Optional.empty())
-                .terms("benchmark", job, uploaded, job.rounds(), 1, law);
+                .terms("benchmark", job.withoutEarlyStop(), uploaded, job.rounds(), 1, law);
     }
 
     public int rounds() {

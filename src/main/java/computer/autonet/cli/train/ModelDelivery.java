@@ -15,7 +15,6 @@ import computer.autonet.port.training.ModelManifest;
 import computer.autonet.port.training.SavedModel;
 import computer.autonet.protocol.learning.Parameters;
 import computer.autonet.protocol.project.ProjectTerms;
-import computer.autonet.protocol.project.RoundSummary;
 import computer.autonet.protocol.task.RoundReport;
 import computer.autonet.service.settings.UserError;
 import computer.autonet.terminal.GatewayLogSource;
@@ -70,19 +69,12 @@ record ModelDelivery(Session session, ModelEvaluator evaluator, Screen screen, P
     /** @param exported the run's project, and in a search those of the other trials */
     TrainingResult deliver(ProjectFollower.Finished run, LocalInputs inputs, List<ProcessId> exported)
             throws IOException {
-        if (run.rounds().isEmpty()) {
-            throw new UserError(
-                    "NO_SUCH_MODEL",
-                    "the project was closed before it published a model, or all its models were withdrawn",
-                    "train again");
-        }
-        RoundSummary last = run.rounds().get(run.rounds().size() - 1);
         SavedModel initial = inputs.initial();
         var model = new SavedModel(
                 initial.manifest(),
                 initial.frozen(),
                 initial.preprocessing(),
-                parameters(session, initial.manifest(), last.model().orElseThrow()));
+                parameters(session, initial.manifest(), run.result().model().orElseThrow()));
         if (model.id().equals(initial.id())) {
             screen.line("warning    no update improved the model, so it is unchanged; try a smaller --learning-rate");
         }
@@ -90,7 +82,7 @@ record ModelDelivery(Session session, ModelEvaluator evaluator, Screen screen, P
         Optional<Double> baseline = baselineLoss(inputs);
         TrainingResult result = inputs.test().isEmpty()
                 ? new TrainingResult(
-                        run, model, last.report().map(RoundReport::value), baseline, "validation", out, export)
+                        run, model, run.result().report().map(RoundReport::value), baseline, "validation", out, export)
                 : new TrainingResult(
                         run,
                         model,

@@ -3,7 +3,6 @@ package computer.autonet.cli.train;
 import computer.autonet.base.ProcessId;
 import computer.autonet.cli.progress.Screen;
 import computer.autonet.client.UnreachableException;
-import computer.autonet.protocol.project.Stage;
 import computer.autonet.terminal.CliException;
 import computer.autonet.terminal.Report;
 import computer.autonet.terminal.Session;
@@ -66,6 +65,7 @@ final class ModelSearch {
                     "round " + rung.lastRound() + " of " + schedule.rounds());
         }
         pollWhile(trial -> !trial.history().isSettled(), schedule.rounds(), "settling");
+        trials.forEach(SearchTrial::reclaim);
         return new SearchResult(trials, best(trials, 1).stream().findFirst());
     }
 
@@ -81,8 +81,7 @@ final class ModelSearch {
                 .filter(trial -> trial.isFundedUntil(rung.lastRound()))
                 .count();
         List<SearchTrial> candidates = running.stream()
-                .filter(trial ->
-                        !promoted.contains(trial) && !(trial.history().state().stage() instanceof Stage.Complete))
+                .filter(trial -> !promoted.contains(trial) && !trial.isClosed())
                 .toList();
         promoted.addAll(best(candidates, (int) Math.max(0, rung.trials() - taken)));
         promoted.forEach(trial -> trial.promote(rung.lastRound()));

@@ -19,8 +19,10 @@ import computer.autonet.protocol.project.ProjectState;
 import computer.autonet.protocol.project.ProjectTerms;
 import computer.autonet.protocol.project.RoundSummary;
 import computer.autonet.protocol.project.Stage;
+import computer.autonet.protocol.task.RoundReport;
 import computer.autonet.service.work.RoundRemarks;
 import computer.autonet.terminal.CliException;
+import computer.autonet.terminal.Report;
 import computer.autonet.terminal.Session;
 import java.math.BigDecimal;
 import java.util.List;
@@ -34,11 +36,13 @@ import java.util.concurrent.TimeUnit;
 final class ProjectFollower {
     private static final long POLL_MILLIS = 1_000;
 
-    /** A settled project: its valid rounds in order, the withdrawn ones, each participant's total pay, and what measured an encoder's rounds. */
+    /** A settled project: its valid rounds in order, the one that is delivered, the withdrawn ones, each participant's total pay, and what measured an encoder's rounds. */
     record Finished(
             ProcessId project,
             ProjectTerms terms,
             List<RoundSummary> rounds,
+            RoundSummary result,
+            boolean stoppedEarly,
             List<Integer> withdrawn,
             SortedMap<MemberKey, Amount> pay,
             Optional<EncoderMonitor> encoder) {}
@@ -88,12 +92,30 @@ final class ProjectFollower {
         }
         Finished run = history.finished(history.rounds(), encoder);
         int lost = history.state().countedRounds() - run.rounds().size();
-        if (lost > 0 && !run.rounds().isEmpty()) {
+        if (lost > 0) {
             screen.line(
                     "warning    challenges withdrew %d of %d rounds, which are not repeated; --from continues from the saved model",
                     lost, lost + run.rounds().size());
         }
+        if (run.stoppedEarly()) {
+            int skipped = terms.rounds() - history.state().countedRounds();
+            screen.line(
+                    "stopped    the loss has not improved since round %d; %s ATN for %s is returned",
+                    run.result().round(),
+                    rounded(terms.reward().share(skipped, 1)),
+                    Report.count(skipped, "unused round"));
+        }
+        warnIfWorseThanStart(run);
         return run;
+    }
+
+    /** The initial model is no round, so it cannot be the result. */
+    private void warnIfWorseThanStart(Finished run) {
+        long start =
+                run.rounds().get(0).report().map(RoundReport::baseLossMicros).orElse(0L);
+        if (start > 0 && start < run.result().report().orElseThrow().lossMicros()) {
+            screen.line("warning    the initial model had a lower validation loss than every round");
+        }
     }
 
     private void take(Event event, Metric metric, Optional<EncoderMonitor> encoder) {
@@ -145,8 +167,7 @@ final class ProjectFollower {
         if (round.report().filter(report -> !report.diverged().isEmpty()).isPresent()) {
             screen.line("warning    training diverged: its numbers overflowed; use a smaller --learning-rate");
         } else if (!round.accepted().isEmpty() && round.unaveraged().containsAll(round.accepted())) {
-            screen.line(
-                    "warning    training diverged or overfitted, so no update was used; use a smaller --learning-rate");
+            screen.line("note       the updates raised the validation loss, so none was used");
         }
         encoder.ifPresent(monitor -> monitor.printRound(session, round, screen));
     }

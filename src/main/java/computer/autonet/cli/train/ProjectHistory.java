@@ -10,6 +10,7 @@ import computer.autonet.protocol.project.ProjectState;
 import computer.autonet.protocol.project.RoundSummary;
 import computer.autonet.protocol.project.Stage;
 import computer.autonet.protocol.project.WithdrawnModel;
+import computer.autonet.service.settings.UserError;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -61,6 +62,12 @@ final class ProjectHistory {
                 .toList();
     }
 
+    /** BEST-04: the best of these rounds. */
+    Optional<RoundSummary> best(List<RoundSummary> rounds) {
+        int best = state().ranking().best(number -> rounds.stream().anyMatch(round -> round.round() == number));
+        return rounds.stream().filter(round -> round.round() == best).findFirst();
+    }
+
     Amount totalPay() {
         return pay.values().stream().reduce(Amount.ZERO, Amount::plus);
     }
@@ -72,7 +79,7 @@ final class ProjectHistory {
                 && founded.nonFinal().pending().isEmpty();
     }
 
-    /** The result of a settled project, whose model is that of the last of {@code rounds}. */
+    /** The result of a settled project, whose model is that of the best of {@code rounds}. */
     ProjectFollower.Finished finished(List<RoundSummary> rounds, Optional<EncoderMonitor> encoder) {
         if (!isSettled()) {
             throw new IllegalStateException(project + " is not settled");
@@ -80,6 +87,12 @@ final class ProjectHistory {
         List<Integer> withdrawn = state().nonFinal().withdrawn().stream()
                 .map(WithdrawnModel::round)
                 .toList();
-        return new ProjectFollower.Finished(project, state().terms(), rounds, withdrawn, pay, encoder);
+        RoundSummary result = best(rounds)
+                .orElseThrow(() -> new UserError(
+                        "NO_SUCH_MODEL",
+                        "the project was closed before it published a model, or all its models were withdrawn",
+                        "train again"));
+        return new ProjectFollower.Finished(
+                project, state().terms(), rounds, result, state().hasStoppedEarly(), withdrawn, pay, encoder);
     }
 }

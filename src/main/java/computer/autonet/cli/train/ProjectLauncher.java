@@ -105,12 +105,13 @@ record ProjectLauncher(Session session, SigningKey owner, Screen screen) {
         var payments = new OwnerPayments(session, owner.identity());
         return names.stream()
                 .flatMap(name -> payments.project(name).stream())
-                .filter(project -> order.isSearch() || !endedEarly(awaitCreation(project)))
+                .filter(project -> order.isSearch() || !isAbandoned(awaitCreation(project)))
                 .toList();
     }
 
-    private static boolean endedEarly(ProjectState.Founded state) {
+    private static boolean isAbandoned(ProjectState.Founded state) {
         return state.stage() instanceof Stage.Complete
+                && !state.hasStoppedEarly()
                 && Math.min(state.latestRound(), state.countedRounds())
                         < state.terms().rounds();
     }

@@ -44,7 +44,8 @@ final class RecipeFlags {
     @Option(
             names = "--rounds",
             paramLabel = "N",
-            description = "Rounds of training and averaging. Default: chosen for the model.")
+            description =
+                    "Run exactly this many rounds of training and averaging. Default: a limit chosen for the model; training stops sooner if the validation loss no longer improves.")
     @Nullable
     Integer rounds;
 
@@ -135,7 +136,8 @@ final class RecipeFlags {
                         samples, replaysAll ? 0 : defaultSamples(plan.toRecipe(), manifest.parameterCount())),
                 safeguards.forcedErrors(),
                 safeguards.aggregation(),
-                mode);
+                mode,
+                rounds == null);
     }
 
     TrainingPlan plan(ModelManifest manifest, int steps, int batch, int rateMicros) {

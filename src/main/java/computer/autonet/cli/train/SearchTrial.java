@@ -83,11 +83,9 @@ final class SearchTrial {
         return history.rounds().stream().limit(targetRound).toList();
     }
 
-    /** The latest validation result; empty if the trial has diverged or published nothing. */
+    /** The best validation result; empty if the trial has diverged or published nothing. */
     Optional<RoundReport> report() {
-        return hasDiverged()
-                ? Optional.empty()
-                : rounds().stream().reduce((earlier, later) -> later).flatMap(RoundSummary::report);
+        return hasDiverged() ? Optional.empty() : history.best(rounds()).flatMap(RoundSummary::report);
     }
 
     private boolean hasDiverged() {
@@ -118,13 +116,36 @@ final class SearchTrial {
         activeMillis = session.client().timer().millis();
     }
 
+    /** Whether the owner has ended the project. Leftover funds can also let it run past its rung and end by itself. */
+    boolean isClosed() {
+        return history.state().stage() instanceof Stage.Complete
+                && history.state().hasRoundsLeft();
+    }
+
+    /** Returns the funds of a promotion that arrived after the project had ended. */
+    void reclaim() {
+        if (!escrow().isZero()) {
+            var unused = send(new ProjectCommand.Close());
+        }
+    }
+
+    private Amount escrow() {
+        return session.await(session.client().account(project.hash())).state().balance();
+    }
+
     void drop() {
         status = Status.DROPPED;
     }
 
-    /** Whether the rung still waits for this trial. The last rung also waits for settlement. */
+    /** Whether the rung still waits for this trial. After its last round, that includes settlement. */
     boolean isTraining() {
-        return status == Status.RUNNING && (rounds().size() < targetRound || targetRound == job.rounds());
+        return status == Status.RUNNING
+                && (rounds().size() < targetRound || targetRound == job.rounds() || hasStoppedEarly());
+    }
+
+    /** A resumed search ignores a stop in a later rung. */
+    private boolean hasStoppedEarly() {
+        return history.state().hasStoppedEarly() && history.rounds().size() <= targetRound;
     }
 
     /**
@@ -149,7 +170,7 @@ final class SearchTrial {
     private void advance(boolean holdsUpOthers) {
         Stage stage = history.state().stage();
         if (history.isSettled()) {
-            if (rounds().size() == job.rounds()) {
+            if (rounds().size() == job.rounds() || hasStoppedEarly()) {
                 status = Status.FINISHED;
             } else {
                 fail("its project ended early");
@@ -157,10 +178,7 @@ final class SearchTrial {
         } else if (stage instanceof Stage.Paused paused) {
             if (!paused.reason().startsWith(UNFUNDED)) {
                 fail(RefusalWording.plain(paused.reason()));
-            } else if (session.await(session.client().account(project.hash()))
-                    .state()
-                    .balance()
-                    .covers(price(1))) {
+            } else if (escrow().covers(price(1))) {
                 var unused = send(new ProjectCommand.Resume());
             } else if (isIdle()) {
                 fail("failed attempts used up its funds");

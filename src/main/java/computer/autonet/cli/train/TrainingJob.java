@@ -13,8 +13,10 @@ import computer.autonet.port.training.TrainingPlan;
 import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.learning.Aggregation;
 import computer.autonet.protocol.project.PhaseTimes;
+import computer.autonet.protocol.task.BestRound;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 
 /** Everything that {@code train} asks of a network: the initial model, the data and the schedule. */
 record TrainingJob(
@@ -27,7 +29,8 @@ record TrainingJob(
         int samples,
         boolean forcedErrors,
         Aggregation aggregation,
-        Mode mode) {
+        Mode mode,
+        boolean stopsEarly) {
     /** Which of rules version 3's terms the project has. */
     enum Mode {
         /** None, as under earlier rules. */
@@ -41,13 +44,47 @@ record TrainingJob(
     /** Multiply-adds per millisecond of a slow machine. */
     private static final long EVALUATION_SPEED = 5_000_000;
 
+    private static final int MIN_PATIENCE = 3;
+
     boolean hasCheckers() {
         return mode == Mode.CHECKED;
     }
 
+    boolean decays() {
+        return true;
+    }
+
+    /** BEST-07. A self-supervised encoder keeps its last round, because its loss can rise while it improves. */
+    Optional<BestRound> bestRound() {
+        return initial.manifest().schema().learnsEmbeddings()
+                ? Optional.empty()
+                : Optional.of(new BestRound(stopsEarly ? patience() : 0));
+    }
+
+    /** A loss that stalls at a high rate often falls again as the rate decays, or when other shards have their turn. */
+    private int patience() {
+        int pass = data.shards().size() / solvers;
+        return Math.max(Math.max(MIN_PATIENCE, pass), decays() ? (rounds + 1) / 2 : 0);
+    }
+
     TrainingJob with(SavedModel model, TrainingPlan other) {
         return new TrainingJob(
-                model, data, other, rounds, solvers, coordinators, samples, forcedErrors, aggregation, mode);
+                model,
+                data,
+                other,
+                rounds,
+                solvers,
+                coordinators,
+                samples,
+                forcedErrors,
+                aggregation,
+                mode,
+                stopsEarly);
+    }
+
+    TrainingJob withoutEarlyStop() {
+        return new TrainingJob(
+                initial, data, plan, rounds, solvers, coordinators, samples, forcedErrors, aggregation, mode, false);
     }
 
     /** Reads every shard. */
@@ -85,6 +122,7 @@ record TrainingJob(
                         .with(plan.optimization().momentumMicros())
                         .with(plan.optimization().relativeEpsilonMicros())
                         .with(plan.optimization().eightBit() ? 1 : 0)
+                        .with(bestRound().map(BestRound::patience).orElse(0))
                         .hash();
     }
 

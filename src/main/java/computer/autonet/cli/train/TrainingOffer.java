@@ -85,9 +85,10 @@ record TrainingOffer(
         OwnerData complete = job.mode() == TrainingJob.Mode.PLAIN
                 ? scheduled
                 : scheduled.with(new ScalingTerms(
-                        job.plan().optimization(),
-                        job.hasCheckers(),
-                        step.map(time -> job.work(time).quorum(sharing, deadlines, law))));
+                                job.plan().optimization(),
+                                job.hasCheckers(),
+                                step.map(time -> job.work(time).quorum(sharing, deadlines, law)))
+                        .with(job.bestRound()));
         BiFunction<Amount, Integer, ProjectTerms> priced = (reward, samples) -> ProjectTerms.withOwnerData(
                         name,
                         job.plan().toRecipe(),

@@ -54,7 +54,7 @@ final class TrainingProgress implements WorkListener {
     synchronized void update(ProjectState.Founded project, String description) {
         requireWorkable();
         pending = project.nonFinal().pending().size();
-        rounds = ProjectReport.lastRound(project);
+        rounds = project.hasStoppedEarly() ? project.models().size() : ProjectReport.lastRound(project);
         solvers = project.terms().solvers();
         if (round == 0 || (project.stage() instanceof Stage.Gathering && !project.awaitsChecks())) {
             firstRound = project.round();

@@ -12,6 +12,7 @@ import computer.autonet.protocol.learning.Optimization;
 import computer.autonet.protocol.project.ProjectTerms;
 import computer.autonet.protocol.project.Recipe;
 import computer.autonet.protocol.project.RoundSummary;
+import computer.autonet.protocol.task.BestRound;
 import computer.autonet.protocol.task.RoundReport;
 import computer.autonet.terminal.Program;
 import computer.autonet.terminal.Report;
@@ -55,6 +56,13 @@ record TrainingResult(
                         fromMicros(recipe.learningRateMicros()),
                         recipe.seed()));
         optimiser(terms.scalingOrNone().optimization()).ifPresent(text -> lines.put("optimiser", text));
+        terms.scalingOrNone()
+                .bestRound()
+                .map(BestRound::patience)
+                .filter(patience -> patience > 0 && patience + 1 < terms.rounds())
+                .ifPresent(patience -> lines.put(
+                        "patience",
+                        "stops after " + Report.count(patience, "round") + " without a lower validation loss"));
         lines.put("replay", replay(terms));
         if (terms.safeguardsOrNone().aggregation() != Aggregation.FEDAVG) {
             lines.put("aggregate", terms.aggregationRule().name());
@@ -149,6 +157,11 @@ record TrainingResult(
                 .forEach((member, amount) -> screen.line(
                         "paid       %-11s %s  %s ATN",
                         member.role().label(), member.identity().brief(), ProjectFollower.rounded(amount)));
+        if (run.terms().scalingOrNone().bestRound().isPresent()) {
+            screen.line(
+                    "result     round %d, which has the lowest validation loss",
+                    run.result().round());
+        }
         screen.line("%-10s %s", metric().label(), score());
         run.encoder().ifPresent(monitor -> monitor.printResult(model.parameters(), screen));
         screen.line("saved      model %s in %s", model.id().hash().brief(), TerminalText.escape(out.toString()));
@@ -191,6 +204,8 @@ record TrainingResult(
                                         .with("role", paid.getKey().role().label())
                                         .with("earned", paid.getValue()))
                                 .toList())
+                .with("result round", run.result().round())
+                .with("stopped early", run.stoppedEarly())
                 .with("withdrawn rounds", (Object) run.withdrawn())
                 .with("escape probability", run.terms().escapeProbability())
                 .with("project", run.project())

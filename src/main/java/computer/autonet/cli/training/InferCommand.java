@@ -57,7 +57,7 @@ public final class InferCommand implements Callable<Integer> {
             names = "--round",
             paramLabel = "N",
             defaultValue = "0",
-            description = "The model's round; 0, the default, is the latest.")
+            description = "The model's round; 0, the default, is the project's result.")
     int round;
 
     @Option(

@@ -71,11 +71,18 @@ public final class ModelCommands implements Runnable {
                                     .setProject(Ids.toProto(id))
                                     .build()))
                     .getModelsList();
+            Optional<Integer> result = models.stream()
+                    .filter(model -> model.getRank() == 1)
+                    .map(Model::getRound)
+                    .findFirst();
             boolean allFinal = models.stream().allMatch(ModelCommands::isFinal);
             List<Report> rows = models.stream()
                     .map(model -> withMetric(report(model, !allFinal), model, output.json()))
                     .toList();
-            output.print(new Report().with("project", id).with("models", rows));
+            output.print(new Report()
+                    .with("project", id)
+                    .with("result round", result)
+                    .with("models", rows));
         }
         return 0;
     }
@@ -98,7 +105,7 @@ public final class ModelCommands implements Runnable {
         if (!isFinal(model)) {
             output.progress("warning: the model of round " + model.getRound()
                     + (model.hasWithdrawnBy()
-                            ? " was withdrawn after a challenge or check; leave out --round for the latest good one"
+                            ? " was withdrawn after a challenge or check; leave out --round for the project's result"
                             : " is pending, and can still be withdrawn"));
         }
     }
@@ -151,7 +158,7 @@ public final class ModelCommands implements Runnable {
                             names = "--round",
                             paramLabel = "N",
                             defaultValue = "0",
-                            description = "0, the default, is the latest.")
+                            description = "0, the default, is the project's result.")
                     int round,
             @Option(
                             names = "--layer",

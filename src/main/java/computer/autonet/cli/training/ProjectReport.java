@@ -57,8 +57,10 @@ public final class ProjectReport {
                 .with("owner", state.owner())
                 .with("stage", stage(state, law))
                 .with("round", position(state))
+                .with("stopped early", state.hasStoppedEarly())
                 .with("attempt", state.attempt())
                 .with("published", state.models().size())
+                .with("result round", Optional.of(state.ranking().best()).filter(round -> round > 0))
                 .with("reward", terms.reward())
                 .with("pay", pay(terms))
                 .with("escrow", escrow)
@@ -76,7 +78,7 @@ public final class ProjectReport {
     }
 
     private static String position(ProjectState.Founded state) {
-        return Math.min(state.round(), lastRound(state)) + " of " + lastRound(state);
+        return (state.hasRoundsLeft() ? state.round() : state.models().size()) + " of " + lastRound(state);
     }
 
     /** The number of the project's last round. Each round that a check withdraws adds one. */
@@ -235,7 +237,10 @@ public final class ProjectReport {
         }
         int pending = state.nonFinal().pending().size();
         if (stage instanceof Stage.Gathering && state.awaitsChecks()) {
-            return "waiting for the checks of " + Report.count(pending, "pending round");
+            return (state.terms().challenges().isPresent()
+                            ? "waiting for challenges of "
+                            : "waiting for the checks of ")
+                    + Report.count(pending, "pending round");
         }
         if (stage instanceof Stage.Gathering && pending >= ChallengeTerms.MAX_PENDING_ROUNDS) {
             return "waiting for the oldest of " + pending + " pending rounds to be settled";
@@ -253,7 +258,7 @@ public final class ProjectReport {
         if (stage instanceof Stage.Funding) {
             return "setting the reward aside";
         }
-        return (state.countedRounds() < state.terms().rounds() ? "closed by its owner" : "complete")
+        return (state.hasRoundsLeft() ? "closed by its owner" : "complete")
                 + (pending == 0 ? "" : "; waiting for challenges of " + Report.count(pending, "round"));
     }
 

@@ -57,7 +57,7 @@ public final class MarketBuyer implements AutoCloseable {
 
     private final Map<Long, MarketRequest> pending = new ConcurrentHashMap<>();
     private final Map<Hash, Long> avoidedUntil = new ConcurrentHashMap<>();
-    private List<Map.Entry<Hash, MarketProvider>> cachedOffers = List.of();
+    private Optional<MarketClient.Catalogue> cached = Optional.empty();
     private volatile long refreshMillis;
 
     private record Ended(MarketRequest request, Event outcome) {}
@@ -104,7 +104,7 @@ public final class MarketBuyer implements AutoCloseable {
         }
     }
 
-    /** Asks the newest model on offer, at any price that the budget covers. */
+    /** Asks the best model on offer, at any price that the budget covers. */
     public PaidAnswer ask(byte[] request, int maxUnits) {
         return ask(request, maxUnits, 0, Optional.empty());
     }
@@ -112,7 +112,7 @@ public final class MarketBuyer implements AutoCloseable {
     /**
      * Tries the providers of a round in the order of their prices. At most one of them is paid.
      *
-     * @param round 0 for the newest on offer
+     * @param round 0 for the best on offer
      * @throws RefusedException with the reason of the first provider if none answers
      */
     public PaidAnswer ask(byte[] request, int maxUnits, int round, Optional<Amount> maxPrice) {
@@ -146,24 +146,25 @@ public final class MarketBuyer implements AutoCloseable {
     }
 
     /** A read costs the node more than a request does, so concurrent requests share one. */
-    private synchronized List<Map.Entry<Hash, MarketProvider>> offers() {
+    private synchronized MarketClient.Catalogue catalogue() {
         long now = market.client().timer().millis();
         if (now >= refreshMillis) {
             // Set first, so that an offer made during the read causes another.
             refreshMillis = now + REFRESH_MILLIS;
             try {
-                cachedOffers = market.offers();
+                cached = Optional.of(market.catalogue());
             } catch (RuntimeException e) {
                 refreshMillis = 0;
                 throw e;
             }
             avoidedUntil.values().removeIf(until -> until < now);
         }
-        return cachedOffers;
+        return cached.orElseThrow();
     }
 
     private List<Map.Entry<Hash, MarketProvider>> candidates(int round, Optional<Amount> maxPrice) {
-        List<Map.Entry<Hash, MarketProvider>> offers = offers();
+        MarketClient.Catalogue catalogue = catalogue();
+        List<Map.Entry<Hash, MarketProvider>> offers = catalogue.offers();
         var affordable = offers.stream()
                 .filter(row -> maxPrice.map(
                                 most -> most.covers(row.getValue().offer().price()))
@@ -176,7 +177,7 @@ public final class MarketBuyer implements AutoCloseable {
                             + maxPrice.orElseThrow() + " can be paid",
                     "raise the budget or the price limit");
         }
-        int wanted = round == 0 ? market.newestRound(affordable) : round;
+        int wanted = round == 0 ? market.bestRound(catalogue.ranking(), affordable) : round;
         Set<Hash> avoided = Set.copyOf(avoidedUntil.keySet());
         return affordable.stream()
                 .filter(row -> row.getValue().offer().round() == wanted)

@@ -26,6 +26,7 @@ import computer.autonet.protocol.process.Input;
 import computer.autonet.protocol.process.Receipt;
 import computer.autonet.protocol.process.Refusal;
 import computer.autonet.protocol.project.ProjectState;
+import computer.autonet.protocol.project.RoundRanking;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -104,11 +105,20 @@ public record MarketClient(NetworkClient client, ProcessId id) {
 
     /** The active providers of models that are published and not withdrawn, cheapest first. */
     public List<Map.Entry<Hash, MarketProvider>> offers() {
+        return catalogue().offers();
+    }
+
+    /** The {@link #offers}, and the ranking of the project's rounds when they were read. */
+    record Catalogue(List<Map.Entry<Hash, MarketProvider>> offers, RoundRanking ranking) {}
+
+    Catalogue catalogue() {
         MarketState state = observe(MarketRules.MAX_PROVIDERS).state();
         ProjectState.Founded project = project(state.terms().orElseThrow().project());
-        return state.ranking().stream()
-                .filter(row -> isUsable(project, row.getValue().offer().round()))
-                .toList();
+        return new Catalogue(
+                state.ranking().stream()
+                        .filter(row -> isUsable(project, row.getValue().offer().round()))
+                        .toList(),
+                project.ranking());
     }
 
     /** Whether the round's model is published and not withdrawn. */
@@ -116,16 +126,19 @@ public record MarketClient(NetworkClient client, ProcessId id) {
         return round >= 1 && round <= project.models().size() && !project.isWithdrawn(round);
     }
 
-    /** The newest round on offer. */
+    /** BEST-04: the best round on offer. */
     public int servedRound() {
-        return newestRound(offers());
+        Catalogue catalogue = catalogue();
+        return bestRound(catalogue.ranking(), catalogue.offers());
     }
 
-    int newestRound(List<Map.Entry<Hash, MarketProvider>> offers) {
-        return offers.stream()
-                .mapToInt(row -> row.getValue().offer().round())
-                .max()
-                .orElseThrow(this::noProvider);
+    int bestRound(RoundRanking ranking, List<Map.Entry<Hash, MarketProvider>> offers) {
+        int best = ranking.best(
+                round -> offers.stream().anyMatch(row -> row.getValue().offer().round() == round));
+        if (best == 0) {
+            throw noProvider();
+        }
+        return best;
     }
 
     RefusedException noProvider() {

@@ -44,7 +44,7 @@ public final class InferenceProvider implements AutoCloseable {
     /** Three bytes each still fit in a decline. */
     private static final int MAX_REASON_CHARS = 320;
 
-    /** The operator's choices. Round 0 follows the project's latest model. */
+    /** The operator's choices. Round 0 follows the project's result. */
     public record Listing(Amount price, Amount stake, int capacity, int round) {}
 
     private final MarketClient market;

@@ -79,8 +79,7 @@ final class CheckRunner {
         // After the last round the owner waits for the checks, so other projects must not starve them.
         var state = (ProjectState.Founded) seen.state();
         var scheduling = new CheckerDuty.Scheduling(
-                () -> context.working().getAsBoolean() && due.getAsBoolean(),
-                state.countedRounds() < state.terms().rounds());
+                () -> context.working().getAsBoolean() && due.getAsBoolean(), state.hasRoundsLeft());
         return context.unlessOvertaken(duty.perform(job, scheduling), job.round(), due);
     }
 

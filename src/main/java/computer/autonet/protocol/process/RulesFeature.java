@@ -19,7 +19,7 @@ public enum RulesFeature {
     PROPOSAL_REVIEWS(2, "a review by language models"),
     ROUND_REPORTS(2, "a report of a round's metric"),
     SAFEGUARDS(2, "forced errors, challenges, robust aggregation and consortia", Wording.PLURAL_TERMS),
-    SCALING(3, "training with checkers, a quorum or an outer optimiser");
+    SCALING(3, "training with checkers, a quorum, early stopping or an outer optimiser");
 
     /** The version of new networks. It is unreleased, so new features belong to it. */
     public static final int LATEST_VERSION = 3;

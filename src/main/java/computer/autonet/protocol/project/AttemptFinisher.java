@@ -115,7 +115,7 @@ final class AttemptFinisher {
                 paid);
         if (progress.state().countedRounds() >= progress.state().terms().rounds()) {
             settlement.finish(progress);
-        } else if (keepsDiverging()) {
+        } else if (keepsDiverging() && !progress.state().hasStoppedEarly()) {
             progress.pause("every training diverged in the last "
                     + progress.state().terms().attempts()
                     + " rounds; close the project and create one with a lower learning rate");

@@ -55,7 +55,7 @@ final class CheckedSettlement extends SettlementPolicy {
 
     @Override
     int servedRound(ProjectState.Founded state) {
-        return state.settledRound();
+        return state.ranking().best(state::isFinal);
     }
 
     @Override
@@ -104,8 +104,7 @@ final class CheckedSettlement extends SettlementPolicy {
     }
 
     private static boolean isEnding(ProjectState.Founded state) {
-        return state.scalingOrInitial().closing()
-                || state.countedRounds() >= state.terms().rounds();
+        return state.scalingOrInitial().closing() || !state.hasRoundsLeft();
     }
 
     /** CHECK-11. */

@@ -186,6 +186,20 @@ public sealed interface ProjectState {
             return settled == 0 ? Optional.empty() : Optional.of(models.get(settled - 1));
         }
 
+        public RoundRanking ranking() {
+            return new RoundRanking(this);
+        }
+
+        /** BEST-05: whether the remaining rounds are skipped. Withdrawing a pending round can reverse that. */
+        public boolean hasStoppedEarly() {
+            return countedRounds() < terms.rounds() && ranking().hasStalled();
+        }
+
+        /** Whether another round is due, as far as the terms decide it. */
+        public boolean hasRoundsLeft() {
+            return countedRounds() < terms.rounds() && !ranking().hasStalled();
+        }
+
         /** CHECK-12: the round whose model a market serves by default; 0 if there is none. */
         public int servedRound() {
             return RoundPolicies.settlement(terms).servedRound(this);
@@ -213,7 +227,7 @@ public sealed interface ProjectState {
             return Optional.of(previous == 0 ? terms.initialModel() : models.get(previous - 1));
         }
 
-        /** Whether the project is idle because checks are unfinished, and not for lack of members. */
+        /** Whether the project is idle because checks or challenges are unfinished, and not for lack of members. */
         public boolean awaitsChecks() {
             return stage instanceof Stage.Gathering
                     && RoundPolicies.settlement(terms).awaitsChecks(this);
@@ -449,6 +463,11 @@ public sealed interface ProjectState {
                     next.turns = List.of();
                     next.round = round + 1;
                     next.attempt = 0;
+                    if (ranking().isByLoss()) {
+                        next.scaling = Optional.of(next.scaling
+                                .orElse(ScalingState.INITIAL)
+                                .withLoss(summary.report().orElseThrow()));
+                    }
                 }
             });
         }

@@ -11,6 +11,7 @@ import computer.autonet.protocol.law.Unit;
 import computer.autonet.protocol.learning.Optimization;
 import computer.autonet.protocol.process.Refusal;
 import computer.autonet.protocol.process.RulesFeature;
+import computer.autonet.protocol.task.BestRound;
 import computer.autonet.protocol.task.Quorum;
 import computer.autonet.protocol.task.Safeguards;
 import computer.autonet.protocol.task.ScalingTerms;
@@ -81,7 +82,17 @@ public record ProjectTermsValidator(ProjectTerms terms, Law law) {
                 .unlessEnacted(law)
                 .or(() -> unfitOptimization(scaling.optimization()))
                 .or(() -> scaling.quorum().flatMap(this::unfitQuorum))
-                .or(() -> scaling.checkers() ? unfitCheckers() : Optional.empty());
+                .or(() -> scaling.checkers() ? unfitCheckers() : Optional.empty())
+                .or(() -> scaling.bestRound().flatMap(ProjectTermsValidator::unfitPatience));
+    }
+
+    /** BEST-01. */
+    private static Optional<Refusal> unfitPatience(BestRound term) {
+        return term.patience() < 0 || term.patience() > ProjectTerms.MAX_ROUNDS
+                ? no(
+                        "the patience is " + term.patience() + " rounds",
+                        "give 1 to " + ProjectTerms.MAX_ROUNDS + ", or 0 to run all rounds")
+                : Optional.empty();
     }
 
     private Optional<Refusal> unfitOptimization(Optimization chosen) {

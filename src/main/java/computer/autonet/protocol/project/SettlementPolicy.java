@@ -49,17 +49,24 @@ public abstract sealed class SettlementPolicy
 
     /** The round whose model consumers get by default. */
     int servedRound(ProjectState.Founded state) {
-        return state.latestRound();
+        return state.ranking().best();
     }
 
-    /** Whether unfinished checks keep the next attempt from opening. */
+    /** Whether pending rounds keep the next attempt from opening. BEST-06: a forged round must not end a project. */
     boolean awaitsChecks(ProjectState.Founded state) {
-        return false;
+        return state.hasStoppedEarly() && !state.nonFinal().pending().isEmpty();
     }
 
     /** Returns whether another attempt may open; if not, records what the project does instead. */
     boolean admitAttempt(ProjectTransition progress) {
-        return true;
+        if (awaitsChecks(progress.state())) {
+            progress.awaitMembers();
+        } else if (progress.state().hasStoppedEarly()) {
+            progress.complete();
+        } else {
+            return true;
+        }
+        return false;
     }
 
     /** Acts on the publication of the last round. */

@@ -14,17 +14,35 @@ import java.util.regex.Pattern;
  * @param valueMicros the metric in millionths
  * @param lossMicros the mean loss in millionths
  * @param diverged solvers whose training diverges when it is replayed, ascending (OWNED-10)
+ * @param baseLossMicros the mean loss of the model that the round started from; 0 unless the terms ask for it (BEST-02)
  */
-public record RoundReport(String metric, long valueMicros, long lossMicros, List<Identity> diverged) {
+public record RoundReport(
+        String metric, long valueMicros, long lossMicros, List<Identity> diverged, long baseLossMicros) {
     private static final Pattern METRIC = Pattern.compile("[a-z][a-z0-9-]{0,31}");
 
     public RoundReport {
         diverged = List.copyOf(diverged);
     }
 
+    /** A report without the base's loss. */
+    public RoundReport(String metric, long valueMicros, long lossMicros, List<Identity> diverged) {
+        this(metric, valueMicros, lossMicros, diverged, 0);
+    }
+
     /** Rounds both figures to millionths. */
     public static RoundReport of(String metric, double value, double loss, List<Identity> diverged) {
         return new RoundReport(metric, Math.round(value * Law.WHOLE), Math.round(loss * Law.WHOLE), diverged);
+    }
+
+    /** Adds the base's loss if the task's terms ask for it. */
+    public RoundReport withBaseLoss(TaskTerms terms, double loss) {
+        return takesBaseLoss(terms)
+                ? new RoundReport(metric, valueMicros, lossMicros, diverged, Math.round(loss * Law.WHOLE))
+                : this;
+    }
+
+    private static boolean takesBaseLoss(TaskTerms terms) {
+        return terms.scalingOrNone().bestRound().isPresent();
     }
 
     public double value() {
@@ -36,21 +54,28 @@ public record RoundReport(String metric, long valueMicros, long lossMicros, List
     }
 
     /** @param unaveraged the solvers that the same vote leaves out of the average, ascending */
-    boolean isWellFormed(List<Identity> unaveraged) {
+    boolean isWellFormed(TaskTerms terms, List<Identity> unaveraged) {
         return METRIC.matcher(metric).matches()
                 && valueMicros >= 0
                 && lossMicros >= 0
+                && (baseLossMicros == 0 || (baseLossMicros > 0 && takesBaseLoss(terms)))
                 && unaveraged.stream().filter(diverged::contains).toList().equals(diverged);
     }
 
     /** Extends a commitment to the rest of a vote by this report. */
     Hash extend(Hash commitment) {
-        return Commitment.tagged("autonet/report/1")
+        Hash plain = Commitment.tagged("autonet/report/1")
                 .with(commitment)
                 .with(metric)
                 .with(valueMicros)
                 .with(lossMicros)
                 .withAll(Commitments.addresses(diverged))
                 .hash();
+        return baseLossMicros == 0
+                ? plain
+                : Commitment.tagged("autonet/report/2")
+                        .with(plain)
+                        .with(baseLossMicros)
+                        .hash();
     }
 }

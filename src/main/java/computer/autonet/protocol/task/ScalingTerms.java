@@ -4,17 +4,33 @@ import computer.autonet.protocol.learning.Optimization;
 import java.util.Optional;
 
 /**
- * The optional terms with which more solvers finish sooner (SCALE-01). Each works without the others.
+ * The optional terms with which a project finishes sooner (SCALE-01). Each works without the others.
  *
  * @param momentumMicros the outer momentum in millionths; 0 for none
  * @param relativeEpsilonMicros the inner optimiser's epsilon in millionths of the root mean second moment; 0 for plain Adam
  * @param eightBit whether updates are eight-bit deltas
  * @param checkers whether checkers replay updates after publication, in place of the round's committee
  * @param quorum present if phases close without their slowest members
+ * @param bestRound present if the result is the best round, and not the last
  */
 public record ScalingTerms(
-        int momentumMicros, int relativeEpsilonMicros, boolean eightBit, boolean checkers, Optional<Quorum> quorum) {
+        int momentumMicros,
+        int relativeEpsilonMicros,
+        boolean eightBit,
+        boolean checkers,
+        Optional<Quorum> quorum,
+        Optional<BestRound> bestRound) {
     public static final ScalingTerms NONE = new ScalingTerms(Optimization.PLAIN, false, Optional.empty());
+
+    /** Terms whose result is the last round. */
+    public ScalingTerms(
+            int momentumMicros,
+            int relativeEpsilonMicros,
+            boolean eightBit,
+            boolean checkers,
+            Optional<Quorum> quorum) {
+        this(momentumMicros, relativeEpsilonMicros, eightBit, checkers, quorum, Optional.empty());
+    }
 
     public ScalingTerms(Optimization optimization, boolean checkers, Optional<Quorum> quorum) {
         this(
@@ -23,6 +39,10 @@ public record ScalingTerms(
                 optimization.eightBit(),
                 checkers,
                 quorum);
+    }
+
+    public ScalingTerms with(Optional<BestRound> result) {
+        return new ScalingTerms(momentumMicros, relativeEpsilonMicros, eightBit, checkers, quorum, result);
     }
 
     public Optimization optimization() {

@@ -54,7 +54,7 @@ public sealed class ShardVerification extends VerificationPolicy permits Deferre
     @Override
     boolean acceptsFindings(TaskTerms terms, Vote vote) {
         return vote.report()
-                        .filter(report -> report.isWellFormed(vote.unaveraged()))
+                        .filter(report -> report.isWellFormed(terms, vote.unaveraged()))
                         .isPresent()
                 && vote.rejected().isEmpty()
                 && vote.copied().isEmpty()

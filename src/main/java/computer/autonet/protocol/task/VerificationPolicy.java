@@ -129,7 +129,7 @@ public abstract sealed class VerificationPolicy permits HoldoutVerification, Ple
 
     /** Whether a vote has only findings that this kind of verification can produce. */
     boolean acceptsFindings(TaskTerms terms, Vote vote) {
-        return vote.report().stream().allMatch(report -> terms.takesReports() && report.isWellFormed(List.of()));
+        return vote.report().stream().allMatch(report -> terms.takesReports() && report.isWellFormed(terms, List.of()));
     }
 
     /** Orders accepted updates for averaging; they arrive in the order of their solvers' addresses. */

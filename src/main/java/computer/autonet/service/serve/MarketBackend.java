@@ -20,7 +20,7 @@ import java.util.function.Supplier;
 /**
  * Buys the server's answers on one tab.
  *
- * @param round 0 for the newest on offer
+ * @param round 0 for the best on offer
  */
 public record MarketBackend(MarketBuyer buyer, int round, Optional<Amount> maxPrice) {
 

@@ -64,7 +64,7 @@ public final class RemoteModel {
                 .toList();
     }
 
-    /** The model of a round; 0 is the latest. */
+    /** The model of a round; 0 is the project's result. */
     public static RemoteModel find(Session session, String project, int round) {
         ProcessId id = session.process(Kind.PROJECT, project);
         session.project(id);

@@ -91,7 +91,8 @@ class ModelSearchTest {
         assertThat(result.at("/metrics/accuracy").asDouble()).isLessThan(0.3);
         assertThat(result.get("project")).isEqualTo(best.get("project"));
         assertThat(ModelFolder.read(folder.resolve("model")).id())
-                .hasToString(result.at("/rounds/1/model").asText());
+                .hasToString(result.at("/rounds/" + (result.get("resultRound").asInt() - 1) + "/model")
+                        .asText());
     }
 
     private static void assertPaidOnce(ProjectLauncher launcher, List<ProcessId> projects) {

@@ -34,6 +34,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
 /** A member of a {@link ScriptedProject}. It has one processor, on which a training takes time and yields only hashes. */
@@ -74,6 +75,7 @@ final class ScriptedMember {
     BooleanSupplier awayWhen = () -> false;
     Predicate<TaskTerms> forgesWhen = terms -> false;
     BooleanSupplier vanishesWhen = () -> false;
+    Function<TaskTerms, RoundReport> report = terms -> RoundReport.of("accuracy", 0.5, 1, List.of());
     int trainings;
 
     private final ScriptedProject project;
@@ -230,7 +232,7 @@ final class ScriptedMember {
         evidence.solutions().keySet().forEach(solver -> scores.put(solver, Law.WHOLE));
         unreadable.forEach(scores::remove);
         return new Vote(scores, List.of(), unreadable, List.of(), votesWrongly ? FORGED_SECRET : SALT)
-                .with(RoundReport.of("accuracy", 0.5, 1, List.of()));
+                .with(report.apply(evidence.terms()));
     }
 
     private Optional<ProjectCommand> answer(CheckJob job) {

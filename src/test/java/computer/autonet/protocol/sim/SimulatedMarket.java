@@ -56,7 +56,12 @@ final class SimulatedMarket {
     private final Map<Hash, Amount> before = new HashMap<>();
 
     SimulatedMarket(long seed, World.Faults faults) {
-        court = new ChallengeCourt(seed);
+        this(new ChallengeCourt(seed), faults);
+    }
+
+    /** Runs the court's project, and sells its models. */
+    SimulatedMarket(ChallengeCourt court, World.Faults faults) {
+        this.court = court;
 
         court.start().finish();
         workshop = court.workshop;

@@ -140,10 +140,11 @@ final class OwnerDataVoter {
                         Tables.empty(),
                         evidence)
                 .with(RoundReport.of(
-                        Recipes.model(terms.recipe()).schema().metric().label(),
-                        after.metric(),
-                        after.loss(),
-                        diverged));
+                                Recipes.model(terms.recipe()).schema().metric().label(),
+                                after.metric(),
+                                after.loss(),
+                                diverged)
+                        .withBaseLoss(terms, selection.before().loss()));
     }
 
     private static List<Identity> solvers(List<Checked> checked, Verdict verdict) {

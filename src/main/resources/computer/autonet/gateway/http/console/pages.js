@@ -42,7 +42,7 @@ const truth = sets => !sets ? "the owner's validation set measures each round"
   : sets === 1 ? "one party's held-out set evaluates each round" : `held-out sets of ${sets} proposers evaluate each round`;
 
 const projectRow = ({ id, state }) => [
-  link(id, state.terms?.name || brief(id)), `${Math.min(state.round, lastRound(state))} of ${lastRound(state)}`,
+  link(id, state.terms?.name || brief(id)), `${state.stage.complete ? state.models.length : Math.min(state.round, lastRound(state))} of ${lastRound(state)}`,
   String(state.models.length), stage(state), atn(state.terms.reward), projectData(state.terms), truth(state.terms.truths)];
 
 const projectTable = found => table('Projects', ['name', 'round', '#published', 'stage', '#reward in ATN', 'data', 'evaluation'],
@@ -278,13 +278,20 @@ function published({ round, model }, finality) {
   return `${name}, ${pending.openChallenges ? 'challenged' : `open to challenges until ${time(pending.closesMillis)}`}`;
 }
 
-function project(id, state, entries) {
+/** The model that the gateway ranks first. */
+async function result(id, { terms }) {
+  const best = (await get('ListModels', { project: id })).models.find(({ rank }) => rank === 1);
+  if (!best) return 'none';
+  return `round ${best.round}, ${terms.ownerData?.scaling?.bestRound ? 'with the lowest validation loss' : 'the newest valid one'}`;
+}
+
+async function project(id, state, entries) {
   const rounds = state.summaries ?? [];
   return [
     facts([['stage', stage(state)], ['owner', person(state.owner)], ['reward', `${atn(state.terms.reward)} ATN a round`],
       ['model', state.terms.recipe.manifest ? `${state.terms.recipe.model}, ${state.terms.recipe.manifest.parameterCount} trainable parameters`
         : `${state.terms.recipe.model} ${state.terms.recipe.rows}x${state.terms.recipe.cols}, ${state.terms.recipe.classes} classes`],
-      ['data', projectData(state.terms)], ['evaluation', truth(state.terms.truths)]]),
+      ['data', projectData(state.terms)], ['evaluation', truth(state.terms.truths)], ['result', await result(id, state)]]),
     measured(id, state),
     section('Rounds', table('Attempts', ['#round', '#attempt', 'accepted', 'rejected', 'inactive', 'outcome', '#earned in ATN', 'task'],
       rounds.map(each => [String(each.round), String(each.attempt), each.accepted.flatMap(who => [person(who), each.unaveraged.includes(who) ? ' (not averaged) ' : ' ']),
@@ -358,7 +365,7 @@ async function one(id) {
   const kind = id.split(':')[0];
   const { state, entries, phase } = await process(id);
   const { entries: read, since } = await log(id, entries, kind === 'project' || kind === 'task' ? KEPT : SHOWN);
-  const special = kind === 'project' && state.terms ? project(id, state, read)
+  const special = kind === 'project' && state.terms ? await project(id, state, read)
     : kind === 'bridge' && state.terms ? await bridge(id)
     : kind === 'deployment' && state.circle ? await deployment(id)
     : kind === 'autoid' && state.rows?.length ? await identityTree(id, state)
