@@ -18,7 +18,7 @@ import computer.autonet.protocol.learning.TreeEnsemble;
 import java.util.List;
 import java.util.Map;
 
-/** The family {@code trees}: gradient-boosted decision trees for classification and regression on tables. */
+/** The family {@code trees}: gradient-boosted decision trees for classification and regression on tables (TREE-08). */
 public final class TreesFamily extends ReproducibleFamily {
     public static final String NAME = "trees";
 
