@@ -51,11 +51,8 @@ final class InferenceMessages {
         for (int i = 0; i < samples.size(); i++) {
             Sample sample = samples.get(i);
             if (model.schema().input() instanceof ExampleSchema.Features features) {
-                if (!sample.getValuesList().stream().allMatch(Float::isFinite)) {
-                    throw invalid("input " + i + " has a value that is not finite", "send 0 for a missing value");
-                }
                 examples.addFeatures(
-                        values(sample, i, features.numeric(), model),
+                        finiteValues(sample, i, features.numeric(), model),
                         codes(sample, i, features.categories(), model),
                         0);
             } else if (model.schema().input() instanceof ExampleSchema.Tokens tokens) {
@@ -68,6 +65,18 @@ final class InferenceMessages {
                 }
                 examples.addTokens(
                         codes(sample, i, Collections.nCopies(sample.getCodesCount(), tokens.vocabulary()), model), 0);
+            } else if (model.schema().input() instanceof ExampleSchema.TextAndFeatures both) {
+                if (sample.getCodesCount() < both.minCodes() || sample.getCodesCount() > both.maxCodes()) {
+                    throw invalid(
+                            "input " + i + " has " + sample.getCodesCount() + " codes",
+                            "send " + both.minCodes() + " to " + both.maxCodes()
+                                    + ": the categories, then the token ids");
+                }
+                List<Integer> bounds = IntStream.range(0, sample.getCodesCount())
+                        .mapToObj(both::codeBound)
+                        .toList();
+                examples.addTextAndFeatures(
+                        finiteValues(sample, i, both.features().numeric(), model), codes(sample, i, bounds, model), 0);
             } else {
                 examples.addImage(quantize(pixels(sample, i, model)), 0);
             }
@@ -76,8 +85,13 @@ final class InferenceMessages {
     }
 
     private static void requireBounded(ExampleSchema schema, List<Sample> samples) {
-        if (schema.input() instanceof ExampleSchema.Tokens
-                && samples.stream().mapToInt(Sample::getCodesCount).sum() > InputBatch.MAX_TOKENS) {
+        int categories =
+                schema.input().featurePart().map(row -> row.categories().size()).orElse(0);
+        if (schema.input().textPart().isPresent()
+                && samples.stream()
+                                .mapToInt(sample -> sample.getCodesCount() - categories)
+                                .sum()
+                        > InputBatch.MAX_TOKENS) {
             throw invalid("the request has more than " + InputBatch.MAX_TOKENS + " tokens", "split the batch");
         }
         if (schema.target() instanceof ExampleSchema.Classes classes
@@ -93,6 +107,13 @@ final class InferenceMessages {
             pixels[k] = (byte) Math.round(values[k] * 255);
         }
         return pixels;
+    }
+
+    private static float[] finiteValues(Sample sample, int index, int count, ModelDefinition model) {
+        if (!sample.getValuesList().stream().allMatch(Float::isFinite)) {
+            throw invalid("input " + index + " has a value that is not finite", "send 0 for a missing value");
+        }
+        return values(sample, index, count, model);
     }
 
     private static float[] values(Sample sample, int index, int count, ModelDefinition model) {

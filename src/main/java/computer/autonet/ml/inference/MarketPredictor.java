@@ -145,7 +145,7 @@ final class MarketPredictor implements MarketModel {
     }
 
     private ObjectNode predict(EncodedExamples examples) {
-        if (schema.input() instanceof ExampleSchema.Tokens) {
+        if (schema.input().textPart().isPresent()) {
             var unused = countTokens(IntStream.range(0, examples.count()).mapToObj(examples::tokens));
         }
         if (schema.target() instanceof ExampleSchema.Classes classes

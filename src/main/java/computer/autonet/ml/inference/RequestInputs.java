@@ -77,6 +77,11 @@ final class RequestInputs {
                                 items(sample.path("codes"), "codes", 1, tokens.maxLength()),
                                 position -> tokens.vocabulary()),
                         0);
+            } else if (schema.input() instanceof ExampleSchema.TextAndFeatures both) {
+                examples.addTextAndFeatures(
+                        values(sample, both.features().numeric()),
+                        codes(items(sample.path("codes"), "codes", both.minCodes(), both.maxCodes()), both::codeBound),
+                        0);
             }
         }
         return examples.build();

@@ -22,17 +22,19 @@ public final class RandomExamples {
                     ? random.nextInt(classes.count())
                     : schema.learnsEmbeddings() ? 0 : (float) random.nextDouble();
             if (schema.input() instanceof ExampleSchema.Features features) {
-                float[] numbers = features.numeric() == 0
-                        ? new float[0]
-                        : FloatMatrix.uniform(1, features.numeric(), 2, random).values();
                 examples.addFeatures(
-                        numbers,
+                        numbers(features, random),
                         features.categories().stream().mapToInt(random::nextInt).toArray(),
                         target);
             } else if (schema.input() instanceof ExampleSchema.Tokens tokens) {
                 int[] ids = new int[tokens.maxLength() - random.nextInt((tokens.maxLength() + 1) / 2)];
                 Arrays.setAll(ids, position -> random.nextInt(tokens.vocabulary()));
                 examples.addTokens(ids, target);
+            } else if (schema.input() instanceof ExampleSchema.TextAndFeatures both) {
+                int[] codes =
+                        new int[both.maxCodes() - random.nextInt((both.text().maxLength() + 1) / 2)];
+                Arrays.setAll(codes, position -> random.nextInt(both.codeBound(position)));
+                examples.addTextAndFeatures(numbers(both.features(), random), codes, target);
             } else {
                 byte[] pixels = new byte[schema.input().maxBytes()];
                 random.nextBytes(pixels);
@@ -40,6 +42,12 @@ public final class RandomExamples {
             }
         }
         return examples.build();
+    }
+
+    private static float[] numbers(ExampleSchema.Features features, SplittableRandom random) {
+        return features.numeric() == 0
+                ? new float[0]
+                : FloatMatrix.uniform(1, features.numeric(), 2, random).values();
     }
 
     /** A request for a model of exactly these examples. */

@@ -97,6 +97,12 @@ record TracedTraining(TrainableModel model, TrainingPlan plan, EncodedExamples e
                     new float[features.numeric()], new int[features.categories().size()], 0);
         } else if (schema.input() instanceof ExampleSchema.Tokens tokens) {
             batch.addTokens(new int[timedLength((ModelManifest) plan.model(), tokens.maxLength())], 0);
+        } else if (schema.input() instanceof ExampleSchema.TextAndFeatures both) {
+            int length = timedLength((ModelManifest) plan.model(), both.text().maxLength());
+            batch.addTextAndFeatures(
+                    new float[both.features().numeric()],
+                    new int[both.features().categories().size() + length],
+                    0);
         } else {
             batch.addImage(new byte[schema.input().maxBytes()], 0);
         }

@@ -7,6 +7,7 @@ import java.io.ByteArrayOutputStream;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
@@ -17,7 +18,8 @@ import org.jspecify.annotations.Nullable;
  * Preprocessed table rows, images or token sequences with their targets (SEAM-02). Immutable.
  *
  * <p>Format, big-endian: magic {@code AEX2}, the schema, the count (4 bytes), then each example: its target (int32 or float32) and
- * its input (float32 numbers followed by uint16 codes; pixel bytes; or a uint16 length followed by int32 token ids).
+ * its input (float32 numbers followed by uint16 codes; pixel bytes; or a uint16 length followed by int32 token ids). A row with a text
+ * has the first of these and then the last.
  */
 public final class EncodedExamples implements Examples {
     public static final int MAX_COUNT = 1 << 20;
@@ -33,6 +35,10 @@ public final class EncodedExamples implements Examples {
     private final ByteBuffer bytes;
     /** Where each example starts, and where the last one ends. */
     private final int[] offsets;
+    /** Where the category codes start within an example. */
+    private final int codesOffset;
+    /** Where the text starts within an example. */
+    private final int textOffset;
 
     private volatile @Nullable SortedMap<Hash, Integer> leafIndex;
     private volatile @Nullable BlobId id;
@@ -42,13 +48,17 @@ public final class EncodedExamples implements Examples {
         require(encoded.length <= MAX_BYTES, "the set is larger than 64 MiB");
         require(bytes.getInt() == MAGIC, "the bytes do not start with AEX2");
         schema = ExampleSchema.read(bytes);
+        Optional<ExampleSchema.Features> row = schema.input().featurePart();
+        codesOffset = TARGET_BYTES
+                + Float.BYTES * row.map(ExampleSchema.Features::numeric).orElse(0);
+        textOffset = TARGET_BYTES + row.map(ExampleSchema.Features::maxBytes).orElse(0);
         int count = bytes.getInt();
         require(count >= 1 && count <= Math.min(MAX_COUNT, bytes.remaining()), count + " examples are out of range");
         offsets = new int[count + 1];
         for (int i = 0; i < count; i++) {
             offsets[i] = bytes.position();
             checkTarget();
-            checkInput();
+            checkInput(schema.input());
         }
         offsets[count] = bytes.position();
         require(!bytes.hasRemaining(), "bytes follow the last example");
@@ -68,15 +78,18 @@ public final class EncodedExamples implements Examples {
         }
     }
 
-    private void checkInput() {
-        if (schema.input() instanceof ExampleSchema.Features features) {
+    private void checkInput(ExampleSchema.Input input) {
+        if (input instanceof ExampleSchema.TextAndFeatures both) {
+            checkInput(both.features());
+            checkInput(both.text());
+        } else if (input instanceof ExampleSchema.Features features) {
             for (int i = 0; i < features.numeric(); i++) {
                 require(Float.isFinite(bytes.getFloat()), "a feature is not finite");
             }
             for (int categories : features.categories()) {
                 require(bytes.getChar() < categories, "a category code is out of range");
             }
-        } else if (schema.input() instanceof ExampleSchema.Tokens tokens) {
+        } else if (input instanceof ExampleSchema.Tokens tokens) {
             int length = bytes.getChar();
             require(length >= 1 && length <= tokens.maxLength(), "a sequence length is out of range");
             for (int i = 0; i < length; i++) {
@@ -155,8 +168,7 @@ public final class EncodedExamples implements Examples {
 
     /** The code in a categorical column; these columns are numbered from 0. */
     public int category(int index, int column) {
-        int numeric = ((ExampleSchema.Features) schema.input()).numeric();
-        return bytes.getChar(offsets[index] + TARGET_BYTES + Float.BYTES * numeric + Short.BYTES * column);
+        return bytes.getChar(offsets[index] + codesOffset + Short.BYTES * column);
     }
 
     /** Writes an image, each value divided by 255, to {@code target} from {@code offset} on. */
@@ -168,7 +180,7 @@ public final class EncodedExamples implements Examples {
     }
 
     public int[] tokens(int index) {
-        int start = offsets[index] + TARGET_BYTES;
+        int start = offsets[index] + textOffset;
         int[] ids = new int[bytes.getChar(start)];
         Arrays.setAll(ids, i -> bytes.getInt(start + Short.BYTES + Integer.BYTES * i));
         return ids;
@@ -272,7 +284,24 @@ public final class EncodedExamples implements Examples {
                             && features.numeric() == numeric.length
                             && features.categories().size() == codes.length,
                     "a row does not match the schema");
-            ByteBuffer out = start(target);
+            return append(putFeatures(start(target), numeric, codes).position());
+        }
+
+        /** Adds a row with a text; {@code codes} has the categories and then the token ids. */
+        public Builder addTextAndFeatures(float[] numeric, int[] codes, float target) {
+            if (!(schema.input() instanceof ExampleSchema.TextAndFeatures both)
+                    || both.features().numeric() != numeric.length
+                    || codes.length < both.minCodes()
+                    || codes.length > both.maxCodes()) {
+                throw malformed("a row does not match the schema");
+            }
+            int columns = both.features().categories().size();
+            ByteBuffer out = putFeatures(start(target), numeric, Arrays.copyOf(codes, columns));
+            return append(putTokens(out, Arrays.copyOfRange(codes, columns, codes.length))
+                    .position());
+        }
+
+        private static ByteBuffer putFeatures(ByteBuffer out, float[] numeric, int[] codes) {
             for (float value : numeric) {
                 out.putFloat(value);
             }
@@ -280,7 +309,7 @@ public final class EncodedExamples implements Examples {
                 require(code == (char) code, "a category code is out of range");
                 out.putChar((char) code);
             }
-            return append(out.position());
+            return out;
         }
 
         public Builder addImage(byte[] pixels, float target) {
@@ -294,9 +323,13 @@ public final class EncodedExamples implements Examples {
             require(
                     schema.input() instanceof ExampleSchema.Tokens tokens && ids.length <= tokens.maxLength(),
                     "a sequence does not match the schema");
-            ByteBuffer out = start(target).putChar((char) ids.length);
+            return append(putTokens(start(target), ids).position());
+        }
+
+        private static ByteBuffer putTokens(ByteBuffer out, int[] ids) {
+            out.putChar((char) ids.length);
             Arrays.stream(ids).forEach(out::putInt);
-            return append(out.position());
+            return out;
         }
 
         /** Copies one example of another set. */

@@ -3,6 +3,7 @@ package computer.autonet.port.training;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 
 /** The shape of a model's examples after preprocessing (SEAM-02). Column and class names are in the preprocessing config. */
@@ -25,6 +26,16 @@ public record ExampleSchema(Input input, Target target) {
     public sealed interface Input {
         /** The most bytes that one encoded input has. */
         int maxBytes();
+
+        /** The numbers and categories that it has, alone or beside a text. */
+        default Optional<Features> featurePart() {
+            return Optional.empty();
+        }
+
+        /** The text that it has, alone or beside other columns. */
+        default Optional<Tokens> textPart() {
+            return Optional.empty();
+        }
     }
 
     /**
@@ -44,6 +55,11 @@ public record ExampleSchema(Input input, Target target) {
         @Override
         public int maxBytes() {
             return Float.BYTES * numeric + Short.BYTES * categories.size();
+        }
+
+        @Override
+        public Optional<Features> featurePart() {
+            return Optional.of(this);
         }
 
         @Override
@@ -84,8 +100,51 @@ public record ExampleSchema(Input input, Target target) {
         }
 
         @Override
+        public Optional<Tokens> textPart() {
+            return Optional.of(this);
+        }
+
+        @Override
         public String toString() {
             return "texts of up to " + maxLength + " tokens";
+        }
+    }
+
+    /** A table row with a text. Every encoding has the features first, so its codes are the categories and then the token ids. */
+    public record TextAndFeatures(Tokens text, Features features) implements Input {
+        @Override
+        public int maxBytes() {
+            return features.maxBytes() + text.maxBytes();
+        }
+
+        @Override
+        public Optional<Features> featurePart() {
+            return Optional.of(features);
+        }
+
+        @Override
+        public Optional<Tokens> textPart() {
+            return Optional.of(text);
+        }
+
+        public int minCodes() {
+            return features.categories().size() + 1;
+        }
+
+        public int maxCodes() {
+            return features.categories().size() + text.maxLength();
+        }
+
+        /** The exclusive upper bound of the code at this position. */
+        public int codeBound(int position) {
+            return position < features.categories().size()
+                    ? features.categories().get(position)
+                    : text.vocabulary();
+        }
+
+        @Override
+        public String toString() {
+            return text + " with " + features;
         }
     }
 
@@ -159,9 +218,7 @@ public record ExampleSchema(Input input, Target target) {
         return target instanceof Regression ? Metric.RMSE : Metric.LOSS;
     }
 
-    byte[] toBytes() {
-        ByteBuffer out = ByteBuffer.allocate(32
-                + (input instanceof Features f ? Integer.BYTES * f.categories().size() : 0));
+    private static void write(Input input, ByteBuffer out) {
         if (input instanceof Features features) {
             out.put((byte) 'F').putInt(features.numeric()).putShort((short)
                     features.categories().size());
@@ -173,7 +230,16 @@ public record ExampleSchema(Input input, Target target) {
                     .putInt(pixels.width());
         } else if (input instanceof Tokens tokens) {
             out.put((byte) 'T').putInt(tokens.vocabulary()).putInt(tokens.maxLength());
+        } else if (input instanceof TextAndFeatures both) {
+            write(both.text(), out.put((byte) 'B'));
+            write(both.features(), out);
         }
+    }
+
+    byte[] toBytes() {
+        int columns = input.featurePart().map(row -> row.categories().size()).orElse(0);
+        ByteBuffer out = ByteBuffer.allocate(48 + Integer.BYTES * columns);
+        write(input, out);
         if (target instanceof Classes classes) {
             out.put((byte) 'C').putInt(classes.count());
         } else if (target instanceof NextToken) {
@@ -186,8 +252,8 @@ public record ExampleSchema(Input input, Target target) {
         return Arrays.copyOf(out.array(), out.position());
     }
 
-    static ExampleSchema read(ByteBuffer in) {
-        Input input = switch (in.get()) {
+    private static Input readPart(byte kind, ByteBuffer in) {
+        return switch (kind) {
             case 'F' ->
                 new Features(
                         in.getInt(),
@@ -198,6 +264,21 @@ public record ExampleSchema(Input input, Target target) {
             case 'T' -> new Tokens(in.getInt(), in.getInt());
             default -> throw TrainingException.recipeInvalid("unknown kind of input", "upgrade Autonet");
         };
+    }
+
+    private static Input readInput(ByteBuffer in) {
+        byte kind = in.get();
+        if (kind != 'B') {
+            return readPart(kind, in);
+        }
+        if (readPart(in.get(), in) instanceof Tokens text && readPart(in.get(), in) instanceof Features features) {
+            return new TextAndFeatures(text, features);
+        }
+        throw TrainingException.recipeInvalid("unknown combination of inputs", "upgrade Autonet");
+    }
+
+    static ExampleSchema read(ByteBuffer in) {
+        Input input = readInput(in);
         Target target = switch (in.get()) {
             case 'N' -> new NextToken();
             case 'C' -> new Classes(in.getInt());

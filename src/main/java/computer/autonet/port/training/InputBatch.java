@@ -20,9 +20,8 @@ public record InputBatch(EncodedExamples inputs, List<String> origins, List<Stri
 
     /** How many inputs of this shape always fit in one inference request. */
     public static int capacity(ExampleSchema.Input shape) {
-        int fitting = shape instanceof ExampleSchema.Tokens tokens
-                ? MAX_TOKENS / tokens.maxLength()
-                : MAX_ENCODED_BYTES / shape.maxBytes();
+        int texts = shape.textPart().map(text -> MAX_TOKENS / text.maxLength()).orElse(MAX_INPUTS);
+        int fitting = Math.min(texts, MAX_ENCODED_BYTES / shape.maxBytes());
         return Math.max(1, Math.min(MAX_INPUTS, fitting));
     }
 }

@@ -56,7 +56,8 @@ public record MarketBackend(MarketBuyer buyer, int round, Optional<Amount> maxPr
                 manifest,
                 published.predictor(manifest).preprocessing(),
                 inputs -> withApiErrors(() -> paid.predict(inputs)));
-        boolean embeds = manifest.family().equals(new BertFamily().name());
+        boolean embeds = manifest.family().equals(new BertFamily().name())
+                && manifest.schema().input().featurePart().isEmpty();
         return new ServedModel(
                 name,
                 Optional.empty(),

@@ -232,10 +232,11 @@ public final class RemoteModel {
             return sample(pixels);
         }
         var sample = Sample.newBuilder();
-        if (shape instanceof ExampleSchema.Features features) {
+        shape.featurePart().ifPresent(features -> {
             IntStream.range(0, features.numeric()).forEach(k -> sample.addValues(inputs.numeric(index, k)));
             IntStream.range(0, features.categories().size()).forEach(k -> sample.addCodes(inputs.category(index, k)));
-        } else {
+        });
+        if (shape.textPart().isPresent()) {
             Arrays.stream(inputs.tokens(index)).forEach(sample::addCodes);
         }
         return sample.build();

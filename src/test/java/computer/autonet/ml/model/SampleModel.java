@@ -27,14 +27,15 @@ public enum SampleModel {
     TINY_IMAGE,
     GRAPH,
     FROZEN_TEXT,
-    LORA_TEXT;
+    LORA_TEXT,
+    TEXT_AND_TABLE;
 
     CpuFamily family() {
         return switch (this) {
             case TABLE, REGRESSION -> new MlpFamily();
             case IMAGE, TINY_IMAGE -> new CnnFamily();
             case GRAPH -> new OnnxFamily();
-            case FROZEN_TEXT, LORA_TEXT -> new BertFamily();
+            case FROZEN_TEXT, LORA_TEXT, TEXT_AND_TABLE -> new BertFamily();
         };
     }
 
@@ -45,6 +46,8 @@ public enum SampleModel {
             case GRAPH -> new Pixels(3, 13, 13);
             case TINY_IMAGE -> new Pixels(1, 1, 5);
             case FROZEN_TEXT, LORA_TEXT -> new Tokens(100, 12);
+            case TEXT_AND_TABLE ->
+                new ExampleSchema.TextAndFeatures(new Tokens(100, 12), new Features(4, List.of(3, 5)));
         };
         return RandomExamples.of(
                 new ExampleSchema(input, this == REGRESSION ? new Regression(100, 20) : new Classes(4)), count, 1);

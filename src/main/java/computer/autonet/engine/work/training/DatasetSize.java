@@ -48,7 +48,7 @@ public record DatasetSize(double shard, double validation, double stepFactor) {
     static DoubleSummaryStatistics costs(ModelDefinition model, Examples examples) {
         if (model instanceof ModelManifest manifest
                 && examples instanceof EncodedExamples texts
-                && manifest.schema().input() instanceof ExampleSchema.Tokens) {
+                && manifest.schema().input().textPart().isPresent()) {
             IntToLongFunction cost = ModelFamily.named(manifest.family()).costByLength(manifest);
             return IntStream.range(0, texts.count())
                     .mapToDouble(i -> (double) cost.applyAsLong(texts.tokens(i).length) / manifest.costPerExample())

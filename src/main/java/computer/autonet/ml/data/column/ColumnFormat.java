@@ -24,6 +24,7 @@ public record ColumnFormat(
         boolean optional,
         boolean respelled) {
     public static final ColumnFormat PLAIN = new ColumnFormat(null, "", null, List.of(), false, false);
+    public static final ColumnFormat OPTIONAL = new ColumnFormat(null, "", null, List.of(), true, false);
 
     /**
      * How dates are spelled.

@@ -96,7 +96,12 @@ public sealed class DataImporter implements AutoCloseable permits LegacyImporter
 
     /** Infers the preprocessing for a new model. Only valid text data asks {@code pretrained} for a model's folder. */
     public DataAnalysis analyze(Path path, Supplier<Path> pretrained) {
-        return sources.infer(path, pretrained);
+        return analyze(path, pretrained, TextUse.ALONE);
+    }
+
+    /** The same, with a choice of what is read beside a text. */
+    public DataAnalysis analyze(Path path, Supplier<Path> pretrained, TextUse textUse) {
+        return sources.infer(path, pretrained, textUse);
     }
 
     /** Resizes images or texts for a model that reads examples of this shape, where 0 stands for any length. */

@@ -19,10 +19,11 @@ import java.util.function.Consumer;
  * @param missing the number of rows without a label
  */
 record InferredLabel(TargetEncoding target, ColumnFormat format, ColumnUse use, long missing) {
-    static InferredLabel of(TableFile table, TrainingColumn column, ReadOptions options, Consumer<String> progress) {
+    static InferredLabel of(
+            TableFile table, TrainingColumn column, ReadOptions options, TextUse textUse, Consumer<String> progress) {
         ColumnValues values = column.values;
         if (values.cardinality() > 1
-                && options.task().orElseGet(() -> task(column, options)) == LearningTask.REGRESSION) {
+                && options.task().orElseGet(() -> task(column, options, textUse)) == LearningTask.REGRESSION) {
             return regression(table, column, progress);
         }
         if (values.cardinality() > DataLimits.MAX_CLASSES) {
@@ -43,7 +44,7 @@ record InferredLabel(TargetEncoding target, ColumnFormat format, ColumnUse use, 
         return new InferredLabel(classes, format, DataSummary.classes(column.name, classes.labels()), values.missing());
     }
 
-    private static LearningTask task(TrainingColumn column, ReadOptions options) {
+    private static LearningTask task(TrainingColumn column, ReadOptions options, TextUse textUse) {
         ColumnProfile profile = column.profile;
         int cardinality = column.values.cardinality();
         // Measurements with many kinds of remarks are refused at the first remark, and do not become one class each.
@@ -57,12 +58,22 @@ record InferredLabel(TargetEncoding target, ColumnFormat format, ColumnUse use, 
                 && cardinality <= profile.present() / 4) {
             return LearningTask.CLASSIFICATION;
         }
-        // Text data sets commonly number their many classes.
-        int maxClasses = options.text().isPresent() ? DataLimits.MAX_CLASSES : TrainingColumn.FEW_VALUES;
+        // Text data sets commonly number their many classes. Beside other columns, the label may as well be a price or
+        // a year.
+        boolean numbered = options.text().isPresent() && (textUse == TextUse.ALONE || isEnumeration(column.values));
+        int maxClasses = numbered ? DataLimits.MAX_CLASSES : TrainingColumn.FEW_VALUES;
         boolean repeats = cardinality <= Math.min(maxClasses, profile.present() / 2);
         return repeats && isWhole(column) && !column.declaredNumeric
                 ? LearningTask.CLASSIFICATION
                 : LearningTask.REGRESSION;
+    }
+
+    /** Whether the values count up from 0 or 1, with few gaps. */
+    private static boolean isEnumeration(ColumnValues values) {
+        return values.byFrequency().stream()
+                .map(Occurrence::value)
+                .allMatch(value ->
+                        value.matches("\\d{1,4}(\\.0)?") && Double.parseDouble(value) <= 1.1 * values.cardinality());
     }
 
     private static boolean isWhole(TrainingColumn column) {

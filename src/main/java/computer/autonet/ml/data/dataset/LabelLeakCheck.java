@@ -45,9 +45,8 @@ final class LabelLeakCheck {
 
     /** The keys of the leaking columns. A table's only input column is expected to predict its label. */
     List<String> columns() {
-        if (!(preprocessing.input() instanceof Preprocessing.TableInput table)
-                || table.columns().size() < 2
-                || sample.size() < MIN_ROWS) {
+        Preprocessing.InputEncoding input = preprocessing.input();
+        if (input.tablePart().isEmpty() || input.columns().size() < 2 || sample.size() < MIN_ROWS) {
             return List.of();
         }
         List<Float> labels = sample.stream().map(record -> record.getFloat(0)).toList();
@@ -57,6 +56,7 @@ final class LabelLeakCheck {
             return List.of();
         }
         double tolerated = baseline * (classes > 0 ? MAX_CLASS_ERROR : MAX_NUMBER_ERROR);
+        Preprocessing.TableInput table = input.tablePart().orElseThrow();
         List<String> sources = table.sources();
         int numeric = table.schema().numeric();
         return IntStream.range(0, sources.size())

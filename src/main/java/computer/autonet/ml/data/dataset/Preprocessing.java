@@ -75,6 +75,7 @@ public record Preprocessing(
     @JsonSubTypes({
         @JsonSubTypes.Type(value = TableInput.class, name = "table", names = EXTENDED_TABLE),
         @JsonSubTypes.Type(value = TextInput.class, name = "text"),
+        @JsonSubTypes.Type(value = TextTableInput.class, name = "text-and-table"),
         @JsonSubTypes.Type(value = CorpusInput.class, name = "corpus"),
         @JsonSubTypes.Type(value = ImageInput.class, name = "image", names = DEEP_IMAGE)
     })
@@ -83,6 +84,16 @@ public record Preprocessing(
 
         /** The columns that it reads. */
         List<String> columns();
+
+        /** The numeric and categorical columns that it reads, alone or beside a text. */
+        default Optional<TableInput> tablePart() {
+            return Optional.empty();
+        }
+
+        /** The text column that it reads, alone or beside others. */
+        default Optional<TextInput> textPart() {
+            return Optional.empty();
+        }
     }
 
     /**
@@ -151,6 +162,11 @@ public record Preprocessing(
                     .toList();
         }
 
+        @Override
+        public Optional<TableInput> tablePart() {
+            return Optional.of(this);
+        }
+
         /** The column behind each numeric input, and then behind each category code. */
         List<String> sources() {
             return Stream.concat(
@@ -171,6 +187,35 @@ public record Preprocessing(
         @Override
         public List<String> columns() {
             return List.of(column);
+        }
+
+        @Override
+        public Optional<TextInput> textPart() {
+            return Optional.of(this);
+        }
+    }
+
+    /** A text column together with the other columns of its table. */
+    public record TextTableInput(TextInput text, TableInput table) implements InputEncoding {
+        @Override
+        public ExampleSchema.TextAndFeatures schema() {
+            return new ExampleSchema.TextAndFeatures(text.schema(), table.schema());
+        }
+
+        @Override
+        public List<String> columns() {
+            return Stream.concat(Stream.of(text.column()), table.columns().stream())
+                    .toList();
+        }
+
+        @Override
+        public Optional<TableInput> tablePart() {
+            return Optional.of(table);
+        }
+
+        @Override
+        public Optional<TextInput> textPart() {
+            return Optional.of(text);
         }
     }
 
@@ -358,6 +403,8 @@ public record Preprocessing(
                     || table.categorical().stream()
                             .anyMatch(column -> format(column.column()).respelled());
             json.withObjectProperty("input").put("type", extended ? EXTENDED_TABLE : "table");
+        } else if (input instanceof TextTableInput) {
+            json.withObjectProperty("input").withObjectProperty("table").put("type", EXTENDED_TABLE);
         } else if (input instanceof ImageInput image) {
             json.withObjectProperty("input").put("type", image.range() == null ? "image" : DEEP_IMAGE);
         }

@@ -78,14 +78,21 @@ final class RawExample {
         ByteBuffer in = ByteBuffer.wrap(record);
         float target = in.getFloat();
         if (shape instanceof ExampleSchema.Features features) {
-            float[] numbers = new float[features.numeric()];
-            in.asFloatBuffer().get(numbers);
-            set.addFeatures(numbers, remainingInts(in.position(Float.BYTES * (1 + numbers.length))), target);
+            set.addFeatures(floats(in, features.numeric()), remainingInts(in), target);
+        } else if (shape instanceof ExampleSchema.TextAndFeatures both) {
+            set.addTextAndFeatures(floats(in, both.features().numeric()), remainingInts(in), target);
         } else if (shape instanceof ExampleSchema.Tokens) {
             set.addTokens(remainingInts(in), target);
         } else {
             set.addImage(Arrays.copyOfRange(record, Float.BYTES, record.length), target);
         }
+    }
+
+    private static float[] floats(ByteBuffer in, int count) {
+        float[] values = new float[count];
+        in.asFloatBuffer().get(values);
+        in.position(in.position() + Float.BYTES * count);
+        return values;
     }
 
     private static int[] remainingInts(ByteBuffer in) {

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
  * A user's choices for reading data. Whatever is absent is inferred.
  *
  * @param label the column to predict
- * @param text the column for a text model, which reads no other
+ * @param text the column for a text model
  * @param categorical columns to read as categories, whatever their values look like
  * @param numeric columns whose numbers are used as they are, even if they look like identifiers, dates or outliers
  */

@@ -43,6 +43,7 @@ final class SchemaInference {
 
     private final TableFile table;
     private final ReadOptions options;
+    private final TextUse textUse;
     private final Consumer<String> progress;
     private final Map<Integer, ColumnFormat> formats = new HashMap<>();
     private final Map<TrainingColumn, NumberFit> fits = new LinkedHashMap<>();
@@ -53,7 +54,8 @@ final class SchemaInference {
     private Predicate<TableRow> labelled = row -> true;
     private TableProfile profile;
 
-    SchemaInference(TableFile table, ReadOptions options, Consumer<String> progress) {
+    SchemaInference(TableFile table, ReadOptions options, TextUse textUse, Consumer<String> progress) {
+        this.textUse = textUse;
         this.table = table;
         this.options = options;
         this.progress = progress;
@@ -72,7 +74,7 @@ final class SchemaInference {
         var conventions = new FileConventions(profile, options, progress);
         for (int index : inputs) {
             var column = new TrainingColumn(profile, index, conventions, options);
-            if (text.isPresent()) {
+            if (text.equals(Optional.of(index))) {
                 useText(column);
             } else {
                 useFeature(column);
@@ -98,7 +100,7 @@ final class SchemaInference {
             }
             if (ignored.contains(index)) {
                 ignore(index, "named in --ignore");
-            } else if (text.orElse(index) != index) {
+            } else if (textUse == TextUse.ALONE && text.orElse(index) != index) {
                 ignore(index, "a text model reads one column");
             } else {
                 inputs.add(index);
@@ -148,8 +150,12 @@ final class SchemaInference {
         return new FormattedCells(table, formats, formats);
     }
 
+    boolean hasFeatures() {
+        return !numeric.isEmpty() || !categorical.isEmpty();
+    }
+
     TableInput features() {
-        if (numeric.isEmpty() && categorical.isEmpty()) {
+        if (!hasFeatures()) {
             throw DataException.malformed(
                     table.name() + " has no numeric or categorical column to learn from among "
                             + Cells.list(table.columns()),
@@ -169,7 +175,7 @@ final class SchemaInference {
 
     private void useLabel(int index, List<Integer> wanted) {
         var column = new TrainingColumn(profile, index, new FileConventions(profile, options, progress), options);
-        var inferred = InferredLabel.of(table, column, options, progress);
+        var inferred = InferredLabel.of(table, column, options, textUse, progress);
         label = Optional.of(inferred);
         formats.put(index, inferred.format());
         // Other rows have a label if NA turned out to be a class, or 999999 a placeholder.
@@ -183,6 +189,9 @@ final class SchemaInference {
     private void useText(TrainingColumn column) {
         if (column.profile.present() == 0) {
             throw DataException.malformed(column.place() + " has no values", "name another column with --text");
+        }
+        if (textUse == TextUse.WITH_COLUMNS && column.values.missing() > 0) {
+            formats.put(column.index, ColumnFormat.OPTIONAL);
         }
         uses.put(column.index, column.use("text", "tokenized for a pretrained encoder", column.values.missing()));
     }
@@ -249,7 +258,7 @@ final class SchemaInference {
                                 column.mark(),
                                 profile.rows().total()))
                 .toList();
-        if (sequences.size() < fits.size() + categorical.size()) {
+        if (options.text().isPresent() || sequences.size() < fits.size() + categorical.size()) {
             for (TrainingColumn column : sequences) {
                 fits.remove(column);
                 ignore(column.index, "a running number" + TO_USE);

@@ -98,7 +98,7 @@ final class SourceOpener {
             return split.apply(inferImages(data.file()));
         }
         refuseIf(needsSplit && options.label().isEmpty(), "the split of a table depends on its label", "give --label");
-        SchemaInference inference = inferSchema(openTable(data));
+        SchemaInference inference = inferSchema(openTable(data), TextUse.ALONE);
         var unsplit = new DataInspection(inference.summary(), Optional.empty());
         Preprocessing.InputEncoding input;
         try {
@@ -115,7 +115,7 @@ final class SourceOpener {
                 : split.apply(analysis(path, inference, input, Map.of(ModelHub.TOKENIZER, TextEncoder.WORDS)));
     }
 
-    DataAnalysis infer(Path path, Supplier<Path> pretrained) {
+    DataAnalysis infer(Path path, Supplier<Path> pretrained, TextUse textUse) {
         refuseIf(
                 options.task().equals(Optional.of(LearningTask.EMBEDDING)),
                 "only jepa learns embeddings",
@@ -129,17 +129,22 @@ final class SourceOpener {
                 options.label().isEmpty(),
                 "no column of " + data.name() + " is named as the one to predict",
                 "give --label with one of " + Cells.list(table.columns()) + ", or a language model with --model");
-        SchemaInference inference = inferSchema(table);
+        SchemaInference inference = inferSchema(table, textUse);
         if (options.text().isEmpty()) {
             return analysis(path, inference, inference.features(), Map.of());
         }
         var model = new PretrainedModel(pretrained.get());
         Map<String, byte[]> tokenizer = Map.of(ModelHub.TOKENIZER, model.tokenizer());
-        return analysis(path, inference, textInput(model.vocabulary(), model.maxTokens()), tokenizer);
+        TextInput text = textInput(model.vocabulary(), model.maxTokens());
+        return analysis(
+                path,
+                inference,
+                inference.hasFeatures() ? new Preprocessing.TextTableInput(text, inference.features()) : text,
+                tokenizer);
     }
 
     /** The group column is no feature: new data comes from new groups. */
-    private SchemaInference inferSchema(TableFile table) {
+    private SchemaInference inferSchema(TableFile table, TextUse textUse) {
         Optional<Integer> column = splitting.column().map(table::require);
         refuseIf(
                 column.isPresent() && column.equals(options.label().flatMap(table::find)),
@@ -149,9 +154,10 @@ final class SourceOpener {
                 table,
                 splitting
                         .groupColumn()
-                        .filter(name -> options.text().isEmpty())
+                        .filter(name -> !column.equals(options.text().flatMap(table::find)))
                         .map(options::ignoring)
                         .orElse(options),
+                textUse,
                 progress);
     }
 

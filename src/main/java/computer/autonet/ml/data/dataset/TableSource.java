@@ -7,11 +7,11 @@ import computer.autonet.ml.data.column.CellTally;
 import computer.autonet.ml.data.column.ColumnFormat;
 import computer.autonet.ml.data.column.ColumnNotes;
 import computer.autonet.ml.data.dataset.Preprocessing.NumberTarget;
-import computer.autonet.ml.data.dataset.Preprocessing.TableInput;
 import computer.autonet.ml.data.dataset.Preprocessing.TextInput;
 import computer.autonet.ml.data.table.Cells;
 import computer.autonet.ml.data.table.TableFile;
 import computer.autonet.ml.data.table.TableRow;
+import java.nio.ByteBuffer;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -23,7 +23,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** Encodes the rows of a table as features or token ids. Columns are found by name, so their order does not matter. */
+/** Encodes the rows of a table as features, token ids or both. Columns are found by name, so their order does not matter. */
 final class TableSource implements ExampleSource {
     private static final String UNKNOWN_LABEL = "a label unknown to the model, so the prediction counts as wrong";
 
@@ -63,10 +63,13 @@ final class TableSource implements ExampleSource {
             boolean labelledOnly,
             Consumer<String> progress) {
         Preprocessing model = Preprocessing.from(files);
-        if (options.text().isPresent() && !(model.input() instanceof TextInput)) {
+        if (options.text().isPresent() && model.input().textPart().isEmpty()) {
             throw new DataException(Reason.OPTIONS_INVALID, "the model does not read text", "leave out --text");
         }
-        List<String> inputs = options.text().map(List::of).orElse(model.input().columns());
+        List<String> inputs = Stream.concat(
+                        textColumn(model, options).stream(),
+                        model.input().tablePart().stream().flatMap(features -> features.columns().stream()))
+                .toList();
         String labelName = options.label().orElse(model.target().column());
         DataFile encoded = options.withDefaultEncoding(Optional.ofNullable(model.encoding()))
                 .file(file.path(), file.name(), progress);
@@ -95,20 +98,26 @@ final class TableSource implements ExampleSource {
         return source;
     }
 
+    private static Optional<String> textColumn(Preprocessing model, ReadOptions options) {
+        return model.input().textPart().map(text -> options.text().orElse(text.column()));
+    }
+
+    private Optional<FeatureEncoder> featureEncoder() {
+        return preprocessing.input().tablePart().map(input -> new FeatureEncoder(table, input, cells));
+    }
+
     private static Set<Integer> numericColumns(TableFile table, Preprocessing model, Optional<Integer> label) {
         Set<Integer> numeric = new HashSet<>();
         label.filter(index -> model.target() instanceof NumberTarget).ifPresent(numeric::add);
-        if (model.input() instanceof TableInput features) {
-            features.numeric().forEach(column -> table.find(column.column()).ifPresent(numeric::add));
-        }
+        model.input().tablePart().stream()
+                .flatMap(features -> features.numeric().stream())
+                .forEach(column -> table.find(column.column()).ifPresent(numeric::add));
         return numeric;
     }
 
     /** Reads every cell, so that errors and notes come before anything is computed or paid for. */
     private void check() {
-        Optional<FeatureEncoder> features = preprocessing.input() instanceof TableInput input
-                ? Optional.of(new FeatureEncoder(table, input, cells))
-                : Optional.empty();
+        Optional<FeatureEncoder> features = featureEncoder();
         var labelNotes = new ColumnNotes(table, label.orElse(0));
         Function<TableRow, String> labels = labels(labelNotes);
         Set<String> classes = Set.copyOf(preprocessing.labels());
@@ -160,15 +169,31 @@ final class TableSource implements ExampleSource {
 
     @Override
     public void forEach(Consumer<RawExample> sink) {
-        if (preprocessing.input() instanceof TextInput text) {
-            int index = table.require(options.text().orElse(text.column()));
-            try (var texts = new TextEncoder(files, text)) {
-                encodeRows(row -> texts.encode(cells.text(row, index), row.line()), sink);
-                texts.cutNote(table.name()).ifPresent(progress);
-            }
-        } else {
-            encodeRows(new FeatureEncoder(table, (TableInput) preprocessing.input(), cells)::encode, sink);
+        Optional<FeatureEncoder> features = featureEncoder();
+        Optional<TextInput> text = preprocessing.input().textPart();
+        if (text.isEmpty()) {
+            encodeRows(features.orElseThrow()::encode, sink);
+            return;
         }
+        Optional<Integer> column = textColumn(preprocessing, options).flatMap(table::find);
+        try (var texts = new TextEncoder(files, text.get())) {
+            encodeRows(
+                    row -> {
+                        byte[] ids = texts.encode(
+                                column.map(index -> cells.text(row, index)).orElse(""), row.line());
+                        return features.map(encoder -> concat(encoder.encode(row), ids))
+                                .orElse(ids);
+                    },
+                    sink);
+            texts.cutNote(table.name()).ifPresent(progress);
+        }
+    }
+
+    private static byte[] concat(byte[] first, byte[] second) {
+        return ByteBuffer.allocate(first.length + second.length)
+                .put(first)
+                .put(second)
+                .array();
     }
 
     private void encodeRows(Function<TableRow, byte[]> input, Consumer<RawExample> sink) {

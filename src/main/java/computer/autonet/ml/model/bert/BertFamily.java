@@ -21,7 +21,7 @@ import java.util.function.BiFunction;
 import java.util.function.IntToLongFunction;
 import java.util.stream.IntStream;
 
-/** The family {@code bert}: a pretrained text encoder with a trained head, frozen or adapted by LoRA. */
+/** The family {@code bert}: a pretrained text encoder with a trained head, frozen or adapted by LoRA. The head may read other columns too. */
 public final class BertFamily extends CpuFamily {
     private static final String LORA_RANK = "lora_rank";
     private static final String TYPICAL_TOKENS = "typical_tokens";
@@ -34,7 +34,7 @@ public final class BertFamily extends CpuFamily {
 
     @Override
     public boolean supports(ExampleSchema schema) {
-        return schema.input() instanceof ExampleSchema.Tokens && !(schema.target() instanceof ExampleSchema.NextToken);
+        return schema.input().textPart().isPresent() && !(schema.target() instanceof ExampleSchema.NextToken);
     }
 
     @Override
@@ -45,7 +45,21 @@ public final class BertFamily extends CpuFamily {
                         Reason.RECIPE_INVALID,
                         "text needs a pretrained encoder",
                         "name one with --model, such as sentence-transformers/all-MiniLM-L6-v2")));
-        return design(request, pretrained.shape(), penalty(request, 0.3, 0.01), pretrained::read);
+        return design(request, pretrained.shape(), headPenalty(request), pretrained::read);
+    }
+
+    private static boolean hasColumns(ExampleSchema schema) {
+        return schema.input().featurePart().isPresent();
+    }
+
+    private static double headPenalty(Request request) {
+        ExampleSchema schema = request.sample().schema();
+        if (!hasColumns(schema)) {
+            return penalty(request, 0.3, 0.01);
+        }
+        return schema.target() instanceof ExampleSchema.Regression
+                ? penalty(request, 120, 0.5)
+                : penalty(request, 6, 0.05);
     }
 
     private Design design(
@@ -57,8 +71,11 @@ public final class BertFamily extends CpuFamily {
                     "use 1 to " + MAX_LORA_RANK + ", or 0 to keep the encoder frozen");
         }
         EncodedExamples sample = request.sample();
-        requireFits(shape, (ExampleSchema.Tokens) sample.schema().input(), request.loraRank());
+        requireFits(shape, sample.schema().input().textPart().orElseThrow(), request.loraRank());
         Map<String, Object> settings = new HashMap<>(shape.toSettings());
+        if (hasColumns(sample.schema())) {
+            settings.putAll(JointHead.defaultSettings(sample.schema().target()));
+        }
         settings.put(LORA_RANK, request.loraRank());
         settings.put(
                 TYPICAL_TOKENS,
@@ -82,9 +99,12 @@ public final class BertFamily extends CpuFamily {
 
     @Override
     public Hyperparameters defaults(ModelManifest manifest, long exampleCount, int solvers) {
-        return "0".equals(manifest.settings().get(LORA_RANK))
-                ? schedule(5, 3 * exampleCount / solvers, 32, 50, 2_000, 20_000)
-                : schedule(3, exampleCount / solvers, 16, 12, 500, 5_000);
+        if (!"0".equals(manifest.settings().get(LORA_RANK))) {
+            return schedule(3, exampleCount / solvers, 16, 12, 500, 5_000);
+        }
+        return hasColumns(manifest.schema())
+                ? schedule(6, 3 * exampleCount / solvers, 32, 150, 2_000, 7_000)
+                : schedule(5, 3 * exampleCount / solvers, 32, 50, 2_000, 20_000);
     }
 
     @Override
@@ -95,13 +115,17 @@ public final class BertFamily extends CpuFamily {
 
     @Override
     protected NeuralNetwork network(ExampleSchema schema, ModelSettings settings, FrozenWeights frozen) {
-        var tokens = (ExampleSchema.Tokens) schema.input();
+        ExampleSchema.Tokens tokens = schema.input().textPart().orElseThrow();
         EncoderShape shape = EncoderShape.read(settings);
         int loraRank = settings.integer(LORA_RANK, 0, MAX_LORA_RANK);
         requireFits(shape, tokens, loraRank);
         frozen.declare(shape.tensors());
         return new BertNetwork(
                 new BertEncoder(shape, frozen, loraRank),
+                schema.input()
+                        .featurePart()
+                        .<TextHead>map(features -> JointHead.read(features, settings))
+                        .orElseGet(TextHead.Linear::new),
                 settings.integer(TYPICAL_TOKENS, 1, tokens.maxLength()),
                 Objective.of(schema).outputs());
     }

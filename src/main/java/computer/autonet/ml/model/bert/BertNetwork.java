@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** A linear head on a {@link BertEncoder}. Without LoRA the embeddings never change, so they are cached. */
+/** A {@link TextHead} on a {@link BertEncoder}. Without LoRA the embeddings never change, so they are cached. */
 final class BertNetwork implements NeuralNetwork {
     static final int MICRO_BATCH_TOKENS = 512;
 
@@ -25,6 +25,7 @@ final class BertNetwork implements NeuralNetwork {
     private static final int CACHE_ENTRY_OVERHEAD = 128;
 
     private final BertEncoder encoder;
+    private final TextHead head;
     private final int typicalTokens;
     private final ParameterLayout layout = new ParameterLayout();
     private final Map<IntBuffer, float[]> embeddings = new HashMap<>();
@@ -32,11 +33,12 @@ final class BertNetwork implements NeuralNetwork {
     /** A full cache keeps what it has: training cycles through its data, where evicting old entries would miss always. */
     private long cacheBytesLeft = Runtime.getRuntime().maxMemory() / 10;
 
-    BertNetwork(BertEncoder encoder, int typicalTokens, int outputs) {
+    BertNetwork(BertEncoder encoder, TextHead head, int typicalTokens, int outputs) {
         this.encoder = encoder;
+        this.head = head;
         this.typicalTokens = typicalTokens;
         encoder.addAdapters(layout);
-        layout.addLayer("head", 0, outputs, encoder.shape().width());
+        head.addLayers(layout, encoder.shape().width(), outputs);
     }
 
     BertEncoder encoder() {
@@ -66,19 +68,21 @@ final class BertNetwork implements NeuralNetwork {
         T pooled = encoder.loraRank() > 0
                 ? encoder.encode(ops, parameters, sequences)
                 : ops.constant(cached(sequences, missing -> ops.values(encoder.encode(ops, parameters, missing))));
-        return NeuralNetwork.linear(ops, parameters, "head", pooled);
+        return head.apply(ops, parameters, pooled, examples, indices);
     }
 
-    /** A new model's head is zero and ignores the embeddings, so validating it needs no encoder pass (KERNEL-06). */
+    /** A new model's head ignores the embeddings, so validating it needs no encoder pass (KERNEL-06). */
     @Override
     public <T> T infer(Ops<T> ops, Function<String, T> parameters, EncodedExamples examples, int[] indices) {
-        for (float weight : ops.values(parameters.apply("head.weight"))) {
-            if (weight != 0) {
-                return forward(ops, parameters, examples, indices);
+        for (String name : head.embeddingWeights()) {
+            for (float weight : ops.values(parameters.apply(name))) {
+                if (weight != 0) {
+                    return forward(ops, parameters, examples, indices);
+                }
             }
         }
         T zeros = ops.constant(FloatMatrix.zeros(indices.length, encoder.shape().width()));
-        return NeuralNetwork.linear(ops, parameters, "head", zeros);
+        return head.apply(ops, parameters, zeros, examples, indices);
     }
 
     private FloatMatrix cached(List<int[]> sequences, Function<List<int[]>, float[]> compute) {

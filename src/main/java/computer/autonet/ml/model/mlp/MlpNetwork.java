@@ -9,8 +9,6 @@ import computer.autonet.ml.weights.NamedTensor;
 import computer.autonet.ml.weights.OnnxWriter;
 import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.ExampleSchema;
-import computer.autonet.port.training.TrainingException;
-import computer.autonet.port.training.TrainingException.Reason;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -21,7 +19,6 @@ import java.util.function.Function;
  */
 final class MlpNetwork implements NeuralNetwork {
     private static final int MICRO_BATCH = 128;
-    private static final int MAX_INPUTS = 1 << 16;
 
     private final ExampleSchema.Features features;
     private final int inputs;
@@ -31,15 +28,9 @@ final class MlpNetwork implements NeuralNetwork {
 
     MlpNetwork(ExampleSchema.Features features, int layers, int width, int outputs) {
         this.features = features;
-        this.inputs = features.categories().stream().reduce(features.numeric(), Integer::sum);
+        this.inputs = TableInputs.width(features);
         this.layers = layers;
         this.outputs = outputs;
-        if (inputs > MAX_INPUTS) {
-            throw new TrainingException(
-                    Reason.RECIPE_INVALID,
-                    "the table has " + inputs + " inputs after one-hot encoding, and the limit is " + MAX_INPUTS,
-                    "leave out columns with many categories");
-        }
         for (int i = 0; i < layers; i++) {
             layout.addLayer("hidden." + i, 1, width, i == 0 ? inputs : width);
         }
