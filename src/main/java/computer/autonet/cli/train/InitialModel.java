@@ -8,6 +8,7 @@ import computer.autonet.ml.data.hub.PretrainedModel;
 import computer.autonet.ml.model.jepa.JepaFamily;
 import computer.autonet.ml.model.onnx.OnnxFamily;
 import computer.autonet.port.training.BlobRef;
+import computer.autonet.port.training.BoostedFamily;
 import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.ExampleSchema;
 import computer.autonet.port.training.ModelDesigner;
@@ -91,6 +92,14 @@ public final class InitialModel {
         return folder;
     }
 
+    /** Whether the model for the result of {@link #analyze} consists of boosted trees. */
+    boolean growsTrees() {
+        return earlier.map(model -> ModelFamily.named(model.manifest().family()))
+                .or(() -> namedFamily)
+                .filter(BoostedFamily.class::isInstance)
+                .isPresent();
+    }
+
     /** The model for the result of {@link #analyze}. */
     SavedModel create(DataAnalysis analysis, EncodedExamples sample, long exampleCount) {
         if (earlier.isPresent()) {
@@ -110,13 +119,14 @@ public final class InitialModel {
                 analysis);
     }
 
-    /** The other models that a search may try: variants of the named family, or of every family that reads the data. */
+    /** The other models that a search may try: variants of the named family, or of every averaged family that reads the data. */
     List<SavedModel> variants(DataAnalysis analysis, EncodedExamples sample, long exampleCount) {
         if (earlier.isPresent() || graph.isPresent() || pretrained.isPresent()) {
             return List.of();
         }
         return namedFamily.map(List::of).orElseGet(ModelFamily::installed).stream()
-                .filter(family -> family.supports(analysis.schema()))
+                .filter(family ->
+                        family.supports(analysis.schema()) && (family instanceof BoostedFamily) == growsTrees())
                 .flatMap(family -> family.variants(request(analysis, sample, exampleCount)).stream())
                 .map(design -> initialize(design, analysis))
                 .toList();

@@ -28,15 +28,17 @@ record MachineSpeed(Duration step, Duration example, Duration embedding) {
         ModelManifest manifest = job.initial().manifest();
         EncodedExamples shard = job.data().shards().get(0);
         TrainingPlan plan = job.plan();
-        float[] parameters = job.initial().parameters().toArray();
+        float[] initial = job.initial().parameters().toArray();
+        float[] parameters = initial;
         long fastest = Long.MAX_VALUE;
         long end = System.nanoTime() + TIMING.toNanos();
-        int steps = 1;
+        // Trees restart each run, since a full ensemble stops growing, and time a whole segment with its fixed costs.
+        int steps = job.growsTrees() ? plan.segmentSteps() : 1;
         for (int run = 0; run < 2 || System.nanoTime() < end; run++) {
             TrainingPlan probe = new TrainingPlan(manifest, plan.seed(), steps, plan.batch(), 1, plan.segmentSteps())
                     .withOptimization(plan.optimization());
             long began = System.nanoTime();
-            parameters = trainer.train(probe, parameters, shard)
+            parameters = trainer.train(probe, job.growsTrees() ? initial : parameters, shard)
                     .toCompletableFuture()
                     .join()
                     .parameters();

@@ -4,10 +4,12 @@ import computer.autonet.cli.training.SafeguardOptions;
 import computer.autonet.cli.training.TrainingOptions;
 import computer.autonet.engine.work.training.OpenedTrace;
 import computer.autonet.ml.data.dataset.ImportedData;
+import computer.autonet.port.training.BoostedFamily;
 import computer.autonet.port.training.ModelFamily;
 import computer.autonet.port.training.ModelManifest;
 import computer.autonet.port.training.SavedModel;
 import computer.autonet.port.training.TrainingPlan;
+import computer.autonet.protocol.learning.Aggregation;
 import computer.autonet.protocol.learning.Optimization;
 import computer.autonet.protocol.project.ProjectTerms;
 import computer.autonet.protocol.project.Recipe;
@@ -53,7 +55,7 @@ final class RecipeFlags {
             names = "--learning-rate",
             paramLabel = "RATE",
             description =
-                    "The first round's rate, such as 0.003; it falls from round to round. Turns the outer optimiser off. Default: chosen for the model.")
+                    "The first round's rate, such as 0.003; it falls from round to round, except for trees. Turns the outer optimiser off. Default: chosen for the model.")
     @Nullable
     Double learningRate;
 
@@ -97,8 +99,12 @@ final class RecipeFlags {
     TrainingJob job(SavedModel initial, ImportedData data, Scaling scaling) {
         ModelManifest manifest = initial.manifest();
         ModelFamily family = ModelFamily.named(manifest.family());
+        if (family instanceof BoostedFamily) {
+            return treeJob(initial, data, scaling, family.defaults(manifest, data.trainingCount(), training.solvers));
+        }
         long examples = data.trainingCount() / roundsPerPass(data);
         ModelFamily.Hyperparameters plain = family.defaults(manifest, examples, training.solvers);
+
         if (scaling == Scaling.OFF) {
             return job(initial, data, scaling, plain);
         }
@@ -119,9 +125,9 @@ final class RecipeFlags {
         int stepCount = Objects.requireNonNullElse(
                 training.steps,
                 Math.min(Recipe.MAX_STEPS, (defaults.steps() * defaults.batch() + batchSize - 1) / batchSize));
-        int rate =
-                learningRate == null ? defaults.learningRateMicros() : (int) Math.round(learningRate * Recipe.MICROS);
-        TrainingPlan plan = plan(manifest, stepCount, batchSize, rate).withOptimization(defaults.optimization());
+
+        TrainingPlan plan =
+                plan(manifest, stepCount, batchSize, rateMicros(defaults)).withOptimization(defaults.optimization());
         TrainingJob.Mode mode = mode(scaling);
         boolean replaysAll = mode == TrainingJob.Mode.CHECKED
                 || (double) stepCount * batchSize * manifest.costPerExample() < MIN_SAMPLED_COST;
@@ -138,6 +144,39 @@ final class RecipeFlags {
                 safeguards.aggregation(),
                 mode,
                 rounds == null);
+    }
+
+    /** Trees are appended and replayed in full (LEARN-14), and their vector is sized for the schedule. */
+    private TrainingJob treeJob(
+            SavedModel initial, ImportedData data, Scaling scaling, ModelFamily.Hyperparameters defaults) {
+        int steps = Objects.requireNonNullElse(training.steps, defaults.steps());
+        var schedule = new BoostingSchedule(initial, training.solvers, steps);
+        int wanted = Math.max(roundsPerPass(data), defaults.rounds());
+        int roundCount = Objects.requireNonNullElse(rounds, Math.max(1, Math.min(wanted, schedule.maxRounds())));
+        SavedModel sized = schedule.withRoomFor(roundCount);
+        var plan = new TrainingPlan(
+                sized.manifest(),
+                training.seed,
+                steps,
+                defaults.batch(),
+                rateMicros(defaults),
+                schedule.segmentSteps(data.trainingCount() / data.shards().size()));
+        return new TrainingJob(
+                sized,
+                data,
+                plan,
+                roundCount,
+                training.solvers,
+                training.coordinators,
+                0,
+                safeguards.forcedErrors(),
+                Aggregation.APPEND,
+                mode(scaling),
+                rounds == null);
+    }
+
+    private int rateMicros(ModelFamily.Hyperparameters defaults) {
+        return learningRate == null ? defaults.learningRateMicros() : (int) Math.round(learningRate * Recipe.MICROS);
     }
 
     TrainingPlan plan(ModelManifest manifest, int steps, int batch, int rateMicros) {
@@ -162,8 +201,9 @@ final class RecipeFlags {
                 scaled.optimization());
     }
 
-    private int roundsPerPass(ImportedData data) {
-        return data.shards().size() / training.solvers;
+    /** The rounds after which every shard has been trained on. */
+    int roundsPerPass(ImportedData data) {
+        return (data.shards().size() - 1) / training.solvers + 1;
     }
 
     private TrainingJob.Mode mode(Scaling scaling) {

@@ -61,7 +61,9 @@ record SearchResult(List<SearchTrial> trials, Optional<SearchTrial> best) {
                 .with(
                         "learning rate",
                         BigDecimal.valueOf(plan.learningRateMicros(), 6).stripTrailingZeros())
-                .with("batch", plan.batch())
+                .with(
+                        "batch",
+                        Optional.of(plan.batch()).filter(batch -> !trial.job().growsTrees()))
                 .with("steps", plan.steps())
                 .with("rounds", trial.rounds().size())
                 .with(

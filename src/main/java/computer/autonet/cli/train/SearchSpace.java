@@ -21,6 +21,8 @@ final class SearchSpace {
     private static final double[] BATCH_FACTORS = {1, 0.5, 1, 2, 0.25};
     /** Learning rates lie within this factor of the default. */
     private static final double RATE_RANGE = 10;
+
+    private static final double TREE_RATE_RANGE = 2;
     /** Enough to reach every combination of model and batch size. */
     private static final int MAX_DRAWS = 1_024;
 
@@ -38,14 +40,9 @@ final class SearchSpace {
                     "--search ranks by validation loss, and a self-supervised encoder's loss does not measure its quality",
                     "leave out --search, and compare runs with --probe");
         }
-        List<TrainingJob> bases = new ArrayList<>(List.of(standard));
-        variants.forEach(model -> bases.add(flags.job(model, standard.data(), RecipeFlags.Scaling.ON)));
-        Map<TrainingPlan, TrainingJob> trials = new LinkedHashMap<>(Map.of(standard.plan(), standard));
-        for (int draw = 1; draw < MAX_DRAWS && trials.size() < count; draw++) {
-            TrainingJob base = bases.get((int) (halton(draw, 3) * bases.size()));
-            TrainingPlan plan = vary(base, standard, draw, flags);
-            trials.putIfAbsent(plan, standard.with(base.initial(), plan));
-        }
+        Map<TrainingPlan, TrainingJob> trials = standard.growsTrees()
+                ? treeTrials(count, standard, variants, flags)
+                : gradientTrials(count, standard, variants, flags);
         int examples = standard.data().validation().count();
         if (examples < trials.size()) {
             throw new UserError(
@@ -57,9 +54,43 @@ final class SearchSpace {
             throw new UserError(
                     "FLAG_INVALID",
                     "the given options leave only " + Report.count(trials.size(), "distinct trial"),
-                    remedy(trials.size()) + ", or leave out --learning-rate or --batch");
+                    remedy(trials.size()) + ", or leave out --learning-rate"
+                            + (standard.growsTrees() ? "" : " or --batch"));
         }
         return new TrainingOrder(List.copyOf(trials.values()));
+    }
+
+    private static Map<TrainingPlan, TrainingJob> gradientTrials(
+            int count, TrainingJob standard, List<SavedModel> variants, RecipeFlags flags) {
+        List<TrainingJob> bases = new ArrayList<>(List.of(standard));
+        variants.forEach(model -> bases.add(flags.job(model, standard.data(), RecipeFlags.Scaling.ON)));
+        Map<TrainingPlan, TrainingJob> trials = new LinkedHashMap<>(Map.of(standard.plan(), standard));
+        for (int draw = 1; draw < MAX_DRAWS && trials.size() < count; draw++) {
+            TrainingJob base = bases.get((int) (halton(draw, 3) * bases.size()));
+            TrainingPlan plan = vary(base, standard, draw, flags);
+            trials.putIfAbsent(plan, standard.with(base.initial(), plan));
+        }
+        return trials;
+    }
+
+    /** Tries every model at one rate before the next rate, because early rungs favour a high rate that later ones do not. */
+    private static Map<TrainingPlan, TrainingJob> treeTrials(
+            int count, TrainingJob standard, List<SavedModel> variants, RecipeFlags flags) {
+        TrainingPlan usual = standard.plan();
+        List<SavedModel> models = new ArrayList<>(List.of(standard.initial()));
+        variants.stream()
+                .map(model -> new BoostingSchedule(model, standard.solvers(), usual.steps()))
+                .filter(schedule -> schedule.maxRounds() >= standard.rounds())
+                .forEach(schedule -> models.add(schedule.withRoomFor(standard.rounds())));
+        Map<TrainingPlan, TrainingJob> trials = new LinkedHashMap<>(Map.of(usual, standard));
+        for (int draw = 1; draw < MAX_DRAWS && trials.size() < count; draw++) {
+            SavedModel model = models.get(draw % models.size());
+            int rate = rate(usual, TREE_RATE_RANGE, draw / models.size(), flags);
+            var plan = new TrainingPlan(
+                    model.manifest(), usual.seed(), usual.steps(), usual.batch(), rate, usual.segmentSteps());
+            trials.putIfAbsent(plan, standard.with(model, plan));
+        }
+        return trials;
     }
 
     static String remedy(int trialsThatFit) {
@@ -79,11 +110,15 @@ final class SearchSpace {
                 / manifest.costPerExample();
         double examples = Math.min(affordable, (double) plan.steps() * plan.batch());
         int steps = Objects.requireNonNullElse(flags.training.steps, within(examples / batch, Recipe.MAX_STEPS));
-        double varied = plan.learningRateMicros() * StrictMath.pow(RATE_RANGE, 2 * halton(draw + 1, 2) - 1);
-        int rate = flags.learningRate != null
+        return flags.plan(manifest, steps, batch, rate(plan, RATE_RANGE, draw, flags))
+                .withOptimization(plan.optimization());
+    }
+
+    private static int rate(TrainingPlan plan, double range, int draw, RecipeFlags flags) {
+        double varied = plan.learningRateMicros() * StrictMath.pow(range, 2 * halton(draw + 1, 2) - 1);
+        return flags.learningRate != null
                 ? plan.learningRateMicros()
                 : within(new BigDecimal(varied, new MathContext(2)).doubleValue(), Recipe.MICROS);
-        return flags.plan(manifest, steps, batch, rate).withOptimization(plan.optimization());
     }
 
     private static int within(double value, int max) {

@@ -9,7 +9,9 @@ import computer.autonet.ml.data.dataset.DataImporter;
 import computer.autonet.ml.data.dataset.ImportedData;
 import computer.autonet.ml.language.LanguageModels;
 import computer.autonet.port.training.BlobSource;
+import computer.autonet.port.training.BoostedFamily;
 import computer.autonet.port.training.EncodedExamples;
+import computer.autonet.port.training.ModelManifest;
 import computer.autonet.port.training.SavedModel;
 import computer.autonet.port.training.Trainer;
 import computer.autonet.port.training.TrainingException;
@@ -45,7 +47,9 @@ record TrainWorkflow(Screen screen, DataImporter importer, Trainer trainer, Loca
         var chooser = new InitialModel(flags.training.choice(), screen::note);
         DataAnalysis analysis = chooser.analyze(importer, path);
         analysis.description().forEach(screen::note);
-        ImportedData data = importer.split(analysis, locations.test(), flags.training.seed, flags.training.solvers);
+        ImportedData data = chooser.growsTrees()
+                ? importer.splitShared(analysis, locations.test(), flags.training.seed)
+                : importer.split(analysis, locations.test(), flags.training.seed, flags.training.solvers);
         String split = String.format(
                 Locale.ROOT,
                 "split      %,d examples for training in %s, %,d for validation%s",
@@ -55,19 +59,18 @@ record TrainWorkflow(Screen screen, DataImporter importer, Trainer trainer, Loca
                 data.test().isEmpty() ? "" : String.format(Locale.ROOT, ", %,d for testing", data.testCount()));
         screen.note(split);
         screen.status("building the model");
-        SavedModel initial = chooser.create(analysis, data.shards().get(0), data.trainingCount());
+        TrainingJob job =
+                flags.job(chooser.create(analysis, data.shards().get(0), data.trainingCount()), data, scaling);
+        SavedModel initial = job.initial();
         trainer.withBlobs(BlobSource.of(initial.frozen().values()))
                 .warmUp(initial.manifest())
                 .toCompletableFuture()
                 .join();
-        screen.line(
-                "model      %s, %,d trainable parameters",
-                initial.manifest().family(), initial.manifest().parameterCount());
-        TrainingJob job = flags.job(initial, data, scaling);
+        screen.line("model      %s, %s", initial.manifest().family(), size(initial.manifest()));
         if (job.rounds() * job.solvers() < data.shards().size()) {
             screen.line(
                     "warning    only %d of the shards will be used; --rounds %d uses all",
-                    job.rounds() * job.solvers(), data.shards().size() / job.solvers());
+                    job.rounds() * job.solvers(), flags.roundsPerPass(data));
         }
         long seen = (long) job.rounds()
                 * job.solvers()
@@ -120,6 +123,16 @@ record TrainWorkflow(Screen screen, DataImporter importer, Trainer trainer, Loca
         } catch (DataException | TrainingException | UserError otherData) {
             return Optional.empty();
         }
+    }
+
+    private static String size(ModelManifest manifest) {
+        return BoostedFamily.shapeOf(manifest)
+                .map(shape -> String.format(
+                        Locale.ROOT,
+                        "up to %,d with at most %d leaves each",
+                        shape.capacity() * shape.outputs(),
+                        shape.leaves()))
+                .orElseGet(() -> String.format(Locale.ROOT, "%,d trainable parameters", manifest.parameterCount()));
     }
 
     private boolean hasJournal(TrainingOrder order) {

@@ -5,7 +5,9 @@ import static computer.autonet.cli.train.RoundWork.MIN_PHASE_MILLIS;
 
 import computer.autonet.base.Commitment;
 import computer.autonet.base.Hash;
+import computer.autonet.engine.work.training.BoostingTime;
 import computer.autonet.engine.work.training.OpenedTrace;
+import computer.autonet.engine.work.training.Recipes;
 import computer.autonet.ml.data.dataset.ImportedData;
 import computer.autonet.ml.language.LanguageModels;
 import computer.autonet.port.training.SavedModel;
@@ -51,7 +53,7 @@ record TrainingJob(
     }
 
     boolean decays() {
-        return true;
+        return !growsTrees();
     }
 
     /** BEST-07. A self-supervised encoder keeps its last round, because its loss can rise while it improves. */
@@ -85,6 +87,10 @@ record TrainingJob(
     TrainingJob withoutEarlyStop() {
         return new TrainingJob(
                 initial, data, plan, rounds, solvers, coordinators, samples, forcedErrors, aggregation, mode, false);
+    }
+
+    boolean growsTrees() {
+        return aggregation.appendsTrees();
     }
 
     /** Reads every shard. */
@@ -131,11 +137,13 @@ record TrainingJob(
         return !initial.frozen().isEmpty() && !LanguageModels.generatesText(initial.manifest());
     }
 
-    /** A round's work from the time of a step, with a slow machine's time for forward passes. */
+    /** A round's work from the time of a step, with a slow machine's time for forward passes and for growing trees. */
     RoundWork work(Duration step) {
         long embedded = hasFrozenEncoder() ? Math.min(shardSize(), (long) plan.steps() * plan.batch()) : 0;
         return work(
-                step.multipliedBy(plan.steps()).toMillis() + evaluationMillis(embedded),
+                step.multipliedBy(plan.steps()).toMillis()
+                        + evaluationMillis(embedded)
+                        + BoostingTime.millis(initial.manifest(), shardSize(), plan.steps()),
                 evaluationMillis(data.validation().count()));
     }
 
@@ -147,7 +155,7 @@ record TrainingJob(
                 trainingMillis,
                 validationMillis,
                 parameters,
-                plan.optimization().updateSize(parameters) + trace,
+                Recipes.updateFormat(plan).updateSize(parameters) + trace,
                 initial.manifest().maxBytes(shardSize()));
     }
 

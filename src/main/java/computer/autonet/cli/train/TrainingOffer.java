@@ -81,7 +81,7 @@ record TrainingOffer(
     ProjectTerms terms(String name, TrainingJob job, OwnerData data, int paidRounds, int sharing, Law law) {
         Optional<Duration> step = stepTime.map(timer -> timer.apply(job.plan()));
         PhaseTimes deadlines = phases.orElseGet(() -> job.deadlines(step.orElseThrow(), sharing, law));
-        OwnerData scheduled = data.withSchedule(isLocal(), true);
+        OwnerData scheduled = data.withSchedule(isLocal(), job.decays());
         OwnerData complete = job.mode() == TrainingJob.Mode.PLAIN
                 ? scheduled
                 : scheduled.with(new ScalingTerms(

@@ -6,6 +6,7 @@ import computer.autonet.codec.RefusalWording;
 import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.law.Parameter;
 import computer.autonet.protocol.process.Code;
+import computer.autonet.protocol.process.RulesFeature;
 import computer.autonet.protocol.project.OwnerData;
 import computer.autonet.protocol.project.ProjectTerms;
 import computer.autonet.protocol.project.RoundPolicies;
@@ -52,7 +53,7 @@ record TrainingQuote(TrainingOrder order, TrainingOffer offer, KnownWorkers work
     /** The first reason why the order cannot be filled. */
     Optional<UserError> refusal(boolean waitsForWorkers) {
         if (order.first().mode() == TrainingJob.Mode.PLAIN) {
-            return unfitTerms();
+            return treesNotEnacted().or(this::unfitTerms);
         }
         ProjectTerms terms = draft(order.first());
         return tooFewMembers(terms)
@@ -65,6 +66,15 @@ record TrainingQuote(TrainingOrder order, TrainingOffer offer, KnownWorkers work
 
     boolean lacksOnlyWorkers() {
         return refusal(false).isPresent() && refusal(true).isEmpty();
+    }
+
+    private Optional<UserError> treesNotEnacted() {
+        String alternative = RulesFeature.OWNER_DATA.isEnacted(law) ? "use --model mlp" : "train without --gateway";
+        return RulesFeature.BOOSTED_TREES
+                .unlessEnacted(law)
+                .filter(refusal -> order.first().growsTrees())
+                .map(refusal -> new UserError(
+                        refusal.code().name(), refusal.detail(), alternative + "; or " + refusal.remedy()));
     }
 
     private Optional<UserError> unfitTerms() {

@@ -7,7 +7,6 @@ import computer.autonet.ml.data.folder.ModelCard;
 import computer.autonet.port.training.Metric;
 import computer.autonet.port.training.SavedModel;
 import computer.autonet.protocol.law.Unit;
-import computer.autonet.protocol.learning.Aggregation;
 import computer.autonet.protocol.learning.Optimization;
 import computer.autonet.protocol.project.ProjectTerms;
 import computer.autonet.protocol.project.Recipe;
@@ -48,11 +47,12 @@ record TrainingResult(
                 "training",
                 String.format(
                         Locale.ROOT,
-                        "%s, %s, %s of %d examples, learning rate %s, seed %d",
+                        "%s, %s, %s, learning rate %s, seed %d",
                         Report.count(terms.rounds(), "round"),
                         Report.count(terms.solvers(), "solver"),
-                        Report.count(recipe.steps(), "step"),
-                        recipe.batch(),
+                        terms.safeguardsOrNone().aggregation().appendsTrees()
+                                ? Report.count(recipe.steps(), "boosting step")
+                                : Report.count(recipe.steps(), "step") + " of " + recipe.batch() + " examples",
                         fromMicros(recipe.learningRateMicros()),
                         recipe.seed()));
         optimiser(terms.scalingOrNone().optimization()).ifPresent(text -> lines.put("optimiser", text));
@@ -64,7 +64,7 @@ record TrainingResult(
                         "patience",
                         "stops after " + Report.count(patience, "round") + " without a lower validation loss"));
         lines.put("replay", replay(terms));
-        if (terms.safeguardsOrNone().aggregation() != Aggregation.FEDAVG) {
+        if (terms.safeguardsOrNone().aggregation().comparesUpdates()) {
             lines.put("aggregate", terms.aggregationRule().name());
         }
         terms.challenges()

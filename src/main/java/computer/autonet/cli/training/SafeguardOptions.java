@@ -20,6 +20,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
@@ -54,15 +55,17 @@ public final class SafeguardOptions {
 
     /** Reads an aggregation rule's name. */
     static final class RuleName implements ITypeConverter<Aggregation> {
+        private static Stream<Aggregation> averagingRules() {
+            return Arrays.stream(Aggregation.values()).filter(rule -> !rule.appendsTrees());
+        }
+
         @Override
         public Aggregation convert(String text) {
-            return Arrays.stream(Aggregation.values())
+            return averagingRules()
                     .filter(rule -> rule.label().equalsIgnoreCase(text))
                     .findFirst()
                     .orElseThrow(() -> new TypeConversionException("'" + text + "' is not one of "
-                            + Arrays.stream(Aggregation.values())
-                                    .map(Aggregation::label)
-                                    .collect(Collectors.joining(", "))));
+                            + averagingRules().map(Aggregation::label).collect(Collectors.joining(", "))));
         }
     }
 

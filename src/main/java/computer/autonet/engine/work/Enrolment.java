@@ -23,6 +23,7 @@ import computer.autonet.engine.work.training.TraceStore;
 import computer.autonet.engine.work.training.TrainingSource;
 import computer.autonet.engine.work.training.WorkEvent;
 import computer.autonet.port.training.BlobRef;
+import computer.autonet.port.training.BoostedFamily;
 import computer.autonet.port.training.MemoryAllowance;
 import computer.autonet.port.training.ModelDefinition;
 import computer.autonet.port.training.ModelManifest;
@@ -327,6 +328,7 @@ final class Enrolment {
             refuseUnless(
                     base.isTrainable(),
                     "the project's model " + project.base() + " has parameters so large that a training may overflow");
+            refuseUnlessAggregable(project, base);
             refuseUnlessShowable(project.terms(), expected);
             return fastEnough(project.terms(), size);
         });
@@ -340,9 +342,8 @@ final class Enrolment {
                 ? manifest.frozen().values().stream().mapToLong(BlobRef::size).sum()
                 : 0;
         int parameters = context.trainer().parameterCount(model);
-        // Robust rules compare the updates, so they hold all of them.
         boolean holdsAll = (context.role() == Role.COORDINATOR || context.role() == Role.AGGREGATOR)
-                && terms.safeguardsOrNone().aggregation() != Aggregation.FEDAVG;
+                && terms.safeguardsOrNone().aggregation().comparesUpdates();
         long updates = holdsAll ? terms.solvers() * Parameters.size(parameters) : 0;
         MemoryAllowance.require("the project's model", MemoryAllowance.forWeights(parameters, frozen) + updates);
     }
@@ -391,6 +392,19 @@ final class Enrolment {
                             + " steps of a round, which is more than half of the " + phaseMillis
                             + " ms that the project gives to " + act);
         });
+    }
+
+    /** LEARN-15: the rules cannot check this, because they read neither manifests nor blobs. */
+    private void refuseUnlessAggregable(ProjectState.Founded project, Parameters base) {
+        Recipe recipe = project.terms().recipe();
+        Aggregation rule = project.terms().safeguardsOrNone().aggregation();
+        refuseUnless(
+                BoostedFamily.shapeOf(Recipes.model(recipe)).isPresent() == rule.appendsTrees(),
+                "the project's aggregation rule " + rule.label() + " cannot combine models of the family "
+                        + recipe.model());
+        refuseUnless(
+                Recipes.updateFormat(Recipes.toTrainer(recipe)).acceptsStart(base),
+                "the project's model " + project.base() + " has malformed trees");
     }
 
     /** TRAIN-12. */

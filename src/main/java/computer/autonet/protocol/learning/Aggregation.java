@@ -7,7 +7,9 @@ public enum Aggregation {
     FEDAVG(1),
     MEDIAN(3),
     TRIMMED_MEAN(3),
-    MULTI_KRUM(5);
+    MULTI_KRUM(5),
+    /** For boosted trees, and for no other model (LEARN-12). */
+    APPEND(1);
 
     private final int minSolvers;
 
@@ -18,6 +20,15 @@ public enum Aggregation {
     /** With fewer updates the rule cannot discard an outlier. */
     public int minSolvers() {
         return minSolvers;
+    }
+
+    public boolean appendsTrees() {
+        return this == APPEND;
+    }
+
+    /** Whether the rule compares updates, and so needs all of them in memory at once. */
+    public boolean comparesUpdates() {
+        return minSolvers > 1;
     }
 
     public String label() {
@@ -31,6 +42,7 @@ public enum Aggregation {
             case MEDIAN -> new CoordinateMedian(weight);
             case TRIMMED_MEAN -> new TrimmedMean(weight);
             case MULTI_KRUM -> new MultiKrum(weight);
+            case APPEND -> new AppendTrees();
         };
     }
 }

@@ -29,7 +29,7 @@ public interface AggregationRule {
         return aggregate(base, chosen);
     }
 
-    /** The same, with updates loaded on demand, possibly twice. {@link FedAvg} holds one in memory at a time, and other rules all. */
+    /** The same, with updates loaded on demand, possibly twice. Only rules that compare updates hold more than one in memory. */
     default Parameters aggregate(Parameters base, List<Identity> order, Function<Identity, Parameters> load) {
         var updates = new TreeMap<Identity, Parameters>();
         order.forEach(solver -> updates.put(solver, load.apply(solver)));

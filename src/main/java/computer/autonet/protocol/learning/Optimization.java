@@ -7,7 +7,7 @@ package computer.autonet.protocol.learning;
  * @param relativeEpsilonMicros Adam's epsilon, in millionths of the gradient's root mean square (KERNEL-10); 0 for a fixed epsilon
  * @param eightBit whether solvers send a {@link QuantizedDelta} instead of their parameters
  */
-public record Optimization(int momentumMicros, int relativeEpsilonMicros, boolean eightBit) {
+public record Optimization(int momentumMicros, int relativeEpsilonMicros, boolean eightBit) implements UpdateFormat {
     public static final Optimization PLAIN = new Optimization(0, 0, false);
 
     /** At this limit an update is applied twenty times over the following rounds. */
@@ -24,21 +24,17 @@ public record Optimization(int momentumMicros, int relativeEpsilonMicros, boolea
                 && relativeEpsilonMicros <= MAX_RELATIVE_EPSILON_MICROS;
     }
 
-    /** The size in bytes of an update with {@code count} parameters. */
+    @Override
     public long updateSize(int count) {
         return eightBit ? QuantizedDelta.size(count) : Parameters.size(count);
     }
 
-    /** The bytes that a solver sends after training from {@code start}, and that a replay must reproduce. */
+    @Override
     public byte[] encodeUpdate(Parameters start, Parameters trained) {
         return eightBit ? QuantizedDelta.between(start, trained).encode() : trained.encode();
     }
 
-    /**
-     * The parameters that an untrusted update stands for.
-     *
-     * @throws MalformedParameters unless the bytes are a well-formed update of {@code start}
-     */
+    @Override
     public Parameters decodeUpdate(Parameters start, byte[] update) {
         if (eightBit) {
             return QuantizedDelta.decode(update).applyTo(start);

@@ -9,6 +9,7 @@ import java.util.Optional;
  */
 public enum RulesFeature {
     AUTO_IDS(2, "an Auto ID"),
+    BOOSTED_TREES(3, "a model of boosted trees"),
     BRIDGES(2, "a bridge"),
     CHALLENGES(2, "challenges", Wording.PLURAL_TERMS),
     CHARTER_JUDGES(2, "a charter with judges"),

@@ -232,10 +232,28 @@ public record ProjectTermsValidator(ProjectTerms terms, Law law) {
     public Optional<Refusal> unfitSafeguards(Safeguards chosen) {
         return RulesFeature.SAFEGUARDS
                 .unlessEnacted(law)
+                .or(() -> chosen.aggregation().appendsTrees()
+                        ? RulesFeature.BOOSTED_TREES.unlessEnacted(law).or(this::unfitForTrees)
+                        : Optional.empty())
                 .or(() -> unfitForData(chosen))
                 .or(() -> unfitReward(terms.reward()))
                 .or(() -> unfitForSolvers(chosen, terms.solvers()))
                 .or(() -> chosen.challenges().flatMap(window -> unfitWindow(window, law)));
+    }
+
+    /** LEARN-14: scoring, momentum and rounding treat parameters as coordinates, and a sampled point could hold malformed trees. */
+    private Optional<Refusal> unfitForTrees() {
+        if (terms.ownerData().isEmpty() || terms.recipe().manifest().isEmpty()) {
+            return no(
+                    "appending trees needs a model manifest and owner-supplied data",
+                    "create the project with train --model trees");
+        }
+        if (!terms.scalingOrNone().optimization().equals(Optimization.PLAIN)) {
+            return no("trees are combined with an outer optimiser or eight-bit updates", "ask for neither");
+        }
+        return terms.samples() > 0
+                ? no("trees are combined with sampled replay", "ask for 0 samples, which replays every step")
+                : Optional.empty();
     }
 
     private Optional<Refusal> unfitForData(Safeguards chosen) {

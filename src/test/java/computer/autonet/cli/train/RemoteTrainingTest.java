@@ -159,6 +159,33 @@ class RemoteTrainingTest {
     }
 
     @Test
+    void oneNodeEstimatesTrainsAndSearchesTrees() throws Exception {
+        var runs = new TrainRuns(folder);
+        try (Forked node = node("--auto")) {
+            List<Object> job = List.of(
+                    TrainRuns.PENGUINS,
+                    "--label=species",
+                    "--model=trees",
+                    "--rounds=2",
+                    "--budget=100",
+                    "--publish-data",
+                    "--wait-for-workers",
+                    gateway(node),
+                    TrainRuns.identity(network(), "owner", "owner"));
+            assertThat(runs.train("none", job, "--estimate").get("updates").asInt())
+                    .isEqualTo(6);
+
+            String project = runs.train("model", job, "--detach").get("project").asText();
+            JsonNode result = runs.train("model", "--resume", project, gateway(node));
+            assertThat(result.at("/metrics/accuracy").asDouble()).isGreaterThan(0.9);
+
+            JsonNode search = runs.train("best", job, "--search=2");
+            assertThat(search.get("trials").findValuesAsText("family")).containsExactly("trees", "trees");
+            assertThat(Main.run("verify", search.get("export").asText())).isZero();
+        }
+    }
+
+    @Test
     void aSolverOnDjlTrainsAnEncoderOnPrivateUnlabelledImages() throws Exception {
         try (Forked node = staffedNode(Path.of("fashion"))) {
             String project = createProject(

@@ -21,6 +21,7 @@ import computer.autonet.protocol.learning.Parameters;
 import computer.autonet.protocol.project.ProjectTerms;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.SortedMap;
@@ -135,7 +136,7 @@ class PrivateDataTest {
         System.out.printf(Locale.ROOT, "| plain mean | %.1f | %.1f | |%n", 100 * controlClean, 100 * controlAttacked);
         var lost = new TreeMap<Aggregation, Double>();
         List<Double> unscreened = new ArrayList<>();
-        for (Aggregation aggregation : Aggregation.values()) {
+        for (Aggregation aggregation : EnumSet.complementOf(EnumSet.of(Aggregation.APPEND))) {
             AggregationRule rule = aggregation.rule(ProjectTerms.USUAL_SHARE);
             double clean = run(set, shares, screening, rule, 0).accuracy();
             double alone = run(set, shares, noScreening, rule, 2).accuracy();

@@ -57,7 +57,7 @@ class AggregationTest {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "APPEND")
     void learn08TooFewUpdatesAreHandledAndAnotherSizeIsRefused(Aggregation rule) {
         assertThat(of(rule, List.of())).isEqualTo(BASE);
         assertThat(of(rule, List.of(Parameters.of(1, 2)))).isEqualTo(Parameters.of(1, 2));

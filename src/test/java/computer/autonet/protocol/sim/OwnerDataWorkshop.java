@@ -95,6 +95,7 @@ class OwnerDataWorkshop {
     PhaseTimes phases = PhaseTimes.each(PHASE_MILLIS);
     Examples validation = VALIDATION;
     ModelDefinition model = Town.MODEL;
+    Optional<Parameters> initialModel = Optional.empty();
     Stake solverStake = Stake.USUAL;
     Amount reward = REWARD;
     int rounds = 1;
@@ -174,10 +175,11 @@ class OwnerDataWorkshop {
                 .upload(shards.size(), shards::get, validation, identities(members)));
         BlobId initial = await(client().putBlob(
                         key(OWNER),
-                        Parameters.of(
+                        initialModel
+                                .orElseGet(() -> Parameters.of(
                                         model instanceof ModelManifest manifest
                                                 ? new float[manifest.parameterCount()]
-                                                : ownersMachine.trainer().initial(model, 0))
+                                                : ownersMachine.trainer().initial(model, 0)))
                                 .encode()));
         ProjectTerms terms = ProjectTerms.withOwnerData(
                 "stripes",

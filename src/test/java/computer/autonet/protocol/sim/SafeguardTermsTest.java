@@ -85,6 +85,8 @@ class SafeguardTermsTest {
         assertThat(refusal(true, court(Kind.COURT, 60_000, true))).contains("open data");
         assertThat(refusal(false, new Safeguards(false, Aggregation.MULTI_KRUM, Optional.empty(), List.of())))
                 .contains("among 3 updates");
+        assertThat(refusal(false, new Safeguards(false, Aggregation.APPEND, Optional.empty(), List.of())))
+                .contains("owner-supplied data");
     }
 
     @Test

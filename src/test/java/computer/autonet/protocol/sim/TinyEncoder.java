@@ -48,6 +48,11 @@ final class TinyEncoder {
         workshop.model = DESIGN.manifest();
         workshop.validation = texts(2);
         workshop.shards.replaceAll(images -> texts(2));
+        installTrainer(workshop);
+    }
+
+    /** Gives every machine the real trainer, which runs any family. */
+    static void installTrainer(OwnerDataWorkshop workshop) {
         DESIGN.frozen()
                 .values()
                 .forEach(weights -> workshop.blobs.put(BlobId.of(weights).hash(), weights));

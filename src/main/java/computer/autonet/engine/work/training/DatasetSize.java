@@ -59,7 +59,7 @@ public record DatasetSize(double shard, double validation, double stepFactor) {
 
     /**
      * The time for a round's forward passes. A frozen encoder makes one over the examples that a training draws, which timed steps do
-     * not show. A seat may also validate the base, each group of updates and two averages (OWNED-15).
+     * not show, and trees pass over the shard. A seat may also validate the base, each group of updates and two averages (OWNED-15).
      */
     public long forwardMillis(ProjectTerms terms, Role role) {
         Recipe recipe = terms.recipe();
@@ -73,6 +73,8 @@ public record DatasetSize(double shard, double validation, double stepFactor) {
                 ? encoded
                 : replays * encoded + (AverageSelector.groups(verification, terms.solvers()) + 3) * validation;
 
-        return (long) (examples * terms.recipe().forwardCost() / FORWARD_SPEED);
+        long boosting = (role == Role.SOLVER ? 1 : replays)
+                * BoostingTime.millis(Recipes.model(recipe), (long) shard, recipe.steps());
+        return boosting + (long) (examples * terms.recipe().forwardCost() / FORWARD_SPEED);
     }
 }

@@ -117,7 +117,12 @@ public final class OwnerDataset {
 
     /** The same for averaging, which needs no trainer. */
     CompletionStage<RoundStart> start(TaskTerms terms) {
-        return RoundStart.load(terms, id -> parameters(id, terms.recipe()));
+        return RoundStart.load(
+                terms,
+                id -> parameters(id, terms.recipe())
+                        .thenApply(base -> Optional.of(base)
+                                .filter(Recipes.updateFormat(terms)::acceptsStart)
+                                .orElseThrow(() -> malformed(id))));
     }
 
     /** A training shard or the validation shard of a task. */

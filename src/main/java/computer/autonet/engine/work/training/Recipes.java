@@ -1,9 +1,12 @@
 package computer.autonet.engine.work.training;
 
 import computer.autonet.base.Identity;
+import computer.autonet.port.training.BoostedFamily;
 import computer.autonet.port.training.ModelDefinition;
 import computer.autonet.port.training.TrainingPlan;
 import computer.autonet.protocol.learning.Optimization;
+import computer.autonet.protocol.learning.TreeUpdates;
+import computer.autonet.protocol.learning.UpdateFormat;
 import computer.autonet.protocol.project.Recipe;
 import computer.autonet.protocol.task.TaskTerms;
 
@@ -34,6 +37,19 @@ public final class Recipes {
 
     static Optimization optimization(TaskTerms terms) {
         return terms.scalingOrNone().optimization();
+    }
+
+    static UpdateFormat updateFormat(TaskTerms terms) {
+        return terms.safeguardsOrNone().aggregation().appendsTrees()
+                ? updateFormat(toTrainer(terms.recipe()))
+                : optimization(terms);
+    }
+
+    /** New trees for a boosted model, and otherwise all parameters. */
+    public static UpdateFormat updateFormat(TrainingPlan plan) {
+        return BoostedFamily.shapeOf(plan.model())
+                .<UpdateFormat>map(shape -> new TreeUpdates(shape, plan.steps()))
+                .orElse(plan.optimization());
     }
 
     /** The same recipe for a project. */

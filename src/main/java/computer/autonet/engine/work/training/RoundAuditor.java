@@ -42,8 +42,9 @@ public final class RoundAuditor {
             return round.examineAverage();
         }
         TrainingPlan plan = Recipes.toTrainer(round.terms().recipe());
-        Duration needed =
-                await(trainer.stepTime(plan)).multipliedBy(work.segment() == 0 ? plan.steps() : plan.segmentSteps());
+        Duration needed = await(trainer.stepTime(plan))
+                .multipliedBy(work.segment() == 0 ? plan.steps() : plan.segmentSteps())
+                .plusMillis(round.boostingMillis(work.solver().get()));
         return needed.compareTo(limit) > 0
                 ? Examination.of(
                         ChallengeOutcome.UNDECIDED,

@@ -27,13 +27,13 @@ record RoundStart(TaskTerms terms, Parameters base, Parameters start) {
     }
 
     long updateBytes() {
-        return Recipes.optimization(terms).updateSize(start.count());
+        return Recipes.updateFormat(terms).updateSize(start.count());
     }
 
     /** The parameters that an update stands for; empty if it is malformed. */
     Optional<Parameters> decode(byte[] update) {
         try {
-            return Optional.of(Recipes.optimization(terms).decodeUpdate(start, update));
+            return Optional.of(Recipes.updateFormat(terms).decodeUpdate(start, update));
         } catch (MalformedParameters e) {
             return Optional.empty();
         }

@@ -29,7 +29,7 @@ public record TrainingDigest(BlobId update, Hash traceRoot, float[] losses) {
     }
 
     static byte[] encode(TaskTerms terms, Parameters start, Trainer.Trained trained) {
-        return Recipes.optimization(terms).encodeUpdate(start, Parameters.of(trained.parameters()));
+        return Recipes.updateFormat(terms).encodeUpdate(start, Parameters.of(trained.parameters()));
     }
 
     boolean diverged() {

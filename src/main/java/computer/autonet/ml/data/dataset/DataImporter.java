@@ -139,8 +139,17 @@ public sealed class DataImporter implements AutoCloseable permits LegacyImporter
 
     /** Encodes and shuffles the data, holds out a validation set, and cuts the rest into a multiple of {@code solvers} shards. */
     public ImportedData split(DataAnalysis data, Optional<Path> test, long seed, int solvers) {
+        return split(data, test, seed, new SetSizes(data, solvers, false));
+    }
+
+    /** The same split in as few shards as possible, for a model whose solvers should each see all the examples. */
+    public ImportedData splitShared(DataAnalysis data, Optional<Path> test, long seed) {
+        return split(data, test, seed, new SetSizes(data, 1, true));
+    }
+
+    ImportedData split(DataAnalysis data, Optional<Path> test, long seed, SetSizes sizes) {
         SplitOptions splitting = probes.contains(data) ? SplitOptions.RANDOM : sources.splitting();
-        DataSplitter splitter = splitter(data, test, seed, solvers);
+        DataSplitter splitter = splitter(data, test, seed, sizes);
         if (probes.contains(data) && isIdx(data.path) && splitter.hasTest()) {
             // Such a probe never reads the validation set, and a benchmark's score must be comparable across releases.
             return splitter.splitOffFirst();
@@ -151,8 +160,8 @@ public sealed class DataImporter implements AutoCloseable permits LegacyImporter
                 .orElseGet(() -> splitter.splitBy(rule(data, splitting, seed)));
     }
 
-    final DataSplitter splitter(DataAnalysis data, Optional<Path> test, long seed, int solvers) {
-        var splitter = new DataSplitter(scratch, data, seed, solvers, progress);
+    final DataSplitter splitter(DataAnalysis data, Optional<Path> test, long seed, SetSizes sizes) {
+        var splitter = new DataSplitter(scratch, data, seed, sizes, progress);
         sources.test(data, test).ifPresent(source -> splitter.addTest(test.orElse(data.path), source));
         return splitter;
     }

@@ -27,13 +27,13 @@ final class DataSplitter {
     private long validationCount;
     private long testCount;
 
-    DataSplitter(ScratchFolder scratch, DataAnalysis data, long seed, int solvers, Consumer<String> notes) {
+    DataSplitter(ScratchFolder scratch, DataAnalysis data, long seed, SetSizes sizes, Consumer<String> notes) {
         this.scratch = scratch;
         this.data = data;
         this.seed = seed;
         this.notes = notes;
         this.classes = data.preprocessing().labels();
-        this.sizes = new SetSizes(data, solvers);
+        this.sizes = sizes;
         this.validationLimit = sizes.validationLimit();
         this.encoder = new RecordEncoder(data.preprocessing(), notes);
         this.overlap = new OverlapCheck(scratch);

@@ -74,9 +74,9 @@ final class LegacyImporter extends DataImporter {
     }
 
     @Override
-    public ImportedData split(DataAnalysis data, Optional<Path> test, long seed, int solvers) {
-        require(sizeMatches);
-        return splitter(data, test, seed, solvers).splitOffFirst();
+    ImportedData split(DataAnalysis data, Optional<Path> test, long seed, SetSizes sizes) {
+        require(sizeMatches && !sizes.shared());
+        return splitter(data, test, seed, sizes).splitOffFirst();
     }
 
     private static void require(boolean sameRun) {

@@ -7,10 +7,17 @@ import computer.autonet.port.training.ExampleSchema;
 import computer.autonet.protocol.project.OwnerData;
 import java.util.function.IntToLongFunction;
 
-/** How many examples go into the validation set and into each shard (DATA-10). */
-record SetSizes(DataAnalysis data, int solvers) {
+/**
+ * How many examples go into the validation set and into each shard (DATA-10).
+ *
+ * @param shared whether several solvers train on the same shard
+ */
+record SetSizes(DataAnalysis data, int solvers, boolean shared) {
     private static final int MIN_EXAMPLES = 10;
     private static final int MAX_SHARD_BYTES = 16 << 20;
+
+    /** A tree learns from one shard only, so these are as large as a worker comfortably holds. */
+    private static final int MAX_SHARED_BYTES = 48 << 20;
 
     /** Coordinators measure every update on the whole validation set. */
     private static final int MAX_VALIDATION = 10_000;
@@ -20,10 +27,14 @@ record SetSizes(DataAnalysis data, int solvers) {
 
     /** The most examples in one set. */
     long capacity() {
+        return capacity(MAX_SHARD_BYTES);
+    }
+
+    private long capacity(int bytes) {
         ExampleSchema schema = data.schema();
         return Math.min(
                 EncodedExamples.MAX_COUNT,
-                (MAX_SHARD_BYTES - EncodedExamples.maxBytes(schema, 0))
+                (bytes - EncodedExamples.maxBytes(schema, 0))
                         / (Float.BYTES + schema.input().maxBytes()));
     }
 
@@ -57,10 +68,14 @@ record SetSizes(DataAnalysis data, int solvers) {
                     "the split of " + data.path + " leaves fewer training examples than the " + solvers + " solvers",
                     "split by another column, or use --solvers " + training);
         }
-        long shards = ((training - 1) / (capacity() * solvers) + 1) * solvers;
+        int bytes = shared ? MAX_SHARED_BYTES : MAX_SHARD_BYTES;
+        long shards = ((training - 1) / (capacity(bytes) * solvers) + 1) * solvers;
         if (shards > OwnerData.MAX_SHARDS) {
             throw DataLimits.exceeded(
-                    data.path, OwnerData.MAX_SHARDS, "shards of 16 MiB once encoded", "use a sample of it");
+                    data.path,
+                    OwnerData.MAX_SHARDS,
+                    "shards of " + (bytes >> 20) + " MiB once encoded",
+                    "use a sample of it");
         }
         return index -> (training + shards - 1 - index) / shards;
     }

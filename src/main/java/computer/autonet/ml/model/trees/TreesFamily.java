@@ -5,6 +5,7 @@ import computer.autonet.ml.model.KnownAnswer;
 import computer.autonet.ml.model.ModelSettings;
 import computer.autonet.ml.model.RandomExamples;
 import computer.autonet.ml.model.ReproducibleFamily;
+import computer.autonet.port.training.BoostedFamily;
 import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.ExampleSchema;
 import computer.autonet.port.training.ModelManifest;
@@ -19,13 +20,13 @@ import java.util.List;
 import java.util.Map;
 
 /** The family {@code trees}: gradient-boosted decision trees for classification and regression on tables (TREE-08). */
-public final class TreesFamily extends ReproducibleFamily {
+public final class TreesFamily extends ReproducibleFamily implements BoostedFamily {
     public static final String NAME = "trees";
 
     /** A step grows a tree for each class, so time and size grow with their number. */
     private static final int MAX_CLASSES = 256;
 
-    /** Every update is a whole vector; this one has 64 MiB. */
+    /** Every round publishes a whole vector; this one has 64 MiB. */
     private static final int MAX_PARAMETERS = 1 << 24;
 
     /** The multiply-adds of a network that take about as long as one row's path through one tree. */
@@ -128,6 +129,11 @@ public final class TreesFamily extends ReproducibleFamily {
             throw ModelSettings.invalid("trees have too many leaves for " + shape.inputs() + " inputs");
         }
         return new TreesModel(manifest, settings, weights, threads);
+    }
+
+    @Override
+    public TreeEnsemble.Shape ensembleShape(ModelManifest manifest) {
+        return shape(manifest);
     }
 
     /** The sizes that an untrusted manifest declares; throws RECIPE_INVALID if they are inconsistent. */

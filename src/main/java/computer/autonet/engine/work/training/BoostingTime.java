@@ -1,0 +1,33 @@
+package computer.autonet.engine.work.training;
+
+import computer.autonet.port.training.BoostedFamily;
+import computer.autonet.port.training.ModelDefinition;
+import computer.autonet.protocol.learning.TreeEnsemble;
+
+/** Estimates a slow core's time to train trees. It grows with the shard, which a step timed on one batch does not show (WORK-25). */
+public final class BoostingTime {
+    private static final double BINNING_NANOS_PER_CELL = 100;
+    private static final double SCORING_NANOS_PER_ROW = 30;
+    private static final double GRADIENT_NANOS_PER_ROW = 100;
+    private static final double HISTOGRAM_NANOS_PER_CELL = 4;
+    private static final double SPLIT_NANOS_PER_HISTOGRAM = 2_000;
+    private static final double NANOS_PER_MILLI = 1e6;
+
+    private BoostingTime() {}
+
+    /** The time to bin the rows, score them with a full ensemble and boost; 0 for a model without trees. */
+    public static long millis(ModelDefinition model, long rows, int steps) {
+        return BoostedFamily.shapeOf(model)
+                .map(shape -> (long) (nanos(shape, rows, steps) / NANOS_PER_MILLI))
+                .orElse(0L);
+    }
+
+    private static double nanos(TreeEnsemble.Shape shape, long rows, int steps) {
+        long cells = rows * shape.inputs();
+        double tree = GRADIENT_NANOS_PER_ROW * rows
+                + HISTOGRAM_NANOS_PER_CELL * cells
+                + SPLIT_NANOS_PER_HISTOGRAM * shape.leaves() * shape.inputs();
+        return BINNING_NANOS_PER_CELL * cells
+                + shape.outputs() * (SCORING_NANOS_PER_ROW * rows * shape.capacity() + steps * tree);
+    }
+}
