@@ -23,7 +23,7 @@ public final class Report {
     private static final int BRIEF_AMOUNT_DECIMALS = 4;
 
     private final Map<String, Object> values = new LinkedHashMap<>();
-    private final Map<String, Object> codes = new LinkedHashMap<>();
+    private final Map<String, Object> jsonOnly = new LinkedHashMap<>();
 
     /** {@code 1 round}, {@code 2 rounds}. */
     public static String count(long number, String what) {
@@ -43,12 +43,20 @@ public final class Report {
 
     /** A name that programs compare, in JSON only; people read in another value what it means. Left out where there is none. */
     public Report withCode(String name, Optional<? extends Enum<?>> code) {
-        code.ifPresent(c -> codes.put(name, c));
+        code.ifPresent(c -> jsonOnly.put(name, c.toString()));
         return this;
     }
 
     public Report with(String name, List<Report> rows) {
         values.put(name, List.copyOf(rows));
+        return this;
+    }
+
+    /** An object in JSON only, whose keys come from the user's data and are not respelled. Left out if empty. */
+    public Report withObject(String name, Map<String, String> fields) {
+        if (!fields.isEmpty()) {
+            jsonOnly.put(name, fields);
+        }
         return this;
     }
 
@@ -63,7 +71,7 @@ public final class Report {
     private Map<String, Object> plain() {
         Map<String, Object> plain = new LinkedHashMap<>();
         values.forEach((name, value) -> plain.put(key(name), plain(value)));
-        codes.forEach((name, code) -> plain.put(key(name), plain(code)));
+        jsonOnly.forEach((name, value) -> plain.put(key(name), value));
         return plain;
     }
 

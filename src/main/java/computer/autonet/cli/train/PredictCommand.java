@@ -23,6 +23,7 @@ import picocli.CommandLine.Parameters;
         description = "Run a trained model on new data, without a node.",
         footer = {
             "Example: autonet predict model new.csv",
+            "         autonet predict model new.csv --keep id --probabilities --out predictions.csv",
             "         autonet predict tuned --prompt ROMEO:",
             "         autonet predict photos-model photos/ --out predictions.csv"
         })

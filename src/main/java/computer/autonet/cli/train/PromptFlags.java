@@ -73,10 +73,12 @@ final class PromptFlags {
             throw new ParameterException(command.commandLine(), "give INPUT, or --prompt for a language model");
         }
         if (prompt != null
-                && (hasInput || Stream.of("--text", "--decimal", "--out").anyMatch(given::has))) {
+                && (hasInput
+                        || Stream.of("--text", "--decimal", "--keep", "--probabilities", "--out")
+                                .anyMatch(given::has))) {
             throw new ParameterException(
                     command.commandLine(),
-                    "--prompt takes no INPUT, --text, --decimal or --out; quote a prompt of several words");
+                    "--prompt takes no INPUT, --text, --decimal, --keep, --probabilities or --out; quote a prompt of several words");
         }
     }
 

@@ -8,6 +8,7 @@ import computer.autonet.service.serve.Samples;
 import computer.autonet.terminal.CliContext;
 import computer.autonet.terminal.CliException;
 import computer.autonet.terminal.GatewayOptions;
+import computer.autonet.terminal.GivenFlags;
 import computer.autonet.terminal.OutputOptions;
 import computer.autonet.terminal.Report;
 import computer.autonet.terminal.Session;
@@ -15,7 +16,6 @@ import computer.autonet.v1.Prediction;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.Callable;
@@ -78,6 +78,7 @@ public final class InferCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
+        new GivenFlags(output.command).onlyWith("--input", "--keep", "--probabilities");
         Samples.requireExists(input, equipment.images());
         OptionalInt status = source.run(new InferenceSource.Invocation(
                 gateway, output, round, input.isEmpty() ? Optional.empty() : Optional.of(this::predict)));
@@ -102,7 +103,7 @@ public final class InferCommand implements Callable<Integer> {
         } else if (options.anyGiven()) {
             throw CliException.users(
                     "OPTIONS_INVALID",
-                    "--out, --text, --decimal and --date-order do not apply to a built-in network",
+                    "--out, --keep, --text, --decimal and --date-order do not apply to a built-in network",
                     "leave them out; --json gives a result for programs");
         } else {
             Samples samples = Samples.read(
@@ -119,12 +120,17 @@ public final class InferCommand implements Callable<Integer> {
             Report row = new Report()
                     .with("input", i)
                     .with("class", prediction.getLabel())
-                    .with(
-                            "probability",
-                            String.format(Locale.ROOT, "%.4f", prediction.getProbabilities(prediction.getLabel())));
+                    .with("probability", PredictionTable.rounded(prediction.getProbabilities(prediction.getLabel())));
             if (!samples.labels().isEmpty()) {
                 row.with("truth", samples.labels().get(i));
                 right += samples.labels().get(i) == prediction.getLabel() ? 1 : 0;
+            }
+            if (options.probabilities && !output.json) {
+                for (int label = 0; label < prediction.getProbabilitiesCount(); label++) {
+                    row.with(
+                            PredictionTable.PROBABILITY_PREFIX + label,
+                            PredictionTable.rounded(prediction.getProbabilities(label)));
+                }
             }
             rows.add(output.json ? row.with("probabilities", (Object) prediction.getProbabilitiesList()) : row);
         }

@@ -1,21 +1,23 @@
 package computer.autonet.cli.training;
 
+import computer.autonet.port.training.ExampleSchema;
 import computer.autonet.port.training.ModelFiles;
 import computer.autonet.service.serve.Predictor;
 import computer.autonet.terminal.CliException;
 import computer.autonet.terminal.OutputFile;
 import computer.autonet.terminal.OutputOptions;
 import computer.autonet.terminal.Report;
-import java.io.BufferedWriter;
+import java.io.BufferedOutputStream;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Consumer;
-import java.util.stream.IntStream;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -25,6 +27,11 @@ public final class PredictionOptions {
     private static final int MAX_PRINTED_ROWS = 100_000;
 
     private static final int MAX_PRINTED_PROBABILITIES = 10_000_000;
+
+    /** Limits on the columns that {@code --probabilities} and {@code --keep} add. */
+    private static final int MAX_PRINTED_CELLS = 1_000_000;
+
+    private static final int MAX_PRINTED_CHARS = 20_000_000;
 
     enum Mark {
         POINT,
@@ -82,8 +89,18 @@ public final class PredictionOptions {
     @Nullable
     Path out;
 
+    @Option(names = "--probabilities", description = "Add a column probability_CLASS for each class.")
+    boolean probabilities;
+
+    @Option(
+            names = "--keep",
+            paramLabel = "COLUMN",
+            description =
+                    "Copy this column of the input, such as an id, to the result. Repeat it, or separate names by commas.")
+    List<String> keep = new ArrayList<>();
+
     boolean anyGiven() {
-        return text != null || decimal != null || dateOrder != null || out != null;
+        return text != null || decimal != null || dateOrder != null || out != null || !keep.isEmpty();
     }
 
     ModelFiles.InputFile file(Path input) {
@@ -94,23 +111,31 @@ public final class PredictionOptions {
                 Optional.ofNullable(dateOrder).map(Order::name),
                 Optional.ofNullable(encoding),
                 Optional.ofNullable(sheet),
-                Optional.empty());
+                Optional.empty(),
+                keep);
     }
 
-    private static Consumer<String> notes(PredictionTable table, OutputOptions output) {
-        return line -> {
-            output.progress(line);
-            Predictor.warning(line).ifPresent(table::warn);
-        };
+    private void requireApplicable(ExampleSchema schema) {
+        if (probabilities && !(schema.target() instanceof ExampleSchema.Classes)) {
+            throw CliException.users(
+                    "OPTIONS_INVALID", "--probabilities needs a model that predicts classes", "leave it out");
+        }
+        if (!keep.isEmpty() && schema.input() instanceof ExampleSchema.Pixels) {
+            throw CliException.users(
+                    "OPTIONS_INVALID",
+                    "--keep needs a table, and the model reads images",
+                    "leave it out; the result names each file");
+        }
     }
 
     /** Predicts every input, adds the results to {@code report} and prints it. */
     public void run(Predictor model, Path input, Report report, OutputOptions output) {
+        requireApplicable(model.manifest().schema());
         ModelFiles.InputFile file = file(input);
-        var table = new PredictionTable(model.manifest().schema(), model.labels(), model.values());
+        var table = new PredictionTable(model, probabilities, output::progress);
         Path csv = out;
         if (csv == null) {
-            List<Report> rows = collect(model, file, table, output);
+            List<Report> rows = collect(model, file, table, output.json());
             table.summarize(report, output.json());
             output.print(report.with("predictions", rows));
             return;
@@ -120,7 +145,7 @@ public final class PredictionOptions {
                 throw CliException.users("FILE_NOT_WRITTEN", csv + " is the input", "choose another --out");
             }
             OutputFile.write(csv, draft -> {
-                write(model, file, table, output, draft);
+                write(model, file, table, draft);
                 return draft;
             });
             table.summarize(report, output.json());
@@ -130,46 +155,47 @@ public final class PredictionOptions {
         }
     }
 
-    private static List<Report> collect(
-            Predictor model, ModelFiles.InputFile input, PredictionTable table, OutputOptions output) {
+    private List<Report> collect(Predictor model, ModelFiles.InputFile input, PredictionTable table, boolean json) {
         List<Report> rows = new ArrayList<>();
-        boolean embeddings = model.manifest().schema().learnsEmbeddings();
-        model.predict(input, notes(table, output), (origin, truth, values) -> {
-            if (rows.size() == MAX_PRINTED_ROWS
-                    || (output.json() && rows.size() * values.length >= MAX_PRINTED_PROBABILITIES)) {
+        Map<String, Integer> widths = new HashMap<>();
+        var keptChars = new AtomicLong();
+        model.predict(input, table::progress, result -> {
+            result.kept().forEach((column, cell) -> {
+                keptChars.addAndGet((long) column.length() + cell.length());
+                widths.merge(column, Math.max(column.length(), cell.length()), Math::max);
+            });
+            long count = rows.size();
+            int outputs = result.output().length;
+            // A text table pads every cell to the width of its column.
+            long chars = json
+                    ? keptChars.get()
+                    : count * widths.values().stream().mapToLong(width -> width).sum();
+            if (count == MAX_PRINTED_ROWS
+                    || (json && count * outputs >= MAX_PRINTED_PROBABILITIES)
+                    || count * (widths.size() + (probabilities && !json ? outputs : 0)) >= MAX_PRINTED_CELLS
+                    || chars > MAX_PRINTED_CHARS) {
                 throw CliException.users(
                         "INPUT_INVALID",
-                        "more than " + rows.size() + " predictions cannot be printed",
+                        "more than " + count + " predictions cannot be printed",
                         "write them to a file with --out");
             }
-            var row = new Report();
-            // JSON has an embedding as one array, not as columns.
-            table.add(origin, truth, embeddings && output.json() ? new float[0] : values)
-                    .forEach(
-                            (column, cell) -> row.with(column, Optional.of(cell).filter(each -> !each.equals(""))));
-            if (output.json() && values.length > 1) {
-                row.with(embeddings ? "embedding" : "probabilities", (Object) IntStream.range(0, values.length)
-                        .mapToObj(i -> values[i])
-                        .toList());
-            }
-            rows.add(row);
+            rows.add(json ? table.addJson(result) : table.addText(result));
         });
         return rows;
     }
 
-    private static void write(
-            Predictor model, ModelFiles.InputFile input, PredictionTable table, OutputOptions output, Path draft)
+    private static void write(Predictor model, ModelFiles.InputFile input, PredictionTable table, Path draft)
             throws IOException {
-        try (BufferedWriter csv = Files.newBufferedWriter(draft)) {
-            model.predict(input, notes(table, output), (origin, truth, values) -> {
-                Map<String, Object> row = table.add(origin, truth, values);
+        var csv = new PredictionCsv(table);
+        try (var file = new BufferedOutputStream(Files.newOutputStream(draft))) {
+            model.predict(input, table::progress, result -> {
                 try {
-                    csv.write((table.count() == 1 ? PredictionTable.csvLine(row.keySet()) : "")
-                            + PredictionTable.csvLine(row.values()));
+                    file.write(csv.add(result).getBytes(StandardCharsets.UTF_8));
                 } catch (IOException e) {
                     throw CliException.io("FILE_NOT_WRITTEN", draft, e);
                 }
             });
         }
+        csv.finish();
     }
 }

@@ -1,14 +1,17 @@
 package computer.autonet.port.training;
 
 import java.util.List;
+import java.util.Map;
 
 /**
  * Inputs to predict, in the order of their file.
  *
  * @param origins the line of each row, or the path of each image
  * @param truths the class name or number that the file gives for each input; empty where it gives none
+ * @param kept for each input, the cells of {@link ModelFiles.InputFile#keep} by column, both as the file spells them
  */
-public record InputBatch(EncodedExamples inputs, List<String> origins, List<String> truths) {
+public record InputBatch(
+        EncodedExamples inputs, List<String> origins, List<String> truths, List<Map<String, String>> kept) {
     /** The most inputs in one inference request (GATE-11). */
     public static final int MAX_INPUTS = 1_024;
 

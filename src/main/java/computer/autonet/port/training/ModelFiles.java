@@ -18,6 +18,7 @@ public interface ModelFiles {
      * @param decimalComma the decimal mark, if it is not to be inferred
      * @param dateOrder DMY, MDY or YMD
      * @param maxBytes a limit on the unpacked size below the usual one
+     * @param keep the columns to copy to the result; an entry may list several, with commas
      */
     record InputFile(
             Path path,
@@ -26,7 +27,8 @@ public interface ModelFiles {
             Optional<String> dateOrder,
             Optional<String> encoding,
             Optional<String> sheet,
-            Optional<Long> maxBytes) {
+            Optional<Long> maxBytes,
+            List<String> keep) {
         public static InputFile of(Path path) {
             return of(path, Optional.empty());
         }
@@ -39,7 +41,8 @@ public interface ModelFiles {
                     Optional.empty(),
                     Optional.empty(),
                     Optional.empty(),
-                    maxBytes);
+                    maxBytes,
+                    List.of());
         }
     }
 

@@ -15,10 +15,8 @@ import java.util.stream.Stream;
 /** A manifest's model that answers batches of inputs, on this machine or through a gateway. */
 public record Predictor(
         ModelManifest manifest, Map<String, byte[]> preprocessing, Function<EncodedExamples, float[][]> outputs) {
-    /** Receives each input's origin and label, as in {@link InputBatch}, with the model's output. */
-    public interface Results {
-        void accept(String origin, String truth, float[] output);
-    }
+    /** An input's origin, label and kept cells, as in {@link InputBatch}, with the model's output. */
+    public record Result(String origin, String truth, Map<String, String> kept, float[] output) {}
 
     /** The class names; empty for regression. */
     public List<String> labels() {
@@ -30,12 +28,16 @@ public record Predictor(
         return ModelFiles.installed().values(preprocessing);
     }
 
-    public void predict(ModelFiles.InputFile input, Consumer<String> progress, Results results) {
+    public void predict(ModelFiles.InputFile input, Consumer<String> progress, Consumer<Result> results) {
         try {
             ModelFiles.installed().readInputs(input, preprocessing, progress, batch -> {
                 float[][] predicted = outputs.apply(batch.inputs());
                 for (int i = 0; i < predicted.length; i++) {
-                    results.accept(batch.origins().get(i), batch.truths().get(i), predicted[i]);
+                    results.accept(new Result(
+                            batch.origins().get(i),
+                            batch.truths().get(i),
+                            batch.kept().get(i),
+                            predicted[i]));
                 }
             });
         } catch (DataFileException e) {

@@ -109,7 +109,7 @@ public final class RemoteModel {
         predictor.predict(
                 ModelFiles.InputFile.of(Path.of(input)),
                 note -> {},
-                (origin, truth, output) -> classes.add((long) TrainableModel.mostProbable(output)));
+                result -> classes.add((long) TrainableModel.mostProbable(result.output())));
         return classes;
     }
 

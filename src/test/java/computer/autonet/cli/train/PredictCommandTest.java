@@ -51,6 +51,8 @@ class PredictCommandTest {
         assertThat(result.get("rmse").asDouble()).isBetween(200.0, 500.0);
         assertThat(result.at("/predictions/0/truth").asInt()).isEqualTo(3750);
         assertThat(result.at("/predictions/3").has("truth")).isFalse();
+        assertThatThrownBy(() -> predict(temp.resolve("model"), PENGUINS, "--probabilities"))
+                .hasMessageStartingWith("OPTIONS_INVALID: --probabilities");
     }
 
     @Test
@@ -86,6 +88,7 @@ class PredictCommandTest {
         Path images = LocalModels.images(temp.resolve("images"));
         Path model = train(images, ReadOptions.DEFAULTS, Optional.empty());
         assertThat(predict(model, images).get("right").asText()).isEqualTo("20 of 20");
+        assertThatThrownBy(() -> predict(model, images, "--keep=id")).hasMessageStartingWith("OPTIONS_INVALID: --keep");
         JsonNode one = predict(model, images.resolve("red/1.png"));
         assertThat(one.findValuesAsText("class")).containsExactly("red");
         assertThat(one.has("accuracy")).isFalse();

@@ -25,32 +25,50 @@ public final class PredictionInputs {
             Map<String, byte[]> preprocessing,
             Consumer<String> progress,
             Consumer<InputBatch> batches) {
+        return read(path, options, List.of(), preprocessing, progress, batches);
+    }
+
+    /** The same, with the cells of the columns named in {@code keep}. */
+    public static Map<String, CellTally> read(
+            Path path,
+            ReadOptions options,
+            List<String> keep,
+            Map<String, byte[]> preprocessing,
+            Consumer<String> progress,
+            Consumer<InputBatch> batches) {
         try (var scratch = ScratchFolder.create()) {
             DataAnalysis data = new SourceOpener(scratch, options, progress)
                     .open(path, preprocessing, SourceOpener.Purpose.PREDICTION);
             ExampleSchema schema = data.schema();
+            KeptColumns kept = data.source
+                    .table()
+                    .map(table -> KeptColumns.find(table, keep))
+                    .orElse(KeptColumns.NONE);
             var counter = new ProgressCounter("predicting", progress);
             List<RawExample> pending = new ArrayList<>();
             data.source.forEach(example -> {
                 if (pending.size() == InputBatch.capacity(schema.input())) {
-                    batches.accept(batch(schema, pending));
+                    batches.accept(batch(schema, pending, kept));
                     pending.clear();
                 }
                 pending.add(example);
                 counter.increment();
             });
-            batches.accept(batch(schema, pending));
+            batches.accept(batch(schema, pending, kept));
             return data.source instanceof TableSource table ? table.unknownCategories() : Map.of();
         }
     }
 
-    private static InputBatch batch(ExampleSchema schema, List<RawExample> examples) {
+    private static InputBatch batch(ExampleSchema schema, List<RawExample> examples, KeptColumns kept) {
         var inputs = EncodedExamples.builder(schema);
         examples.forEach(example -> RawExample.append(example.toRecord(0), schema.input(), inputs));
         return new InputBatch(
                 inputs.build(),
                 examples.stream().map(example -> example.name).toList(),
-                examples.stream().map(example -> example.label).toList());
+                examples.stream().map(example -> example.label).toList(),
+                examples.stream()
+                        .map(example -> example.row.map(kept::cells).orElse(Map.of()))
+                        .toList());
     }
 
     /** Streams the inputs for a built-in network: rows of numbers, or images scaled to its size in grey. */
@@ -66,7 +84,9 @@ public final class PredictionInputs {
                     .scaledTo(new Preprocessing.ImageInput(new PixelGrid(1, model.rows(), model.cols())), progress)
                     .forEach(image -> {
                         float[] values = new float[model.pixels()];
-                        batch(model.schema(), List.of(image)).inputs().copyImage(0, values, 0);
+                        batch(model.schema(), List.of(image), KeptColumns.NONE)
+                                .inputs()
+                                .copyImage(0, values, 0);
                         rows.accept(values);
                     });
         }

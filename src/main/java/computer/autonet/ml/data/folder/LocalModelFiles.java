@@ -44,7 +44,7 @@ public final class LocalModelFiles implements ModelFiles {
             Map<String, byte[]> preprocessing,
             Consumer<String> progress,
             Consumer<InputBatch> batches) {
-        PredictionInputs.read(file.path(), options(file), preprocessing, progress, batches);
+        PredictionInputs.read(file.path(), options(file), file.keep(), preprocessing, progress, batches);
     }
 
     private static ReadOptions options(InputFile file) {

@@ -8,7 +8,6 @@ import java.io.Reader;
 import java.io.StringReader;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -154,9 +153,8 @@ enum CsvDialect {
         try (CSVParser parser = format.parse(text)) {
             for (CSVRecord record : parser) {
                 String[] cells = this == SPACE ? SPACES.split(record.get(0), -1) : record.values();
-                Arrays.setAll(cells, i -> Cells.clean(cells[i]));
-                var row = new TableRow(line, Arrays.asList(cells));
-                if (cells.length == 1 && cells[0].isEmpty() && this != SINGLE_COLUMN) {
+                TableRow row = TableRow.cleaned(line, cells);
+                if (cells.length == 1 && row.cell(0).isEmpty() && this != SINGLE_COLUMN) {
                     blank++;
                 } else {
                     for (; blank > 0; blank--) {

@@ -52,7 +52,7 @@ final class CsvTable extends GridTable {
             if (row.line() < header.line() || row.usedWidth() == 0) {
                 return true;
             }
-            if (!isRegular(row) || row.line() == header.line() && !row.equals(header)) {
+            if (!isRegular(row) || row.line() == header.line() && !row.cells().equals(header.cells())) {
                 first.set(0);
                 return false;
             }

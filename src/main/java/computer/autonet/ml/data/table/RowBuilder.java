@@ -8,6 +8,7 @@ import java.util.List;
 public final class RowBuilder {
     private final List<String> cells = new ArrayList<>();
     private final List<CellType> types = new ArrayList<>();
+    private final List<String> originals = new ArrayList<>();
     private final BitSet assigned = new BitSet();
 
     boolean has(int column) {
@@ -20,17 +21,19 @@ public final class RowBuilder {
         if (type != CellType.NULL && !(type == CellType.NUMBER && text.equals("NaN"))) {
             cells.set(column, Cells.clean(text.replace("\r\n", "\n")));
             types.set(column, type);
+            originals.set(column, text);
         }
     }
 
     public TableRow build(long line, int minWidth) {
         pad(minWidth);
-        return new TableRow(line, cells, types);
+        return new TableRow(line, cells, types, originals);
     }
 
     private void pad(int width) {
         while (cells.size() < width) {
             cells.add("");
+            originals.add("");
             types.add(CellType.NULL);
         }
     }

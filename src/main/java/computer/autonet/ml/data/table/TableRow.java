@@ -1,5 +1,6 @@
 package computer.autonet.ml.data.table;
 
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -8,11 +9,23 @@ import java.util.stream.IntStream;
  * One row of a table.
  *
  * @param line where the row starts in its file, from 1
+ * @param originals the cells before {@link Cells#clean}
  */
-public record TableRow(long line, List<String> cells, List<CellType> types) {
+public record TableRow(long line, List<String> cells, List<CellType> types, List<String> originals) {
+    /** A row of untyped cells, which are cleaned here. */
+    static TableRow cleaned(long line, String[] originals) {
+        String[] cells = new String[originals.length];
+        Arrays.setAll(cells, i -> Cells.clean(originals[i]));
+        return new TableRow(
+                line,
+                Arrays.asList(cells),
+                Collections.nCopies(cells.length, CellType.UNTYPED),
+                Arrays.asList(originals));
+    }
+
     /** A row of untyped cells. */
     public TableRow(long line, List<String> cells) {
-        this(line, cells, Collections.nCopies(cells.size(), CellType.UNTYPED));
+        this(line, cells, Collections.nCopies(cells.size(), CellType.UNTYPED), cells);
     }
 
     public CellType type(int column) {
@@ -27,7 +40,11 @@ public record TableRow(long line, List<String> cells, List<CellType> types) {
     TableRow resized(int width) {
         return width == cells.size()
                 ? this
-                : new TableRow(line, resized(cells, width, ""), resized(types, width, CellType.NULL));
+                : new TableRow(
+                        line,
+                        resized(cells, width, ""),
+                        resized(types, width, CellType.NULL),
+                        resized(originals, width, ""));
     }
 
     private static <T> List<T> resized(List<T> values, int width, T padding) {

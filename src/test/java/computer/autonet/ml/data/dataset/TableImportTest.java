@@ -164,7 +164,9 @@ class TableImportTest {
                 .addFeatures(new float[] {2, 0}, new int[] {1}, 0)
                 .addFeatures(new float[] {0, 1}, new int[] {2}, 0)
                 .build();
-        assertThat(batches).containsExactly(new InputBatch(expected, List.of("2", "4"), List.of("", "")));
+        assertThat(batches)
+                .containsExactly(
+                        new InputBatch(expected, List.of("2", "4"), List.of("", ""), List.of(Map.of(), Map.of())));
         assertThat(notes).anyMatch(note -> note.contains("line 4") && note.contains("'green'"));
     }
 
