@@ -264,6 +264,27 @@ def run_mlp(tensors, inputs):
     return linear(tensors, "head", hidden) + linear(tensors, "skip", inputs)
 
 
+def run_trees(tensors: dict[str, np.ndarray], inputs: np.ndarray, preprocessing: dict) -> np.ndarray:
+    outputs, leaves, _, steps = map(int, tensors["header"])
+    widths = [len(column["categories"]) + 1 for column in preprocessing["input"]["categorical"]]
+    numeric = inputs.shape[1] - sum(widths)
+    numbers, *one_hots, _ = np.split(inputs, np.cumsum([numeric, *widths]), axis=1)
+    table = np.column_stack([numbers, *(one_hot.argmax(axis=1) for one_hot in one_hots)])
+    scores = np.zeros((len(table), outputs), np.float32)
+    for index, tree in enumerate(tensors["trees"][: steps * outputs]):
+        splits, values = tree[:-leaves].reshape(-1, 4), tree[-leaves:]
+        nodes = np.full(len(table), 0 if tree[0] else ~0)
+        while (rows := np.flatnonzero(nodes >= 0)).size:
+            signed, threshold, left, right = splits[nodes[rows]].T
+            columns = np.abs(signed).astype(int) - 1
+            cells = table[rows, columns]
+            below = np.where(cells == 0, signed < 0, cells <= threshold)
+            nodes[rows] = np.where(np.where(columns < numeric, below, cells == np.trunc(threshold)), left, right)
+        scores[:, index % outputs] += values[~nodes]
+    two_classes = outputs == 1 and preprocessing["target"]["type"] == "classification"
+    return np.hstack([np.zeros_like(scores), scores]) if two_classes else scores
+
+
 def embed(folder, pretrained, texts, max_tokens):
     import torch
     from tokenizers import Tokenizer
@@ -296,7 +317,8 @@ def main(folder, data, pretrained=None):
             if "cycles" in column:
                 clear_invalid_dates(rows, column["column"], conventions[column["column"]])
         inputs = np.float32([encode_row(row, spec, conventions) for row in rows])
-        outputs = {"onnx": run_onnx(folder, inputs), "safetensors": run_mlp(tensors, inputs)}
+        scores = run_trees(tensors, inputs, preprocessing) if "trees" in tensors else run_mlp(tensors, inputs)
+        outputs = {"onnx": run_onnx(folder, inputs), "safetensors": scores}
     elif spec["type"] in ("image", "deep-image"):
         outputs = {"onnx": run_onnx(folder, [encode_image(path, spec) for path in sorted(data.glob("*/*"))])}
     else:

@@ -55,12 +55,22 @@ public final class LocalModels {
 
     /** Trains for 60 steps.  */
     public static SavedModel train(Path data, ReadOptions options, Optional<Path> pretrained) {
+        return train(data, options, pretrained, ModelFamily.installed(), 10_000);
+    }
+
+    /** Boosts trees for 60 steps. */
+    public static SavedModel trees(Path data, String label) {
+        return train(data, ReadOptions.labelled(label), Optional.empty(), List.of(ModelFamily.named("trees")), 300_000);
+    }
+
+    private static SavedModel train(
+            Path data, ReadOptions options, Optional<Path> pretrained, List<ModelFamily> families, int rateMicros) {
         try (var importer = new DataImporter(options, line -> {})) {
             DataAnalysis analysis = importer.analyze(data, pretrained::orElseThrow);
             EncodedExamples examples = importer.whole(analysis);
             Map<String, BlobRef> blobs = new HashMap<>();
             analysis.files().forEach((name, content) -> blobs.put(name, BlobRef.of(content)));
-            ModelFamily family = ModelFamily.installed().stream()
+            ModelFamily family = families.stream()
                     .filter(each -> each.supports(analysis.schema()))
                     .findFirst()
                     .orElseThrow();
@@ -68,7 +78,7 @@ public final class LocalModels {
             Trainer trainer = DispatchingTrainer.withThreads(1)
                     .withBlobs(BlobSource.of(design.frozen().values()));
             float[] parameters = trainer.train(
-                            new TrainingPlan(design.manifest(), 1, 60, 8, 10_000, 60),
+                            new TrainingPlan(design.manifest(), 1, 60, 8, rateMicros, 60),
                             trainer.initial(design.manifest(), 1),
                             examples)
                     .toCompletableFuture()

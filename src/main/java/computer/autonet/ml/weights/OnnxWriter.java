@@ -10,7 +10,7 @@ import java.util.List;
  */
 public final class OnnxWriter {
     private static final int IR_VERSION = 7;
-    private static final int OPSET = 13;
+    static final int OPSET = 13;
     private static final int ELEMENT_FLOAT = 1;
     private static final int ATTRIBUTE_INT = 2;
     private static final int ATTRIBUTE_INTS = 7;
@@ -70,13 +70,16 @@ public final class OnnxWriter {
         return model(graph, OPSET);
     }
 
-    static byte[] model(ProtoBuilder graph, int version) {
+    static byte[] model(ProtoBuilder graph, int version, ProtoBuilder... otherOpsets) {
         ProtoBuilder opset = new ProtoBuilder().text(1, "").numbers(2, version);
         ProtoBuilder model = new ProtoBuilder()
                 .numbers(1, IR_VERSION)
                 .text(2, "autonet")
                 .message(7, graph)
                 .message(8, opset);
+        for (ProtoBuilder other : otherOpsets) {
+            model.message(8, other);
+        }
         return model.build().toByteArray();
     }
 

@@ -16,8 +16,11 @@ public record SavedModel(
         return BlobId.of(parameters.encode());
     }
 
+    /** Builds the model, and checks the structure of the parameters. */
     public TrainableModel open(int threads) {
-        return ModelFamily.named(manifest.family()).open(manifest, frozen, threads);
+        TrainableModel model = ModelFamily.named(manifest.family()).open(manifest, frozen, threads);
+        model.validate(parameters);
+        return model;
     }
 
     /** The number of values in each tensor of {@code blob} if it is the parameter vector, for which the model is opened; otherwise empty. */

@@ -1,5 +1,6 @@
 package computer.autonet.port.training;
 
+import computer.autonet.protocol.learning.Parameters;
 import java.util.List;
 import java.util.Optional;
 
@@ -24,6 +25,9 @@ public interface TrainableModel {
 
     /** Seeded initial parameters. */
     float[] initial(long seed);
+
+    /** Throws PARAMETERS_MISMATCH if a vector of the right size is no model, such as trees with a cycle. */
+    default void validate(Parameters parameters) {}
 
     /** Trains up to step {@link TrainingPlan#nextPoint}. The caller checks the result for divergence. */
     TrainedSegment advance(TrainingPlan plan, TrainingPoint from, EncodedExamples examples);

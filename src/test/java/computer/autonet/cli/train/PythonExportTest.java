@@ -10,6 +10,11 @@ import computer.autonet.compat.Released;
 import computer.autonet.ml.data.dataset.ReadOptions;
 import computer.autonet.ml.data.folder.ModelFolder;
 import computer.autonet.ml.data.hub.PretrainedModel;
+import computer.autonet.ml.model.trees.TreesFamily;
+import computer.autonet.port.training.SavedModel;
+import computer.autonet.protocol.learning.Parameters;
+import computer.autonet.protocol.learning.Tree;
+import computer.autonet.protocol.learning.TreeEnsemble;
 import computer.autonet.testkit.LocalModels;
 import computer.autonet.testkit.PythonPeer;
 import java.awt.color.ColorSpace;
@@ -18,11 +23,14 @@ import java.awt.image.DataBuffer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -34,6 +42,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Python reads a model folder with the usual libraries, and gets the predictions of {@code predict}. */
 @Tag("models")
@@ -110,6 +119,72 @@ class PythonExportTest {
                         i % 24 + ":15",
                         "c" + i % 2));
         assertOnlyTheCurrentScriptReads(data, label);
+    }
+
+    /** Row {@code i} of a table in which gaps, zeros, categories and dates all matter. Rows from 100 on have new values and gaps. */
+    private static String mixedRow(int i, int classes) {
+        int y = (i % 7 == 0 ? 20 : i % 11) + 4 * (i % 4) + i % 5 + i / 25;
+        return String.join(
+                ",",
+                i % 7 == 0 ? "" : "" + 1.5 * (i % 11),
+                i > 180 ? "NA" : "" + (i % 5 - 2),
+                i > 150 ? "new" : List.of("a", "b", "c", "").get(i % 4),
+                i % 3 == 0 ? "north" : "south",
+                LocalDate.of(2024, 1, 1).plusDays(5L * i).toString(),
+                classes == 0 ? "" + (y + 0.01 * i) : "c" + Math.min(classes - 1, y * classes / 32));
+    }
+
+    private Path mixedTable(int rows, int classes) throws IOException {
+        return Files.write(
+                temp.resolve("mixed.csv"),
+                Stream.concat(
+                                Stream.of("x,z,kind,region,day,y"),
+                                IntStream.range(0, rows).mapToObj(i -> mixedRow(i, classes)))
+                        .toList());
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 2, 4})
+    void treesAgreeOnMissingValuesAndUnknownCategories(int classes) throws Exception {
+        SavedModel model = LocalModels.trees(mixedTable(100, classes), "y");
+        JsonNode result = assertCurrentScriptAgrees(model, mixedTable(200, classes));
+        assertThat(result.get("warnings").toString()).contains("unknown to the model");
+        assertThat(Set.copyOf(result.findValues(classes == 0 ? "value" : "probabilities")))
+                .hasSizeGreaterThan(50);
+    }
+
+    @Test
+    void treesThatTrainingRarelyGrowsAgree() throws Exception {
+        Path data = table("x,kind,y", i -> (i % 5 - 2) * 1.5 + ",k" + i % 3 + ",c" + i % 2);
+        SavedModel model = LocalModels.trees(data, "y");
+        List<Tree> unusual = new ArrayList<>(List.of(new Tree.Builder(2).build(0.3f)));
+        for (float threshold : new float[] {-1, -0.5f, -0f, 0, 1, 1.5f, 3, 4}) {
+            for (int i = 0; i < 4; i++) {
+                unusual.add(new Tree.Builder(2)
+                        .split(0, i / 2, threshold, i % 2 == 0)
+                        .build(0.01f * unusual.size(), -0.1f));
+            }
+        }
+        for (List<Tree> trees : List.of(List.<Tree>of(), unusual)) {
+            var ensemble = new TreeEnsemble(TreesFamily.shape(model.manifest()), trees);
+            assertCurrentScriptAgrees(
+                    new SavedModel(
+                            model.manifest(), model.frozen(), model.preprocessing(), Parameters.of(ensemble.toArray())),
+                    data);
+        }
+    }
+
+    private JsonNode assertCurrentScriptAgrees(SavedModel saved, Path data) throws Exception {
+        Path model = temp.resolve("model");
+        ModelFolder.write(model, saved, LocalModels.CARD);
+        JsonNode ours = LocalModels.predict(model, data);
+        JsonNode python = new ObjectMapper()
+                .readTree(
+                        PythonPeer.run(Path.of("src/test/python/model_folder.py"), model.toString(), data.toString()));
+        for (String loader : List.of("onnx", "safetensors")) {
+            assertAgree(loader, ours.get("predictions"), python.path(loader));
+        }
+        return ours;
     }
 
     /** The released script can parse these cells, so only the model's type keeps it from a wrong answer. */

@@ -174,12 +174,13 @@ public final class ModelFolder {
                                 : readBlob(locate(folder, name), blob)));
         Map<String, byte[]> frozen = new HashMap<>();
         manifest.frozen().forEach((name, blob) -> frozen.put(name, readBlob(locate(folder, BASE + "/" + name), blob)));
-        var layout =
-                ModelFamily.named(manifest.family()).open(manifest, frozen, 1).tensors();
+        TrainableModel opened = ModelFamily.named(manifest.family()).open(manifest, frozen, 1);
         Path weights = locate(folder, WEIGHTS);
         try {
             Parameters parameters = ModelWeights.read(
-                    bytes(weights, MAX_CONFIG_BYTES + (long) Float.BYTES * manifest.parameterCount()), layout);
+                    bytes(weights, MAX_CONFIG_BYTES + (long) Float.BYTES * manifest.parameterCount()),
+                    opened.tensors());
+            opened.validate(parameters);
             verified(weights, parameters.encode(), config.model());
             return new SavedModel(manifest, frozen, preprocessing, parameters);
         } catch (TrainingException | IllegalArgumentException e) {

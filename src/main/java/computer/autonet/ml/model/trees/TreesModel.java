@@ -5,6 +5,7 @@ import computer.autonet.ml.model.Objective;
 import computer.autonet.ml.tensor.ParallelLoop;
 import computer.autonet.ml.tensor.ScalarMath;
 import computer.autonet.port.training.EncodedExamples;
+import computer.autonet.port.training.ExampleSchema;
 import computer.autonet.port.training.ModelManifest;
 import computer.autonet.port.training.TrainableModel;
 import computer.autonet.port.training.TrainedSegment;
@@ -12,6 +13,7 @@ import computer.autonet.port.training.Trainer;
 import computer.autonet.port.training.TrainingException;
 import computer.autonet.port.training.TrainingPlan;
 import computer.autonet.port.training.TrainingPoint;
+import computer.autonet.protocol.learning.Parameters;
 import computer.autonet.protocol.learning.Tree;
 import computer.autonet.protocol.learning.TreeEnsemble;
 import java.util.ArrayList;
@@ -155,7 +157,15 @@ final class TreesModel implements TrainableModel {
 
     @Override
     public Optional<byte[]> toOnnx(float[] parameters) {
-        return Optional.empty();
+        return Optional.of(TreesOnnx.write(
+                TreesFamily.read(manifest, parameters),
+                (ExampleSchema.Features) manifest.schema().input(),
+                objective.outputs()));
+    }
+
+    @Override
+    public void validate(Parameters parameters) {
+        TreesFamily.read(manifest, parameters.toArray());
     }
 
     private TreeEnsemble read(float[] parameters, EncodedExamples examples) {
