@@ -3,6 +3,7 @@ package computer.autonet.codec;
 import computer.autonet.protocol.constitution.ConstitutionGuard;
 import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.law.Parameter;
+import computer.autonet.protocol.process.RulesFeature;
 import java.util.Optional;
 
 /** The versions of rules and constitution that this program has: all from 1 to the latest (PROC-15). */
@@ -28,7 +29,10 @@ public final class KnownVersions {
 
     /** @throws UnknownVersionException if a parameter of the law names a version that is later than what this program has */
     static void require(String label, long value) {
-        if (label.equals(Parameter.RULES_VERSION.label()) && value > KindCodec.latestRules()) {
+        // Only a plugin can have a later version than the built-in one, and looking for it builds every codec.
+        if (label.equals(Parameter.RULES_VERSION.label())
+                && value > RulesFeature.LATEST_VERSION
+                && value > KindCodec.latestRules()) {
             throw new UnknownVersionException("rules", value, KindCodec.latestRules());
         }
         if (label.equals(Parameter.CONSTITUTION_VERSION.label()) && value > ConstitutionGuard.LATEST) {

@@ -1,6 +1,5 @@
 package computer.autonet.audit;
 
-import computer.autonet.app.bench.sim.Timekeeper;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Asset;
 import computer.autonet.base.BlobId;
@@ -34,6 +33,7 @@ import computer.autonet.protocol.process.Parcel;
 import computer.autonet.protocol.process.Payload;
 import computer.autonet.protocol.process.ProcessState;
 import computer.autonet.protocol.process.Result;
+import computer.autonet.service.local.Timekeeper;
 import computer.autonet.testkit.FirstGenesis;
 import java.math.BigInteger;
 import java.util.ArrayDeque;

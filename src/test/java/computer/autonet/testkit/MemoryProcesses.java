@@ -1,6 +1,5 @@
 package computer.autonet.testkit;
 
-import computer.autonet.app.bench.sim.Timekeeper;
 import computer.autonet.base.BlobId;
 import computer.autonet.base.Bytes;
 import computer.autonet.base.ProcessId;
@@ -22,6 +21,7 @@ import computer.autonet.protocol.process.Outcome;
 import computer.autonet.protocol.process.ProcessState;
 import computer.autonet.protocol.process.Receipt;
 import computer.autonet.protocol.process.Result;
+import computer.autonet.service.local.Timekeeper;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

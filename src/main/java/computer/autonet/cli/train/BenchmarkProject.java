@@ -14,6 +14,7 @@ import computer.autonet.protocol.project.OwnerData;
 import computer.autonet.protocol.project.ProjectEvent;
 import computer.autonet.protocol.project.ProjectTerms;
 import computer.autonet.protocol.role.Role;
+import computer.autonet.service.local.NodeHost;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -55,14 +56,15 @@ public final class BenchmarkProject {
     }
 
     /**
-     * Runs it on an embedded network in an empty folder.
+     * Runs it in an empty folder, on a full node, so that its cost is that of a real network.
      *
      * @param trainers called for each participant; those with different trainers share no result
      * @param published called with the number of each published round
      */
     public void run(Path folder, Function<Role, Trainer> trainers, IntConsumer published) {
         var ended = new CompletableFuture<Void>();
-        try (var network = new EmbeddedNetwork(folder, new TrainingOrder(job), trainers, WorkListener.NONE);
+        try (var network = new EmbeddedNetwork(
+                        folder, new TrainingOrder(job), trainers, WorkListener.NONE, NodeHost::new);
                 Subscription watch = network.session()
                         .client()
                         .watch(network.start(Screen.silent()).get(0), 0, entry -> {

@@ -1,8 +1,5 @@
 package computer.autonet.cli.train;
 
-import com.typesafe.config.Config;
-import com.typesafe.config.ConfigFactory;
-import computer.autonet.adapter.work.SnapshotFile;
 import computer.autonet.adapter.work.WorkFolder;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Hash;
@@ -11,12 +8,10 @@ import computer.autonet.base.Identity;
 import computer.autonet.base.ProcessId;
 import computer.autonet.base.Tables;
 import computer.autonet.cli.progress.Screen;
-import computer.autonet.engine.governance.Certifier;
 import computer.autonet.engine.work.Stake;
 import computer.autonet.engine.work.WorkEngine;
 import computer.autonet.engine.work.training.Duties;
 import computer.autonet.engine.work.training.WorkListener;
-import computer.autonet.ml.training.DispatchingTrainer;
 import computer.autonet.port.training.Trainer;
 import computer.autonet.protocol.crypto.Ed25519Key;
 import computer.autonet.protocol.crypto.NativeBulk;
@@ -27,8 +22,7 @@ import computer.autonet.protocol.law.Parameter;
 import computer.autonet.protocol.process.RulesFeature;
 import computer.autonet.protocol.project.PhaseTimes;
 import computer.autonet.protocol.role.Role;
-import computer.autonet.service.node.Node;
-import computer.autonet.service.settings.Settings;
+import computer.autonet.service.local.EmbeddedHost;
 import computer.autonet.service.settings.UserError;
 import computer.autonet.support.DaemonThreads;
 import computer.autonet.terminal.Session;
@@ -46,11 +40,12 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** A private one-node network with every role, inside this JVM. Its keys are well known, so it opens no gateway. */
+/** A private network with every role, inside this JVM. Its keys are well known, so it opens no gateway. */
 final class EmbeddedNetwork implements AutoCloseable {
     /**
      * A phase ends as soon as everyone has acted. No deadline may pass, or the model would depend on the machine's speed.
@@ -71,35 +66,38 @@ final class EmbeddedNetwork implements AutoCloseable {
     private final List<LocalWorker> workers = new ArrayList<>();
     private final ExecutorService threads = Executors.newFixedThreadPool(2, DaemonThreads.named("autonet-work"));
     private final TrainingOrder order;
-    private final Node node;
+    private final EmbeddedHost host;
     private final Session session;
     private final Function<Role, WorkEngine> engineFor;
     private final Map<Trainer, WorkEngine> engines = new ConcurrentHashMap<>();
-    private final Certifier certifier;
 
     /** Participants that get the same trainer share one engine, and so compute identical work only once. */
     EmbeddedNetwork(Path folder, TrainingOrder order, Function<Role, Trainer> trainers, WorkListener listener) {
+        this(folder, order, trainers, listener, EmbeddedHost::open);
+    }
+
+    EmbeddedNetwork(
+            Path folder,
+            TrainingOrder order,
+            Function<Role, Trainer> trainers,
+            WorkListener listener,
+            BiFunction<Path, Genesis, EmbeddedHost> hosts) {
         this.order = order;
         add(Role.SOLVER, order.first().solvers());
         add(Role.COORDINATOR, order.first().coordinators());
         add(Role.AGGREGATOR, 1);
         Hash fingerprint = order.fingerprint();
         int rulesVersion = claim(folder, fingerprint);
-        node = Node.start(config(folder), genesis(fingerprint, rulesVersion), DispatchingTrainer.withThreads(1));
+        host = hosts.apply(folder, genesis(fingerprint, rulesVersion));
         NativeBulk.useForSealing();
-        session = new Session(node.api(), new HostPort("localhost", 0), PATIENCE, () -> {});
+        session = new Session(host.api(), new HostPort("localhost", 0), PATIENCE, () -> {});
         var store = new WorkFolder(folder.resolve("work"));
         engineFor = role -> engines.computeIfAbsent(
                 trainers.apply(role),
-                trainer -> new WorkEngine(node.client(), trainer, store, threads, node.awareness()::fresh, listener));
-        certifier = new Certifier(
-                        node.client(),
-                        () -> engines.values().stream()
-                                .flatMap(engine -> engine.members().stream())
-                                .toList(),
-                        node.awareness()::fresh,
-                        new SnapshotFile(folder.resolve("certified.snapshot")))
-                .start();
+                trainer -> new WorkEngine(session.client(), trainer, store, threads, () -> true, listener));
+        host.certifyWith(() -> engines.values().stream()
+                .flatMap(engine -> engine.members().stream())
+                .toList());
     }
 
     private void add(Role role, int count) {
@@ -149,28 +147,6 @@ final class EmbeddedNetwork implements AutoCloseable {
                 "job-" + fingerprint.brief() + (rulesVersion == FIRST_RULES_VERSION ? "" : "-rules-" + rulesVersion));
     }
 
-    /** Ignores the environment, whose settings are meant for a real node. A lone node hands nothing over when it stops. */
-    private static Config config(Path folder) {
-        return ConfigFactory.parseString("""
-                pekko.coordinated-shutdown.phases.cluster-sharding-shutdown-region.timeout = 500 ms
-                pekko.coordinated-shutdown.phases.cluster-exiting.timeout = 500 ms
-                """)
-                .withFallback(Settings.load(
-                        null,
-                        Map.of(
-                                "journal",
-                                "embedded",
-                                "data-dir",
-                                folder.toAbsolutePath().toString(),
-                                "gateway.port",
-                                -1,
-                                "operator.port",
-                                -1,
-                                "gateway.messages-per-signer",
-                                0),
-                        Map.of()));
-    }
-
     /** The protocol parameters of a new network. */
     static Law defaultLaw() {
         return Law.FIRST.with(Parameter.RULES_VERSION, RulesFeature.LATEST_VERSION);
@@ -194,7 +170,6 @@ final class EmbeddedNetwork implements AutoCloseable {
 
     /** Creates the order's projects, unless the journal has them already, and starts all participants. */
     List<ProcessId> start(Screen screen) {
-        node.joined().toCompletableFuture().join();
         var offer = new TrainingOffer(
                 Amount.ofTokens(REWARD_ATN * order.schedule().totalRounds()),
                 List.of(),
@@ -227,9 +202,8 @@ final class EmbeddedNetwork implements AutoCloseable {
 
     @Override
     public void close() {
-        certifier.close();
         engines.values().forEach(WorkEngine::close);
-        node.close();
+        host.close();
         threads.shutdownNow();
     }
 }

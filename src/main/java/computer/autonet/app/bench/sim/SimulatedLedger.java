@@ -9,6 +9,7 @@ import computer.autonet.protocol.process.Draft;
 import computer.autonet.protocol.process.Input;
 import computer.autonet.protocol.process.Outcome;
 import computer.autonet.protocol.process.Owed;
+import computer.autonet.service.local.Timekeeper;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

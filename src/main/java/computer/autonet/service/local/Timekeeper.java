@@ -1,4 +1,4 @@
-package computer.autonet.app.bench.sim;
+package computer.autonet.service.local;
 
 import computer.autonet.audit.TimeMarks;
 import computer.autonet.base.Hash;
@@ -15,7 +15,7 @@ import computer.autonet.protocol.process.Kernel;
 import computer.autonet.protocol.process.ProcessState;
 import java.util.function.Consumer;
 
-/** Requests time marks as a node does (PROC-30), for in-memory networks, whose clocks can jump by days. */
+/** Requests time marks as a node does (PROC-30), for networks without one, whose clocks can jump by days. */
 public final class Timekeeper {
     private static final SigningKey NODE =
             Ed25519Key.ofSeed(Hash.digest("timekeeper").toArray());
