@@ -510,6 +510,12 @@ class ArchitectureTest {
             "com.fasterxml.jackson");
 
     @ArchTest
+    static final ArchRule evaluation = only("ml.evaluation", "port");
+
+    @ArchTest
+    static final ArchRule report = only("ml.report", "port", "base", ROOT + "ml.data", ROOT + "ml.evaluation");
+
+    @ArchTest
     static final ArchRule language = only(
             "ml.language",
             "port",

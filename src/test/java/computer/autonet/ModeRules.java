@@ -74,6 +74,8 @@ final class ModeRules {
             Set.of("LazyCoordinator"),
             "writes terms from flags",
             Set.of("NewProjectOptions", "ProjectCommands", "ProjectLauncher", "TrainingJob", "SafeguardOptions"),
+            "downloads the validation set for a report",
+            Set.of("ModelDelivery.fetchValidation"),
             "describes terms to a user",
             Set.of("ProjectReport", "SafeguardReport", "TaskCommands", "TrainingResult", "TrainWorkflow"),
             "checks that a command or flag applies to a project",

@@ -2,18 +2,24 @@ package computer.autonet.cli.train;
 
 import computer.autonet.audit.Exporter;
 import computer.autonet.base.BlobId;
+import computer.autonet.base.CodedException;
 import computer.autonet.base.ProcessId;
 import computer.autonet.cli.progress.Screen;
+import computer.autonet.client.RefusedException;
+import computer.autonet.client.UnreachableException;
 import computer.autonet.ml.data.folder.ModelFolder;
+import computer.autonet.ml.evaluation.HeldOutMetrics;
 import computer.autonet.ml.language.LanguageModels;
+import computer.autonet.ml.report.ModelEvaluation;
 import computer.autonet.port.file.Folders;
 import computer.autonet.port.training.BlobSource;
 import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.ModelDefinition;
-import computer.autonet.port.training.ModelEvaluator;
 import computer.autonet.port.training.ModelManifest;
 import computer.autonet.port.training.SavedModel;
+import computer.autonet.port.training.Trainer;
 import computer.autonet.protocol.learning.Parameters;
+import computer.autonet.protocol.project.OwnerData;
 import computer.autonet.protocol.project.ProjectTerms;
 import computer.autonet.protocol.task.RoundReport;
 import computer.autonet.service.settings.UserError;
@@ -26,13 +32,13 @@ import java.util.List;
 import java.util.Optional;
 
 /** Turns a finished project into local files: the model folder, and an export of the logs that {@code verify} checks. */
-record ModelDelivery(Session session, ModelEvaluator evaluator, Screen screen, Path out, Path runFolder) {
+record ModelDelivery(Session session, Trainer trainer, Screen screen, Path out, Path runFolder) {
     /**
      * What the owner's machine knows of a project.
      *
      * @param data lines that describe the training data
      * @param test empty without test data
-     * @param validation empty if this machine did not split the data
+     * @param validation empty if this machine cannot read it
      */
     record LocalInputs(
             SavedModel initial,
@@ -40,6 +46,15 @@ record ModelDelivery(Session session, ModelEvaluator evaluator, Screen screen, P
             List<EncodedExamples> test,
             List<EncodedExamples> validation,
             Optional<EncoderMonitor> encoder) {
+        /** The data on which the result is measured. */
+        List<EncodedExamples> heldOut() {
+            return test.isEmpty() ? validation : test;
+        }
+
+        String heldOutName() {
+            return test.isEmpty() ? "validation" : "test";
+        }
+
         LocalInputs startingFrom(SavedModel model) {
             return new LocalInputs(model, data, test, validation, encoder);
         }
@@ -61,6 +76,25 @@ record ModelDelivery(Session session, ModelEvaluator evaluator, Screen screen, P
                 parameters(session, manifest, terms.initialModel()));
     }
 
+    /** Downloads a supervised project's validation set if it is public. The model is delivered without it, too. */
+    static List<EncodedExamples> fetchValidation(Session session, ProjectTerms terms, Screen screen) {
+        ModelDefinition model = ModelDefinition.of(terms.recipe());
+        Optional<BlobId> blob =
+                terms.ownerData().filter(data -> data.keys().isEmpty()).map(OwnerData::validation);
+        if (blob.isEmpty() || !HeldOutMetrics.supports(model.schema())) {
+            return List.of();
+        }
+        try {
+            var examples = EncodedExamples.parse(
+                    session.await(session.client().getBlob(blob.get(), EncodedExamples.MAX_BYTES)));
+            model.requireAccepts(examples);
+            return List.of(examples);
+        } catch (CodedException | RefusedException | UnreachableException e) {
+            screen.line("note       the validation set could not be downloaded (%s)", String.valueOf(e.getMessage()));
+            return List.of();
+        }
+    }
+
     private static Parameters parameters(Session session, ModelManifest manifest, BlobId id) {
         return Parameters.decode(
                 session.await(session.client().getBlob(id, Parameters.size(manifest.parameterCount()))));
@@ -76,21 +110,20 @@ record ModelDelivery(Session session, ModelEvaluator evaluator, Screen screen, P
                 initial.preprocessing(),
                 parameters(session, initial.manifest(), run.result().model().orElseThrow()));
         if (model.id().equals(initial.id())) {
-            screen.line("warning    no update improved the model, so it is unchanged; try a smaller --learning-rate");
+            screen.line(
+                    "warning    no update improved the model, so it is unchanged; either the data has nothing more to teach it, or --learning-rate is too high");
         }
         Path export = runFolder.resolve("export-" + run.project().hash().brief());
-        Optional<Double> baseline = baselineLoss(inputs);
-        TrainingResult result = inputs.test().isEmpty()
-                ? new TrainingResult(
-                        run, model, run.result().report().map(RoundReport::value), baseline, "validation", out, export)
-                : new TrainingResult(
-                        run,
-                        model,
-                        Optional.of(measure("the model on the test set", model, inputs.test())),
-                        baseline,
-                        "test",
-                        out,
-                        export);
+        screen.status("measuring the model on the %s set", inputs.heldOutName());
+        var evaluator = new LocalEvaluator(trainer, model);
+        Optional<ModelEvaluation> evaluation = evaluator.evaluate(inputs);
+        Optional<Double> value = inputs.test().isEmpty()
+                ? run.result().report().map(RoundReport::value)
+                : Optional.of(evaluation
+                        .map(known -> known.metrics().score().value())
+                        .orElseGet(() -> evaluator.metric(inputs.test())));
+        var result = new TrainingResult(
+                run, model, value, baselineLoss(inputs), evaluation, inputs.heldOutName(), out, export);
         screen.status("writing the model");
         ModelFolder.write(out, model, result.card(inputs.data()));
         screen.status("the model is saved; exporting the project's logs");
@@ -104,23 +137,11 @@ record ModelDelivery(Session session, ModelEvaluator evaluator, Screen screen, P
 
     /** A language model's loss before training, on the data on which the result is measured. */
     private Optional<Double> baselineLoss(LocalInputs inputs) {
-        return Optional.of(inputs.test().isEmpty() ? inputs.validation() : inputs.test())
-                .filter(sets -> !sets.isEmpty()
-                        && LanguageModels.generatesText(inputs.initial().manifest()))
-                .map(sets -> measure("the loss before training", inputs.initial(), sets));
-    }
-
-    private double measure(String what, SavedModel model, List<EncodedExamples> test) {
-        screen.status("measuring %s", what);
-        ModelEvaluator local = evaluator.withBlobs(BlobSource.of(model.frozen().values()));
-        return model.manifest()
-                .schema()
-                .metric()
-                .over(test.stream()
-                        .map(part -> local.measure(
-                                        model.manifest(), model.parameters().toArray(), part)
-                                .toCompletableFuture()
-                                .join())
-                        .toList());
+        if (inputs.heldOut().isEmpty()
+                || !LanguageModels.generatesText(inputs.initial().manifest())) {
+            return Optional.empty();
+        }
+        screen.status("measuring the loss before training");
+        return Optional.of(new LocalEvaluator(trainer, inputs.initial()).metric(inputs.heldOut()));
     }
 }

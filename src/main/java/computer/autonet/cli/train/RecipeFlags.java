@@ -4,6 +4,7 @@ import computer.autonet.cli.training.SafeguardOptions;
 import computer.autonet.cli.training.TrainingOptions;
 import computer.autonet.engine.work.training.OpenedTrace;
 import computer.autonet.ml.data.dataset.ImportedData;
+import computer.autonet.ml.model.ClassWeights;
 import computer.autonet.port.training.BoostedFamily;
 import computer.autonet.port.training.ModelFamily;
 import computer.autonet.port.training.ModelManifest;
@@ -17,6 +18,7 @@ import computer.autonet.protocol.project.Sampling;
 import computer.autonet.service.settings.UserError;
 import computer.autonet.terminal.Topic;
 import java.util.Objects;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -74,6 +76,14 @@ final class RecipeFlags {
                     "Try N combinations of model and settings side by side, drop the weaker ones early, and save the best. Options that you give stay fixed.")
     int trials = 1;
 
+    @Option(
+            names = "--class-weight",
+            paramLabel = "MODE",
+            description =
+                    "balanced gives every class the same total weight, so that rare classes are found more often; none weights every example equally. Default: none, or that of the --from model.")
+    @Nullable
+    ClassWeighting classWeight;
+
     /** Refuses numbers out of range before any data is read. */
     void check() {
         requireRange("--search", trials, 1, SearchSpace.MAX_TRIALS);
@@ -93,6 +103,13 @@ final class RecipeFlags {
         if (value != null && (value < min || value > max)) {
             throw new UserError("FLAG_INVALID", flag + " " + value + " is out of range", "give " + min + " to " + max);
         }
+    }
+
+    /** Applies {@code --class-weight} to initial models. Without it, a balanced model from {@code --from} is balanced for the new data. */
+    UnaryOperator<SavedModel> weighting(SavedModel initial, ImportedData data) {
+        ClassWeighting inherited =
+                ClassWeights.of(initial.manifest()).isBalanced() ? ClassWeighting.BALANCED : ClassWeighting.NONE;
+        return Objects.requireNonNullElse(classWeight, inherited).forData(data);
     }
 
     /** Fills in the family's defaults. */

@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /** The steps of {@code train}: import the data, run or follow the project, and deliver the model. Returns the JSON result. */
@@ -47,6 +48,9 @@ record TrainWorkflow(Screen screen, DataImporter importer, Trainer trainer, Loca
         var chooser = new InitialModel(flags.training.choice(), screen::note);
         DataAnalysis analysis = chooser.analyze(importer, path);
         analysis.description().forEach(screen::note);
+        if (flags.classWeight != null) {
+            ClassWeighting.requireClasses(analysis.schema());
+        }
         ImportedData data = chooser.growsTrees()
                 ? importer.splitShared(analysis, locations.test(), flags.training.seed)
                 : importer.split(analysis, locations.test(), flags.training.seed, flags.training.solvers);
@@ -59,8 +63,9 @@ record TrainWorkflow(Screen screen, DataImporter importer, Trainer trainer, Loca
                 data.test().isEmpty() ? "" : String.format(Locale.ROOT, ", %,d for testing", data.testCount()));
         screen.note(split);
         screen.status("building the model");
-        TrainingJob job =
-                flags.job(chooser.create(analysis, data.shards().get(0), data.trainingCount()), data, scaling);
+        SavedModel created = chooser.create(analysis, data.shards().get(0), data.trainingCount());
+        UnaryOperator<SavedModel> weighting = flags.weighting(created, data);
+        TrainingJob job = flags.job(weighting.apply(created), data, scaling);
         SavedModel initial = job.initial();
         trainer.withBlobs(BlobSource.of(initial.frozen().values()))
                 .warmUp(initial.manifest())
@@ -84,7 +89,9 @@ record TrainWorkflow(Screen screen, DataImporter importer, Trainer trainer, Loca
                 : SearchSpace.trials(
                         flags.trials,
                         job,
-                        chooser.variants(analysis, data.shards().get(0), data.trainingCount()),
+                        chooser.variants(analysis, data.shards().get(0), data.trainingCount()).stream()
+                                .map(weighting)
+                                .toList(),
                         flags);
         return new Prepared(
                 order,
@@ -236,7 +243,7 @@ record TrainWorkflow(Screen screen, DataImporter importer, Trainer trainer, Loca
                         initial,
                         List.of(initial.manifest().schema().toString()),
                         test,
-                        List.of(),
+                        ModelDelivery.fetchValidation(session, terms(session, project), screen),
                         monitor(
                                 initial,
                                 terms(session, project).recipe().seed(),

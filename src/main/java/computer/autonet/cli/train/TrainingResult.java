@@ -4,7 +4,14 @@ import computer.autonet.base.TerminalText;
 import computer.autonet.cli.progress.Screen;
 import computer.autonet.ml.data.dataset.Preprocessing;
 import computer.autonet.ml.data.folder.ModelCard;
+import computer.autonet.ml.data.folder.ModelFolder;
+import computer.autonet.ml.evaluation.HeldOutMetrics;
+import computer.autonet.ml.model.ClassWeights;
+import computer.autonet.ml.report.HtmlReport;
+import computer.autonet.ml.report.ModelEvaluation;
 import computer.autonet.port.training.Metric;
+import computer.autonet.port.training.ModelDefinition;
+import computer.autonet.port.training.ModelManifest;
 import computer.autonet.port.training.SavedModel;
 import computer.autonet.protocol.law.Unit;
 import computer.autonet.protocol.learning.Optimization;
@@ -25,10 +32,11 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The outcome of {@code train}, as text, JSON and a model card.
+ * The outcome of {@code train}, as text, JSON, a model card and a report.
  *
  * @param value the final metric; empty if there is neither test data nor a committee's report
  * @param baselineLoss a language model's loss before training
+ * @param evaluation empty unless the model is supervised and this machine has held-out data
  * @param measuredOn {@code test} or {@code validation}
  */
 record TrainingResult(
@@ -36,9 +44,13 @@ record TrainingResult(
         SavedModel model,
         Optional<Double> value,
         Optional<Double> baselineLoss,
+        Optional<ModelEvaluation> evaluation,
         String measuredOn,
         Path out,
         Path export) {
+    /** The model card lists all classes. */
+    private static final int PRINTED_CLASSES = 10;
+
     /** A project's settings for people, by name. */
     static Map<String, String> describe(ProjectTerms terms) {
         Recipe recipe = terms.recipe();
@@ -63,6 +75,10 @@ record TrainingResult(
                 .ifPresent(patience -> lines.put(
                         "patience",
                         "stops after " + Report.count(patience, "round") + " without a lower validation loss"));
+        if (ModelDefinition.of(recipe) instanceof ModelManifest manifest
+                && ClassWeights.of(manifest).isBalanced()) {
+            lines.put("weights", "balanced: every class counts equally in the training and validation loss");
+        }
         lines.put("replay", replay(terms));
         if (terms.safeguardsOrNone().aggregation().comparesUpdates()) {
             lines.put("aggregate", terms.aggregationRule().name());
@@ -126,7 +142,24 @@ record TrainingResult(
         return Program.called() + " verify " + Program.word(export.toString());
     }
 
+    private String html(String result) {
+        Map<String, String> facts = new LinkedHashMap<>();
+        facts.put("shape", model.manifest().toString());
+        facts.putAll(describe(run.terms()));
+        facts.put("model", model.id().toString());
+        facts.put("project", run.project().toString());
+        List<HtmlReport.RoundLoss> curve = run.rounds().stream()
+                .flatMap(round ->
+                        round.report().map(report -> new HtmlReport.RoundLoss(round.round(), report.loss())).stream())
+                .toList();
+        return new HtmlReport(result, facts, curve, run.result().round(), evaluation).render();
+    }
+
     ModelCard card(List<String> data) {
+        String result = metric().label() + " " + score()
+                + run.encoder()
+                        .map(monitor -> "; " + monitor.describe(model.parameters()))
+                        .orElse("");
         return new ModelCard(
                 run.project().toString(),
                 data,
@@ -138,17 +171,16 @@ record TrainingResult(
                                         .map(report -> new ModelCard.RoundMetric(round.round(), report.value()))
                                         .stream())
                         .toList(),
-                metric().label() + " " + score()
-                        + run.encoder()
-                                .map(monitor -> "; " + monitor.describe(model.parameters()))
-                                .orElse(""),
+                result + "; model of round " + run.result().round(),
                 run.pay().entrySet().stream()
                         .map(paid -> new ModelCard.Contributor(
                                 paid.getKey().identity().toString(),
                                 paid.getKey().role().label(),
                                 paid.getValue().toTokens(4) + " ATN"))
                         .toList(),
-                verifyCommand());
+                verifyCommand(),
+                evaluation.map(known -> known.lines(Integer.MAX_VALUE)).orElse(List.of()),
+                Optional.of(html(result)));
     }
 
     void print(Screen screen) {
@@ -162,13 +194,30 @@ record TrainingResult(
                     "result     round %d, which has the lowest validation loss",
                     run.result().round());
         }
-        screen.line("%-10s %s", metric().label(), score());
+        printScore(screen);
         run.encoder().ifPresent(monitor -> monitor.printResult(model.parameters(), screen));
         screen.line("saved      model %s in %s", model.id().hash().brief(), TerminalText.escape(out.toString()));
+        screen.line(
+                "report     %s",
+                ModelFolder.report(out)
+                        .map(Path::toString)
+                        .orElse("not written, because the folder has a report.html of your own"));
         screen.line(
                 "predict    %s predict %s %s",
                 Program.called(), TerminalText.escape(Program.word(out.toString())), ModelCard.predictArguments(model));
         screen.line("verify     %s", TerminalText.escape(verifyCommand()));
+    }
+
+    private void printScore(Screen screen) {
+        if (evaluation.isPresent()) {
+            evaluation.get().lines(PRINTED_CLASSES).forEach(screen::note);
+            return;
+        }
+        screen.line("%-10s %s", metric().label(), score());
+        if (HeldOutMetrics.supports(model.manifest().schema())) {
+            screen.line(
+                    "note       the baseline and the other metrics need examples on this machine; give some with --test");
+        }
     }
 
     private Report json(RoundSummary round) {
@@ -179,6 +228,7 @@ record TrainingResult(
 
     Report json() {
         Report metrics = new Report().with(metric().label(), value);
+        evaluation.map(EvaluationJson::new).ifPresent(json -> json.addMetrics(metrics));
         baselineLoss.ifPresent(before -> metrics.with("baseline loss", before));
         run.encoder().ifPresent(monitor -> monitor.addResult(metrics, model.parameters()));
         return new Report()
@@ -210,6 +260,8 @@ record TrainingResult(
                 .with("escape probability", run.terms().escapeProbability())
                 .with("project", run.project())
                 .with("out", out)
-                .with("export", export);
+                .with("export", export)
+                .with("report", ModelFolder.report(out))
+                .with("evaluation", evaluation.map(EvaluationJson::new).map(EvaluationJson::details));
     }
 }

@@ -9,14 +9,14 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * The weight of each class in a classifier's training and validation loss (KERNEL-20). A balanced model's manifest has the size of
+ * The weight of each class in a classifier's training and validation loss (KERNEL-11). A balanced model's manifest has the size of
  * each class in the training data, so every participant derives the same weights, whatever its own shard holds.
  */
 public final class ClassWeights {
     /** Every example has weight 1. */
     public static final ClassWeights UNIFORM = new ClassWeights(new long[0]);
 
-    private static final String SETTING = "class-counts";
+    private static final String SETTING = "class_counts";
 
     /** Keeps a weighted cross entropy below the cap on a regression's loss. */
     private static final double MAX_WEIGHT = 10_000;

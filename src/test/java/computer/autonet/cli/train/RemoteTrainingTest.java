@@ -97,6 +97,7 @@ class RemoteTrainingTest {
             JsonNode result = runs.train("model", "--resume", project, gateway(node));
 
             assertThat(result.get("rounds").findValuesAsText("accepted")).containsExactly("4", "4");
+            assertThat(result.at("/evaluation/examples").asInt()).isPositive();
             assertThat(worker.await("metric", 30)).contains("accuracy");
             assertThat(runs.train("again", job, "--solvers", 4, "--publish-data")
                             .get("project")

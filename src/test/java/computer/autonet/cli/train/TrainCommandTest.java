@@ -35,6 +35,14 @@ class TrainCommandTest {
 
         assertThat(result.get("task").asText()).isEqualTo("classification");
         assertThat(result.at("/metrics/accuracy").asDouble()).isBetween(0.95, 1.0);
+        assertThat(result.at("/metrics/baselineAccuracy").asDouble()).isBetween(0.4, 0.5);
+        assertThat(result.at("/evaluation/classes").findValuesAsText("label"))
+                .containsExactly("Adelie", "Chinstrap", "Gentoo");
+        assertThat(folder.resolve("model/README.md"))
+                .content()
+                .contains("95% interval", "macro F1")
+                .doesNotContain("warning");
+        assertThat(Path.of(result.get("report").asText())).content().contains("Confusion matrix", "bill_length_mm");
         assertThat(result.get("rounds").findValuesAsText("accepted")).containsExactly("3", "3");
         assertThat(earned(result.get("rounds"))).isEqualByComparingTo(earned(result.get("participants")));
         assertThat(Main.run("verify", result.get("export").asText())).isZero();
@@ -51,6 +59,17 @@ class TrainCommandTest {
         assertThat(runs.train("other", other, "--label", "species", "--rounds", 2, "--threads", 1)
                         .get("model"))
                 .isEqualTo(result.get("model"));
+    }
+
+    @Test
+    void classWeightsAreRefusedForANumber() {
+        var command = new TrainCommand();
+        new CommandLine(command)
+                .setCaseInsensitiveEnumValuesAllowed(true)
+                .parseArgs(
+                        TrainRuns.PENGUINS, "--label=body_mass_g", "--class-weight=balanced", "--estimate", "--json");
+
+        assertThatThrownBy(command::call).hasMessageStartingWith("FLAG_INVALID: --class-weight");
     }
 
     private static BigDecimal earned(JsonNode rows) {

@@ -168,7 +168,7 @@ public record Preprocessing(
         }
 
         /** The column behind each numeric input, and then behind each category code. */
-        List<String> sources() {
+        public List<String> sources() {
             return Stream.concat(
                             numeric.stream()
                                     .flatMap(column -> Collections.nCopies(column.width(), column.column()).stream()),

@@ -6,6 +6,7 @@ import computer.autonet.port.training.Metric;
 import computer.autonet.port.training.SavedModel;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -16,6 +17,8 @@ import java.util.stream.Stream;
  * @param recipe settings by name, in the order in which to show them
  * @param curve the validation metric after each round
  * @param result the final metric, and what it was measured on
+ * @param evaluation lines with further metrics and warnings; empty if there are none
+ * @param html the content of report.html
  */
 public record ModelCard(
         String project,
@@ -24,7 +27,21 @@ public record ModelCard(
         List<RoundMetric> curve,
         String result,
         List<Contributor> contributors,
-        String verifyCommand) {
+        String verifyCommand,
+        List<String> evaluation,
+        Optional<String> html) {
+    /** A card without an evaluation or a report. */
+    public ModelCard(
+            String project,
+            List<String> data,
+            Map<String, String> recipe,
+            List<RoundMetric> curve,
+            String result,
+            List<Contributor> contributors,
+            String verifyCommand) {
+        this(project, data, recipe, curve, result, contributors, verifyCommand, List.of(), Optional.empty());
+    }
+
     /** A point of the learning curve. */
     public record RoundMetric(int round, double value) {}
 
@@ -42,6 +59,12 @@ public record ModelCard(
                                 "project  " + project,
                                 "shape    " + model.manifest(),
                                 "result   " + result))
+                + (evaluation.isEmpty()
+                        ? ""
+                        : section(
+                                "## Evaluation",
+                                "A baseline is the score of the best constant prediction.",
+                                evaluation.stream()))
                 + section(
                         "## Use",
                         "`model.safetensors` has the trained tensors, and `config.json` the preprocessing and labels. In this folder:",

@@ -22,6 +22,7 @@ import computer.autonet.port.training.TrainableModel;
 import computer.autonet.port.training.TrainingException;
 import computer.autonet.protocol.learning.Parameters;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -44,6 +45,10 @@ public final class ModelFolder {
     private static final String WEIGHTS = ModelHub.WEIGHTS;
     private static final String ONNX = "model.onnx";
     private static final String CARD = "README.md";
+    private static final String REPORT = "report.html";
+
+    /** Tells a report that may be replaced from a user's own file of that common name. */
+    private static final String REPORT_MARK = "<!-- Written by autonet train, which replaces it with the model. -->\n";
 
     /** The subfolder with the frozen weights of a pretrained model. */
     private static final String BASE = "base";
@@ -82,6 +87,9 @@ public final class ModelFolder {
     public static void write(Path folder, SavedModel model, ModelCard card) {
         requireWritable(folder);
         Map<String, byte[]> files = contents(model, card);
+        if (report(folder).isPresent() || !Files.exists(folder.resolve(REPORT), LinkOption.NOFOLLOW_LINKS)) {
+            card.html().ifPresent(html -> files.put(REPORT, (REPORT_MARK + html).getBytes(StandardCharsets.UTF_8)));
+        }
         boolean exists = Files.isDirectory(folder);
         Path parent =
                 exists ? folder : Objects.requireNonNull(folder.toAbsolutePath().getParent());
@@ -126,6 +134,7 @@ public final class ModelFolder {
                 .isPresent()) {
             stale.addAll(PeftAdapter.FILES);
         }
+        report(folder).ifPresent(earlier -> stale.add(REPORT));
         stale.removeAll(names);
         for (String name : names) {
             FileAccess.copy(folder.resolve(name), draft.resolve(name));
@@ -144,6 +153,19 @@ public final class ModelFolder {
             Files.createDirectories(parent);
         }
         return file;
+    }
+
+    /** The folder's report.html, if Autonet wrote it. */
+    public static Optional<Path> report(Path folder) {
+        return Optional.of(locate(folder, REPORT)).filter(Files::isRegularFile).filter(ModelFolder::hasReportMark);
+    }
+
+    private static boolean hasReportMark(Path file) {
+        try (InputStream in = Files.newInputStream(file)) {
+            return new String(in.readNBytes(REPORT_MARK.length()), StandardCharsets.UTF_8).equals(REPORT_MARK);
+        } catch (IOException unreadable) {
+            return false;
+        }
     }
 
     /** Whether the folder has the config of an Autonet model. */

@@ -97,9 +97,14 @@ public final class BertFamily extends CpuFamily {
         });
     }
 
+    /** Whether a model of this family trains LoRA adapters, so that its embeddings cannot be cached. */
+    public static boolean adaptsEncoder(ModelManifest manifest) {
+        return !"0".equals(manifest.settings().get(LORA_RANK));
+    }
+
     @Override
     public Hyperparameters defaults(ModelManifest manifest, long exampleCount, int solvers) {
-        if (!"0".equals(manifest.settings().get(LORA_RANK))) {
+        if (adaptsEncoder(manifest)) {
             return schedule(3, exampleCount / solvers, 16, 12, 500, 5_000);
         }
         return hasColumns(manifest.schema())

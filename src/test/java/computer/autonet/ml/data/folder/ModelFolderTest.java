@@ -11,7 +11,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -21,6 +24,26 @@ class ModelFolderTest {
 
     private static SavedModel train(String label) {
         return LocalModels.train(LocalModels.PENGUINS, ReadOptions.labelled(label), Optional.empty());
+    }
+
+    @Test
+    void aReportIsReplacedWithItsModelUnlessTheUserWroteIt() throws IOException {
+        SavedModel model = train("species");
+        Function<String, ModelCard> card = html ->
+                new ModelCard("", List.of(), Map.of(), List.of(), "", List.of(), "", List.of(), Optional.of(html));
+        Path report = temp.resolve("report.html");
+
+        ModelFolder.write(temp, model, card.apply("first"));
+        ModelFolder.write(temp, model, card.apply("second"));
+        assertThat(report).content().endsWith("second");
+
+        ModelFolder.write(temp, model, LocalModels.CARD);
+        assertThat(report).doesNotExist();
+
+        Files.writeString(report, "mine");
+        ModelFolder.write(temp, model, card.apply("third"));
+        assertThat(report).hasContent("mine");
+        assertThat(ModelFolder.report(temp)).isEmpty();
     }
 
     @Test

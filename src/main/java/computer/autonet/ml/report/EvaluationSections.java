@@ -1,0 +1,118 @@
+package computer.autonet.ml.report;
+
+import computer.autonet.ml.data.column.ValueAdjustment;
+import computer.autonet.ml.data.dataset.Preprocessing;
+import computer.autonet.ml.evaluation.CalibrationBin;
+import computer.autonet.ml.evaluation.ClassificationMetrics;
+import computer.autonet.ml.evaluation.PermutationImportance.ColumnEffect;
+import computer.autonet.ml.evaluation.PredictedValue;
+import computer.autonet.ml.evaluation.RegressionMetrics;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.DoubleStream;
+
+/** The sections of a supervised model's report: its errors, its calibration and its most important columns. */
+record EvaluationSections(ModelEvaluation evaluation) {
+    private static final int MAX_DOTS = 1_000;
+
+    Markup render() {
+        List<Markup> sections = new ArrayList<>();
+        if (evaluation.metrics() instanceof ClassificationMetrics classes) {
+            sections.addAll(new ClassSections(evaluation, classes).render());
+            sections.add(calibration(classes));
+        } else if (evaluation.metrics() instanceof RegressionMetrics numbers) {
+            sections.add(residuals(numbers));
+            sections.add(calibration(
+                    "Examples are grouped by prediction." + offsetNote(), "mean prediction", "mean true value"));
+        }
+        if (!evaluation.importance().isEmpty()) {
+            sections.add(importance(evaluation.importance()));
+        }
+        return Markup.join(sections);
+    }
+
+    private String offsetNote() {
+        return Optional.ofNullable(((Preprocessing.NumberTarget) evaluation.target()).adjustment())
+                .flatMap(ValueAdjustment::exactOffset)
+                .map(offset -> " Values are relative to " + offset.toPlainString() + ".")
+                .orElse("");
+    }
+
+    private Markup residuals(RegressionMetrics numbers) {
+        List<PredictedValue> sample = numbers.sample(MAX_DOTS);
+        var predictions = ChartAxis.covering("prediction", sample.stream().mapToDouble(PredictedValue::predicted));
+        var chart = new SvgChart(
+                predictions,
+                ChartAxis.covering(
+                        "true value minus prediction",
+                        DoubleStream.concat(
+                                DoubleStream.of(0), sample.stream().mapToDouble(PredictedValue::residual))));
+        sample.forEach(each -> chart.dot(each.predicted(), each.residual()));
+        chart.line("ideal", predictions.min(), 0, predictions.max(), 0);
+        return Markup.section(
+                "Residuals",
+                "The errors on " + (sample.size() < numbers.count() ? "a sample of " : "")
+                        + ReportText.examples(sample.size())
+                        + ". A curve is a pattern that the model missed; a funnel means that errors grow with the value."
+                        + offsetNote(),
+                chart.render());
+    }
+
+    private Markup calibration(ClassificationMetrics classes) {
+        String subject = classes.isBinary()
+                ? ReportText.quoted(evaluation.label(1 - classes.majority().label()))
+                : "their predicted class";
+        return calibration(
+                "Examples are grouped by the probability of " + subject + "."
+                        + (evaluation.balanced()
+                                ? " Class weights raise the probabilities of rare classes on purpose."
+                                : ""),
+                "predicted probability",
+                "observed frequency");
+    }
+
+    private Markup calibration(String grouping, String predictedTitle, String observedTitle) {
+        List<CalibrationBin> bins = evaluation.metrics().calibration();
+        var axis = ChartAxis.covering(
+                predictedTitle,
+                bins.stream()
+                        .flatMapToDouble(bin -> DoubleStream.of(
+                                bin.predicted(),
+                                bin.observed().low(),
+                                bin.observed().high())));
+        var chart = new SvgChart(axis, axis.titled(observedTitle));
+        chart.line("ideal", axis.min(), axis.min(), axis.max(), axis.max());
+        for (CalibrationBin bin : bins) {
+            chart.line(
+                    "curve faint",
+                    bin.predicted(),
+                    bin.observed().low(),
+                    bin.predicted(),
+                    bin.observed().high());
+            chart.marker("point", 3.5, bin.predicted(), bin.observed().value(), ReportText.examples(bin.count()));
+        }
+        return Markup.section(
+                "Calibration",
+                grouping + " On the dashed line, predictions are right on average. Bars are 95% intervals.",
+                chart.render());
+    }
+
+    private static Markup importance(List<ColumnEffect> columns) {
+        double largest =
+                Math.max(Double.MIN_NORMAL, columns.get(0).lossIncrease().value());
+        Markup rows = Markup.each(
+                columns,
+                each -> Markup.of(
+                        "<tr><th scope='row'>{}{}</th><td>{}</td></tr>",
+                        Markup.name(each.column()),
+                        Markup.bar(
+                                Math.max(0, each.lossIncrease().value()) / largest,
+                                each.lossIncrease().low() <= 0),
+                        ReportText.decimal(each.lossIncrease().value())));
+        return Markup.section(
+                "Most important columns",
+                "How much the loss rises when a column is shuffled between rows. Faint bars may be chance. Similar columns can hide each other.",
+                Markup.table(List.of("column", "loss increase"), rows));
+    }
+}

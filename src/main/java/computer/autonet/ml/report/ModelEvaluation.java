@@ -1,0 +1,138 @@
+package computer.autonet.ml.report;
+
+import static computer.autonet.ml.report.ReportText.count;
+import static computer.autonet.ml.report.ReportText.decimal;
+import static computer.autonet.ml.report.ReportText.percent;
+import static computer.autonet.ml.report.ReportText.range;
+
+import computer.autonet.ml.data.dataset.Preprocessing;
+import computer.autonet.ml.evaluation.ClassificationMetrics;
+import computer.autonet.ml.evaluation.ClassificationMetrics.ClassCounts;
+import computer.autonet.ml.evaluation.ConfidenceInterval;
+import computer.autonet.ml.evaluation.HeldOutMetrics;
+import computer.autonet.ml.evaluation.PermutationImportance.ColumnEffect;
+import computer.autonet.ml.evaluation.RegressionMetrics;
+import computer.autonet.port.training.Metric;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+
+/**
+ * A supervised model's metrics, with the names that explain them. Its text is not escaped.
+ *
+ * @param measuredOn {@code test} or {@code validation}
+ * @param balanced whether the model was trained with balanced class weights
+ * @param importance empty unless the model reads a table's columns
+ */
+public record ModelEvaluation(
+        HeldOutMetrics metrics,
+        String measuredOn,
+        Preprocessing.TargetEncoding target,
+        boolean balanced,
+        List<ColumnEffect> importance) {
+    /** A formatted metric, and what to compare it with. */
+    record Figure(String name, String value, String context) {}
+
+    /** The name of a class. */
+    public String label(int index) {
+        return ((Preprocessing.ClassTarget) target).labels().get(index);
+    }
+
+    String firstFew(List<ClassCounts> classes) {
+        return ReportText.firstFew(
+                classes.stream().map(each -> label(each.label())).toList());
+    }
+
+    /** The classes that the measured set lacks, as a phrase. */
+    Optional<String> unmeasured(ClassificationMetrics classes) {
+        return Optional.of(classes.classes().stream()
+                        .filter(each -> each.examples() == 0)
+                        .toList())
+                .filter(absent -> !absent.isEmpty())
+                .map(absent -> "the " + measuredOn + " set has no example of " + firstFew(absent));
+    }
+
+    List<Figure> figures() {
+        return metrics instanceof ClassificationMetrics classes
+                ? figures(classes)
+                : figures((RegressionMetrics) metrics);
+    }
+
+    private List<Figure> figures(ClassificationMetrics classes) {
+        List<Figure> figures = new ArrayList<>(scoreAndBaseline(
+                Metric.ACCURACY, ReportText.quoted(label(classes.majority().label()))));
+        if (balanced) {
+            ConfidenceInterval recall = classes.balancedAccuracy();
+            figures.add(new Figure(
+                    "balanced",
+                    percent(recall.value()),
+                    "mean recall (95% interval " + range(Metric.ACCURACY, recall) + "; baseline "
+                            + percent(classes.baselineBalancedAccuracy()) + ")"));
+        }
+        figures.add(new Figure(
+                "log loss",
+                decimal(classes.logLoss()),
+                "(baseline " + decimal(classes.baselineLogLoss())
+                        + (balanced ? "; both without class weights)" : ")")));
+        figures.add(classes.auc()
+                .map(area -> new Figure("AUC", decimal(area), "(baseline 0.5)"))
+                .orElseGet(() -> new Figure("macro F1", decimal(classes.macroF1()), "")));
+        return figures;
+    }
+
+    private List<Figure> figures(RegressionMetrics numbers) {
+        List<Figure> figures = new ArrayList<>(scoreAndBaseline(Metric.RMSE, "the mean"));
+        figures.add(new Figure("mae", Metric.RMSE.format(numbers.meanAbsoluteError()), ""));
+        numbers.rSquared().ifPresent(share -> figures.add(new Figure("R squared", decimal(share), "(baseline 0)")));
+        return figures;
+    }
+
+    private List<Figure> scoreAndBaseline(Metric metric, String constant) {
+        return List.of(
+                new Figure(
+                        metric.label(),
+                        metric.format(metrics.score().value()),
+                        "on the " + measuredOn + " set (" + ReportText.examples(metrics.count()) + "; 95% interval "
+                                + range(metric, metrics.score()) + ")"),
+                new Figure("baseline", metric.format(metrics.baseline()), "by always predicting " + constant));
+    }
+
+    /** Aligned lines with the metrics, the lowest {@code maxClasses} recalls and the warnings. */
+    public List<String> lines(int maxClasses) {
+        List<String> lines = new ArrayList<>();
+        figures().forEach(figure -> lines.add(line(figure.name(), figure.value() + " " + figure.context())));
+        if (metrics instanceof ClassificationMetrics classes) {
+            List<String> recalls = recalls(classes, maxClasses);
+            for (int i = 0; i < recalls.size(); i++) {
+                lines.add(line(i == 0 ? "recall" : "", recalls.get(i)));
+            }
+        }
+        ResultWarning.about(this).forEach(warning -> lines.add(line("warning", warning.message())));
+        return lines;
+    }
+
+    private List<String> recalls(ClassificationMetrics classes, int limit) {
+        List<ClassCounts> present = classes.presentClasses();
+        List<String> lines = new ArrayList<>();
+        present.stream()
+                .limit(limit)
+                .forEach(each -> lines.add(String.format(
+                        Locale.ROOT,
+                        "%-6s %s (%s of %s)",
+                        percent(each.recall().value()),
+                        ReportText.quoted(label(each.label())),
+                        count(each.correct()),
+                        count(each.examples()))));
+        if (present.size() > limit) {
+            lines.add(percent(present.get(limit).recall().value()) + " or more for the other "
+                    + (present.size() - limit));
+        }
+        unmeasured(classes).ifPresent(lines::add);
+        return lines;
+    }
+
+    private static String line(String name, String text) {
+        return String.format(Locale.ROOT, "%-10s %s", name, text).stripTrailing();
+    }
+}
