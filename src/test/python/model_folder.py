@@ -237,12 +237,25 @@ def read_samples(path: Path) -> tuple[np.ndarray, int]:
     return samples * 256 + np.asarray(ImageOps.exif_transpose(image).convert("RGBA")), 65_535
 
 
+def resample(pixels, side, resampling):
+    from PIL import Image
+
+    image, shorter = Image.fromarray(np.uint8(pixels)), resampling["shorterSide"]
+    scaled = [shorter * length // min(image.size) if shorter else side for length in image.size]
+    rounded = round if resampling["roundToEven"] else int
+    left, top = (rounded((length - side) / 2) for length in scaled)
+    image = image.resize(scaled, Image.BICUBIC if resampling["bicubic"] else Image.BILINEAR)
+    return np.array(image.crop((left, top, left + side, top + side)))
+
+
 def encode_image(path, spec):
     (samples, full), size = read_samples(path), spec["size"]
     limits = [spec["range"]["low"], spec["range"]["high"]] if "range" in spec and full != 255 else [0, full]
     levels = np.floor(np.nan_to_num(np.interp(samples[..., :3], limits, [0, 1])) * 255 + 0.5)
     alpha = samples[..., 3:] * 255 // full
     pixels = (levels * alpha + 255 * (255 - alpha) + 127) // 255
+    if "resampling" in spec:
+        return resample(pixels, size["width"], spec["resampling"]).transpose(2, 0, 1) / 255
     blocks = pixels.reshape(size["height"], len(pixels) // size["height"], size["width"], -1, 3)
     return np.floor(blocks.mean(axis=(1, 3)) + 0.5).transpose(2, 0, 1) / 255
 
@@ -319,7 +332,7 @@ def main(folder, data, pretrained=None):
         inputs = np.float32([encode_row(row, spec, conventions) for row in rows])
         scores = run_trees(tensors, inputs, preprocessing) if "trees" in tensors else run_mlp(tensors, inputs)
         outputs = {"onnx": run_onnx(folder, inputs), "safetensors": scores}
-    elif spec["type"] in ("image", "deep-image"):
+    elif spec["type"] in ("image", "deep-image", "resampled-image"):
         outputs = {"onnx": run_onnx(folder, [encode_image(path, spec) for path in sorted(data.glob("*/*"))])}
     else:
         texts = [row[spec["column"]] for row in read_rows(data)]

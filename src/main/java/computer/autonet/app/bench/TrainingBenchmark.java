@@ -43,6 +43,7 @@ final class TrainingBenchmark implements Benchmark {
         Map<String, Part> parts = new LinkedHashMap<>();
         parts.put("language", LanguageBenchmark::measure);
         parts.put("onnx", ResNetBenchmark::measure);
+        parts.put("vision", ImageFeatureBenchmark::measure);
         parts.put("encoder", (scratch, seconds) -> kernels(TrainingWorkloads.encoder(), scratch, seconds));
         parts.put(
                 "network",

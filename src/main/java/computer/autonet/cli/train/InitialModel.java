@@ -3,10 +3,13 @@ package computer.autonet.cli.train;
 import computer.autonet.ml.data.dataset.DataAnalysis;
 import computer.autonet.ml.data.dataset.DataImporter;
 import computer.autonet.ml.data.folder.ModelFolder;
+import computer.autonet.ml.data.hub.ModelHub;
+import computer.autonet.ml.data.hub.PretrainedBackbone;
 import computer.autonet.ml.data.hub.PretrainedDecoder;
 import computer.autonet.ml.data.hub.PretrainedModel;
 import computer.autonet.ml.model.jepa.JepaFamily;
 import computer.autonet.ml.model.onnx.OnnxFamily;
+import computer.autonet.ml.model.vision.VisionFamily;
 import computer.autonet.port.training.BlobRef;
 import computer.autonet.port.training.BoostedFamily;
 import computer.autonet.port.training.EncodedExamples;
@@ -16,6 +19,7 @@ import computer.autonet.port.training.ModelFamily;
 import computer.autonet.port.training.SavedModel;
 import computer.autonet.protocol.learning.Parameters;
 import computer.autonet.service.settings.UserError;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -35,6 +39,7 @@ public final class InitialModel {
     private final Optional<ModelFamily> namedFamily;
     private final Optional<GraphChoice> graph;
     private Optional<Path> pretrained = Optional.empty();
+    private Optional<PretrainedBackbone> backbone = Optional.empty();
 
     InitialModel(ModelDesigner.Choice choice, Consumer<String> progress) {
         if (choice.from().isPresent() && (choice.model().isPresent() || choice.loraRank() != 0)) {
@@ -68,6 +73,9 @@ public final class InitialModel {
         if (graph.isPresent()) {
             return graph.get().analyze(importer, data);
         }
+        if (namesBackbone(importer, data)) {
+            return analyzeForBackbone(importer, data);
+        }
         if (choice.model().isPresent() && namedFamily.isEmpty() && importer.isCorpus(data)) {
             return importer.analyzeCorpus(data, this::fetchDecoder);
         }
@@ -77,6 +85,27 @@ public final class InitialModel {
         return earlier.isPresent()
                 ? importer.analyze(data, earlier.get().preprocessing())
                 : importer.analyze(data, this::fetchPretrained);
+    }
+
+    /** A bare word that is not a folder is taken for a misspelled family, and is not looked up on the hub. */
+    private boolean namesBackbone(DataImporter importer, Path data) {
+        if (namedFamily.isPresent()) {
+            return namedFamily.get() instanceof VisionFamily;
+        }
+        return choice.model()
+                        .filter(name -> name.contains("/") || Files.isDirectory(Path.of(name)))
+                        .isPresent()
+                && importer.hasImages(data);
+    }
+
+    private DataAnalysis analyzeForBackbone(DataImporter importer, Path data) {
+        DataAnalysis analysis = importer.analyzeForBackbone(data, () -> {
+            backbone = Optional.of(new PretrainedBackbone(
+                    choice.model().filter(given -> namedFamily.isEmpty()), new ModelHub(System.getenv(), progress)));
+            return backbone.get();
+        });
+        pretrained = backbone.map(PretrainedBackbone::fetch);
+        return analysis;
     }
 
     private PretrainedDecoder fetchDecoder() {
@@ -146,17 +175,21 @@ public final class InitialModel {
     }
 
     private ModelFamily family(ExampleSchema schema) {
+        if (backbone.isPresent()) {
+            return new VisionFamily();
+        }
         boolean dataDecides = namedFamily.isEmpty() && (choice.model().isEmpty() || pretrained.isPresent());
         Stream<ModelFamily> candidates =
                 dataDecides ? DEFAULT_FAMILIES.stream().map(ModelFamily::named) : namedFamily.stream();
         return candidates
                 .filter(family -> family.supports(schema))
                 .findFirst()
-                .orElseThrow(() -> new UserError(
-                        "MODEL_UNSUPPORTED",
-                        choice.model()
-                                        .map(name -> "--model " + name + " cannot")
-                                        .orElse("no model can") + " read " + schema.input(),
-                        "use mlp for a table, cnn for images, or a pretrained BERT-family encoder with --text COLUMN"));
+                .orElseThrow(
+                        () -> new UserError(
+                                "MODEL_UNSUPPORTED",
+                                choice.model()
+                                                .map(name -> "--model " + name + " cannot")
+                                                .orElse("no model can") + " read " + schema.input(),
+                                "use mlp for a table, cnn or a name such as timm/resnet18.a1_in1k for images, or a pretrained BERT-family encoder with --text COLUMN"));
     }
 }

@@ -88,7 +88,7 @@ public final class ReadingFlags {
             names = "--image-size",
             paramLabel = "PIXELS",
             description =
-                    "The side to which images are scaled, from 8 to 256. Default: 32, or less if all are smaller.")
+                    "The side to which images are scaled, from 8 to 256. Default: a pretrained model's own size, otherwise 32; less for small images.")
     @Nullable
     Integer imageSize;
 

@@ -3,14 +3,17 @@ package computer.autonet.ml.model;
 import computer.autonet.ml.tensor.FloatMatrix;
 import computer.autonet.ml.weights.NamedTensor;
 import computer.autonet.ml.weights.Safetensors;
+import computer.autonet.ml.weights.StoredTensor;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
 
@@ -21,6 +24,8 @@ public final class FrozenWeights {
 
     private final Map<String, int[]> shapes = new LinkedHashMap<>();
     private final Map<String, FloatMatrix> loaded = new HashMap<>();
+    private final Set<String> undecoded = new HashSet<>();
+    private final Map<String, StoredTensor> stored = new HashMap<>();
     private final Map<String, byte[]> unread;
 
     /** Takes the contents of a manifest's frozen blobs by name, without decoding them yet. */
@@ -40,14 +45,25 @@ public final class FrozenWeights {
         shapes.putAll(tensors);
     }
 
+    /** Like {@link #declare}, for tensors that stay in their blobs. */
+    public void declareStored(Map<String, int[]> tensors) {
+        declare(tensors);
+        undecoded.addAll(tensors.keySet());
+    }
+
     /** Decodes the blobs, which must hold exactly the declared tensors. */
     public void load() {
+        Set<String> found = new HashSet<>();
         for (byte[] blob : takeBlobs()) {
             Safetensors file = Safetensors.read(ByteBuffer.wrap(blob));
             for (String name : file.names()) {
                 int[] shape = shapes.get(name);
-                if (shape == null || loaded.containsKey(name)) {
+                if (shape == null || !found.add(name)) {
                     throw ModelSettings.invalid("frozen weights have a surplus tensor " + Safetensors.quote(name));
+                }
+                if (undecoded.contains(name)) {
+                    stored.put(name, file.stored(name, shape));
+                    continue;
                 }
                 float[] values = file.tensor(name, shape).values();
                 int columns = shape[shape.length - 1];
@@ -55,7 +71,7 @@ public final class FrozenWeights {
             }
         }
         for (String name : shapes.keySet()) {
-            if (!loaded.containsKey(name)) {
+            if (!found.contains(name)) {
                 throw ModelSettings.invalid("frozen weights lack tensor " + Safetensors.quote(name));
             }
         }
@@ -64,6 +80,11 @@ public final class FrozenWeights {
     /** A declared tensor, with its last dimension as columns. Available after {@link #load}. */
     public FloatMatrix get(String name) {
         return Objects.requireNonNull(loaded.get(name), name);
+    }
+
+    /** A tensor of {@link #declareStored}. Available after {@link #load}. */
+    public StoredTensor stored(String name) {
+        return Objects.requireNonNull(stored.get(name), name);
     }
 
     /** Encodes tensors as blobs by name, asking {@code source} for one tensor at a time. */

@@ -76,6 +76,14 @@ public final class CpuOps implements Ops<CpuTensor> {
     }
 
     @Override
+    public CpuTensor frozenConvolution(CpuTensor images, FrozenMatrix weight, float[] bias, SlidingWindow window) {
+        if (images.needsGradient()) {
+            throw new IllegalArgumentException("a frozen convolution passes no gradient to its images");
+        }
+        return constant(new FrozenConvolution(images.matrix(), window).apply(tape, weight, bias));
+    }
+
+    @Override
     public CpuTensor maxPool(CpuTensor images, int height, int width) {
         return PoolingOps.max(tape, images, height, width);
     }

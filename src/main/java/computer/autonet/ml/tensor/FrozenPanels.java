@@ -18,6 +18,26 @@ final class FrozenPanels {
     private static final ThreadLocal<float[][][]> LEFT_BLOCK =
             ThreadLocal.withInitial(() -> new float[BLOCK_PANELS][BLOCK_TILES][TILE_ROWS * DEPTH]);
 
+    /** A matrix that need not be stored as one. */
+    interface LeftOperand {
+        int columns();
+
+        /** Copies {@code count} values of a row, from {@code column} on. */
+        void copy(int row, int column, int count, float[] target, int offset);
+    }
+
+    private record Dense(FloatMatrix matrix) implements LeftOperand {
+        @Override
+        public int columns() {
+            return matrix.columns();
+        }
+
+        @Override
+        public void copy(int row, int column, int count, float[] target, int offset) {
+            System.arraycopy(matrix.values(), row * matrix.columns() + column, target, offset, count);
+        }
+    }
+
     private final Kernels kernels;
     private final Bf16Kernels bf16;
     private final int width;
@@ -69,20 +89,33 @@ final class FrozenPanels {
 
     /** {@code c += a B}, where B is this matrix. */
     void multiplyAdd(FloatMatrix a, FloatMatrix c, ParallelLoop loop) {
-        long cost = (long) Math.max(TILE_ROWS, a.rows()) * a.columns() * c.columns() / 8;
         if (a.rows() == 1 && allNarrow && a.columns() % 2 == 0) {
             float[] padded = Arrays.copyOf(c.values(), panels.length * width);
-            loop.run(panels.length, cost, (from, to) -> multiplyRow(a.values(), padded, from, to));
+            loop.run(panels.length, cost(a.columns(), c), (from, to) -> multiplyRow(a.values(), padded, from, to));
             System.arraycopy(padded, 0, c.values(), 0, c.columns());
             return;
         }
-        loop.run(panels.length, cost, (from, to) -> {
-            for (int i = 0; i < a.rows(); i += BLOCK_TILES * TILE_ROWS) {
-                int rows = Math.min(BLOCK_TILES * TILE_ROWS, a.rows() - i);
-                multiplyRows(
-                        a.view().block(i, 0, rows, a.columns()), c.view().block(i, 0, rows, c.columns()), from, to);
-            }
-        });
+        multiplyAdd(new Dense(a), c, loop);
+    }
+
+    void multiplyAdd(LeftOperand a, FloatMatrix c, ParallelLoop loop) {
+        long cost = cost(a.columns(), c);
+        if (c.rows() > c.columns()) {
+            loop.run(c.rows(), cost, (from, to) -> multiplyBlocks(a, c, from, to, 0, panels.length));
+        } else {
+            loop.run(panels.length, cost, (from, to) -> multiplyBlocks(a, c, 0, c.rows(), from, to));
+        }
+    }
+
+    private static long cost(int depth, FloatMatrix c) {
+        return (long) Math.max(TILE_ROWS, c.rows()) * depth * c.columns() / 8;
+    }
+
+    private void multiplyBlocks(LeftOperand a, FloatMatrix c, int fromRow, int toRow, int fromPanel, int toPanel) {
+        for (int i = fromRow; i < toRow; i += BLOCK_TILES * TILE_ROWS) {
+            int rows = Math.min(BLOCK_TILES * TILE_ROWS, toRow - i);
+            multiplyRows(a, i, c.view().block(i, 0, rows, c.columns()), fromPanel, toPanel);
+        }
     }
 
     private void multiplyRow(float[] a, float[] c, int from, int to) {
@@ -95,15 +128,15 @@ final class FrozenPanels {
     }
 
     /** Unlike {@link Gemm}, sums each column block in a contiguous buffer: rows as long as a vocabulary would miss the cache in every tile. */
-    private void multiplyRows(MatrixView a, MatrixView c, int from, int to) {
+    private void multiplyRows(LeftOperand a, int firstRow, MatrixView c, int from, int to) {
         float[][][] left = LEFT_BLOCK.get();
-        int tiles = Gemm.ceilDiv(a.rows(), TILE_ROWS);
+        int tiles = Gemm.ceilDiv(c.rows(), TILE_ROWS);
         float[] sums = new float[tiles * TILE_ROWS * width];
         float[] buffer = new float[DEPTH * width];
         for (int first = 0; first < panels[0].length; first += BLOCK_PANELS) {
             int end = Math.min(panels[0].length, first + BLOCK_PANELS);
             for (int p = first; p < end; p++) {
-                copyTiles(a.block(0, p * DEPTH, a.rows(), depth(a, p)), left[p - first]);
+                copyTiles(a, firstRow, c.rows(), p, left[p - first]);
             }
             for (int j = from; j < to; j++) {
                 MatrixView columns = c.block(0, j * width, c.rows(), Math.min(width, c.columns() - j * width));
@@ -116,13 +149,14 @@ final class FrozenPanels {
         }
     }
 
-    private static int depth(MatrixView a, int rowBlock) {
+    private static int depth(LeftOperand a, int rowBlock) {
         return Math.min(DEPTH, a.columns() - rowBlock * DEPTH);
     }
 
-    private static void copyTiles(MatrixView a, float[][] tiles) {
-        for (int i = 0; i < a.rows(); i++) {
-            System.arraycopy(a.values(), a.index(i, 0), tiles[i / TILE_ROWS], i % TILE_ROWS * DEPTH, a.columns());
+    private static void copyTiles(LeftOperand a, int firstRow, int rows, int rowBlock, float[][] tiles) {
+        int depth = depth(a, rowBlock);
+        for (int i = 0; i < rows; i++) {
+            a.copy(firstRow + i, rowBlock * DEPTH, depth, tiles[i / TILE_ROWS], i % TILE_ROWS * DEPTH);
         }
     }
 

@@ -1,5 +1,6 @@
 package computer.autonet.ml.tensor;
 
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,6 +47,9 @@ public interface Ops<T> {
     /** A 3×3 convolution with stride 1 and zero padding 1; weight is [out, in × 3 × 3], as in PyTorch. */
     T convolution(T images, T weight, T bias, int height, int width);
 
+    /** An undilated convolution of constant images; weight is [out, taps × channels]. */
+    T frozenConvolution(T images, FrozenMatrix weight, float[] bias, SlidingWindow window);
+
     /** 2×2 max pooling with stride 2. An odd last row or column is dropped. */
     T maxPool(T images, int height, int width);
 
@@ -66,6 +70,11 @@ public interface Ops<T> {
 
     /** The values of a tensor, which the caller must not modify. */
     float[] values(T x);
+
+    /** The values of a computation that creates all its own tensors, which are freed when it returns. */
+    default float[] evaluate(Supplier<T> computation) {
+        return values(computation.get());
+    }
 
     /** The gradient of a parameter after {@link #backward}. */
     float[] gradient(T parameter);

@@ -1,23 +1,34 @@
 package computer.autonet.ml.weights;
 
 import com.google.protobuf.ByteString;
-import com.google.protobuf.UnknownFieldSet;
-import com.google.protobuf.UnknownFieldSet.Field;
+import com.google.protobuf.WireFormat;
+import java.nio.ByteBuffer;
+import java.util.Map;
+import java.util.TreeMap;
 
-/** A protobuf message, built by field number. */
+/** A protobuf message, built by field number. Its parts are joined without being copied, because weights can fill much of the heap. */
 final class ProtoBuilder {
-    private final UnknownFieldSet.Builder fields = UnknownFieldSet.newBuilder();
+    private final Map<Integer, ByteString> fields = new TreeMap<>();
 
     ProtoBuilder numbers(int field, int... values) {
         for (int value : values) {
-            fields.mergeField(field, Field.newBuilder().addVarint(value).build());
+            add(field, WireFormat.WIRETYPE_VARINT, varint(value));
         }
         return this;
     }
 
+    ProtoBuilder float32(int field, float value) {
+        return add(
+                field,
+                WireFormat.WIRETYPE_FIXED32,
+                ByteString.copyFrom(StoredTensor.of(new float[] {value}).bytes()));
+    }
+
     ProtoBuilder bytes(int field, ByteString value) {
-        fields.mergeField(field, Field.newBuilder().addLengthDelimited(value).build());
-        return this;
+        return add(
+                field,
+                WireFormat.WIRETYPE_LENGTH_DELIMITED,
+                varint(value.size()).concat(value));
     }
 
     ProtoBuilder text(int field, String value) {
@@ -29,6 +40,20 @@ final class ProtoBuilder {
     }
 
     ByteString build() {
-        return fields.build().toByteString();
+        return ByteString.copyFrom(fields.values());
+    }
+
+    private ProtoBuilder add(int field, int wireType, ByteString content) {
+        fields.merge(field, varint(((long) field << 3) | wireType).concat(content), ByteString::concat);
+        return this;
+    }
+
+    private static ByteString varint(long value) {
+        ByteBuffer bytes = ByteBuffer.allocate(10);
+        long rest = value;
+        for (; rest >>> 7 != 0; rest >>>= 7) {
+            bytes.put((byte) (rest | 0x80));
+        }
+        return ByteString.copyFrom(bytes.put((byte) rest).flip());
     }
 }

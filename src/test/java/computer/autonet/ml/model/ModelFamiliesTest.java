@@ -90,10 +90,12 @@ class ModelFamiliesTest {
         assertThat(last.end().root()).isEqualTo(whole.end().root());
         assertThat(whole.losses()).endsWith(last.losses());
         assertThat(whole.end().hasOrdinaryMoments()).isTrue();
+        // The class token of a random transformer depends little on the image.
+        double share = sample == SampleModel.FROZEN_VIT ? 0.7 : 0.6;
         assertThat(Arrays.stream(model.evaluate(whole.end().parameters(), examples)
                                 .losses())
                         .sum())
-                .isLessThan(0.6
+                .isLessThan(share
                         * Arrays.stream(model.evaluate(start.parameters(), examples)
                                         .losses())
                                 .sum());

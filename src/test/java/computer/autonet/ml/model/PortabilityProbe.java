@@ -32,6 +32,8 @@ public final class PortabilityProbe {
             IMAGE f5a6e502b81bb7190c1eedd7adce2eb1
             TINY_IMAGE 36053df17bfb66bb157dfe84e6c3f754
             GRAPH a0a7d05066f50a9c10c7ee63cf7e12cc
+            FROZEN_RESNET aa54f4c10e39c22a787e4c1fa5e89f5a
+            FROZEN_VIT 360b87977115bc2e501c8a67cf8ca31a
             FROZEN_TEXT 3bebdbae3dda4b7aaafd92456a5c2b19
             LORA_TEXT 98dee5dd7ff5bbfdced0e9d742df86bc
             """;

@@ -6,6 +6,8 @@ import computer.autonet.ml.model.cnn.CnnFamily;
 import computer.autonet.ml.model.mlp.MlpFamily;
 import computer.autonet.ml.model.onnx.OnnxFamily;
 import computer.autonet.ml.model.onnx.SampleGraphs;
+import computer.autonet.ml.model.vision.SampleBackbone;
+import computer.autonet.ml.model.vision.VisionFamily;
 import computer.autonet.ml.tensor.FloatMatrix;
 import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.ExampleSchema;
@@ -26,6 +28,8 @@ public enum SampleModel {
     IMAGE,
     TINY_IMAGE,
     GRAPH,
+    FROZEN_RESNET,
+    FROZEN_VIT,
     FROZEN_TEXT,
     LORA_TEXT,
     TEXT_AND_TABLE;
@@ -35,6 +39,7 @@ public enum SampleModel {
             case TABLE, REGRESSION -> new MlpFamily();
             case IMAGE, TINY_IMAGE -> new CnnFamily();
             case GRAPH -> new OnnxFamily();
+            case FROZEN_RESNET, FROZEN_VIT -> new VisionFamily();
             case FROZEN_TEXT, LORA_TEXT, TEXT_AND_TABLE -> new BertFamily();
         };
     }
@@ -43,7 +48,7 @@ public enum SampleModel {
         ExampleSchema.Input input = switch (this) {
             case TABLE, REGRESSION -> new Features(300, List.of(3, 5));
             case IMAGE -> new Pixels(3, 13, 14);
-            case GRAPH -> new Pixels(3, 13, 13);
+            case GRAPH, FROZEN_RESNET, FROZEN_VIT -> new Pixels(3, 13, 13);
             case TINY_IMAGE -> new Pixels(1, 1, 5);
             case FROZEN_TEXT, LORA_TEXT -> new Tokens(100, 12);
             case TEXT_AND_TABLE ->
@@ -58,6 +63,10 @@ public enum SampleModel {
         if (family() instanceof BertFamily bert) {
             return bert.withRandomWeights(
                     new EncoderShape(2, 36, 3, 100, 100, 12, 1e-12f), examples(8), this == LORA_TEXT ? 4 : 0);
+        }
+        if (family() instanceof VisionFamily vision) {
+            return vision.withRandomWeights(
+                    this == FROZEN_VIT ? SampleBackbone.TINY_TRANSFORMER : SampleBackbone.TINY_RESNET, examples(8));
         }
         if (family() instanceof OnnxFamily onnx) {
             return onnx.design(examples(8), SampleGraphs.allKernels(13, 4));

@@ -5,6 +5,7 @@ import computer.autonet.ml.data.DataException.Reason;
 import computer.autonet.ml.data.DataLimits;
 import computer.autonet.ml.data.DataSets;
 import computer.autonet.ml.data.ScratchFolder;
+import computer.autonet.ml.data.hub.PretrainedBackbone;
 import computer.autonet.ml.data.hub.PretrainedDecoder;
 import computer.autonet.ml.data.table.TableFile;
 import computer.autonet.port.training.EncodedExamples;
@@ -109,6 +110,11 @@ public sealed class DataImporter implements AutoCloseable permits LegacyImporter
         return sources.fit(data, shape);
     }
 
+    /** Whether {@code path} holds images, and not a table or text. */
+    public boolean hasImages(Path path) {
+        return sources.hasImages(path);
+    }
+
     /** Whether only a language model could learn from {@code path}: it is a file, and no label column is named. */
     public boolean isCorpus(Path path) {
         return sources.isCorpus(path);
@@ -117,6 +123,11 @@ public sealed class DataImporter implements AutoCloseable permits LegacyImporter
     /** Infers the preprocessing for a new language model, which is asked for only after the whole file was checked. */
     public DataAnalysis analyzeCorpus(Path path, Supplier<PretrainedDecoder> pretrained) {
         return sources.inferCorpus(path, pretrained);
+    }
+
+    /** Infers the preprocessing for a pretrained image model, which is asked for only after the classes were checked. */
+    public DataAnalysis analyzeForBackbone(Path path, Supplier<PretrainedBackbone> pretrained) {
+        return sources.inferForBackbone(path, pretrained);
     }
 
     /** Opens training data for an existing model, given the preprocessing files of its manifest. */

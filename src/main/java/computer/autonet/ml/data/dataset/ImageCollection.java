@@ -8,6 +8,7 @@ import computer.autonet.ml.data.image.DepthSurvey;
 import computer.autonet.ml.data.image.ImageDecoder;
 import computer.autonet.ml.data.image.ImageFolder;
 import computer.autonet.ml.data.image.PixelGrid;
+import computer.autonet.ml.data.image.Resampling;
 import computer.autonet.ml.data.image.SampleRange;
 import computer.autonet.ml.data.image.SplitFolders;
 import computer.autonet.port.training.GreyImages;
@@ -18,6 +19,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -56,6 +58,9 @@ sealed interface ImageCollection {
 
     PixelGrid grid(Optional<Integer> side);
 
+    /** The longest side of any image, or {@code limit} if that is less. */
+    int longestSide(int limit);
+
     String summary();
 
     ExampleSource scaledTo(Preprocessing.ImageInput input, Consumer<String> notes);
@@ -83,16 +88,17 @@ sealed interface ImageCollection {
 
         @Override
         public PixelGrid grid(Optional<Integer> side) {
-            int chosen = side.orElseGet(this::defaultSide);
+            int chosen = side.orElseGet(() -> longestSide(DEFAULT_SIDE));
             return new PixelGrid(3, chosen, chosen);
         }
 
-        private int defaultSide() {
+        @Override
+        public int longestSide(int limit) {
             int side = PixelGrid.MIN_TRAINING_SIDE;
-            for (int i = 0; i < folder.images().size() && side < DEFAULT_SIDE; i++) {
+            for (int i = 0; i < folder.images().size() && side < limit; i++) {
                 side = Math.max(side, ImageDecoder.longerSide(folder.images().get(i)));
             }
-            return Math.min(side, DEFAULT_SIDE);
+            return Math.min(side, limit);
         }
 
         @Override
@@ -114,7 +120,11 @@ sealed interface ImageCollection {
                 for (Path image : folder.images()) {
                     String name = ScratchFolder.nameOf(image);
                     byte[] pixels = ImageDecoder.decode(
-                            image, input.size(), Optional.ofNullable(input.range()), loss -> losses.add(loss, name));
+                            image,
+                            input.size(),
+                            Optional.ofNullable(input.range()),
+                            Optional.ofNullable(input.resampling()),
+                            loss -> losses.add(loss, name));
                     sink.accept(new RawExample(name, () -> name, folder.classOf(image), pixels));
                 }
                 losses.forEach(note -> notes.accept("note: " + note));
@@ -147,6 +157,11 @@ sealed interface ImageCollection {
         }
 
         @Override
+        public int longestSide(int limit) {
+            return Math.min(limit, Math.max(images.rows(), images.cols()));
+        }
+
+        @Override
         public String summary() {
             return String.format(Locale.ROOT, "%,d images", images.count());
         }
@@ -155,19 +170,26 @@ sealed interface ImageCollection {
         public ExampleSource scaledTo(Preprocessing.ImageInput input, Consumer<String> notes) {
             return sink -> IntStream.range(0, images.count()).forEach(i -> {
                 String name = ScratchFolder.nameOf(path) + ":" + i;
-                sink.accept(
-                        new RawExample(name, () -> name, Integer.toString(images.label(i)), pixels(i, input.size())));
+                sink.accept(new RawExample(name, () -> name, Integer.toString(images.label(i)), pixels(i, input)));
             });
         }
 
-        private byte[] pixels(int index, PixelGrid grid) {
+        private byte[] pixels(int index, Preprocessing.ImageInput input) {
             float[] values = new float[images.rows() * images.cols()];
             images.copyImage(index, values, 0);
-            return grid.resize(images.rows(), images.cols(), y -> {
+            IntFunction<int[]> rows = y -> {
                 int[] row = new int[images.cols()];
                 Arrays.setAll(row, x -> Math.round(values[y * row.length + x] * 255) * 0x010101);
                 return row;
-            });
+            };
+            return input.resampling() == null
+                    ? input.size().resize(images.rows(), images.cols(), rows)
+                    : input.resampling()
+                            .resize(
+                                    input.size(),
+                                    new Resampling.Axis(images.rows(), false),
+                                    new Resampling.Axis(images.cols(), false),
+                                    rows);
         }
     }
 }

@@ -5,6 +5,7 @@ import computer.autonet.ml.data.ScratchFolder;
 import computer.autonet.ml.data.dataset.Preprocessing.CorpusInput;
 import computer.autonet.ml.data.dataset.Preprocessing.TextInput;
 import computer.autonet.ml.data.hub.ModelHub;
+import computer.autonet.ml.data.hub.PretrainedBackbone;
 import computer.autonet.ml.data.hub.PretrainedDecoder;
 import computer.autonet.ml.data.hub.PretrainedModel;
 import java.nio.file.Path;
@@ -68,6 +69,11 @@ final class LegacyImporter extends DataImporter {
     }
 
     @Override
+    public DataAnalysis analyzeForBackbone(Path path, Supplier<PretrainedBackbone> pretrained) {
+        throw otherRun();
+    }
+
+    @Override
     public DataAnalysis fit(DataAnalysis data, int[] shape) {
         sizeMatches |= shape.length > 0 && (shape[shape.length - 1] != 0 || shape[0] == 1 || shape[0] == 3);
         return super.fit(data, shape);
@@ -81,11 +87,15 @@ final class LegacyImporter extends DataImporter {
 
     private static void require(boolean sameRun) {
         if (!sameRun) {
-            throw new DataException(
-                    DataException.Reason.DATA_MISMATCH,
-                    "the earlier run read other data, or had other options",
-                    "repeat its command unchanged");
+            throw otherRun();
         }
+    }
+
+    private static DataException otherRun() {
+        return new DataException(
+                DataException.Reason.DATA_MISMATCH,
+                "the earlier run read other data, or had other options",
+                "repeat its command unchanged");
     }
 
     /** The temporary files belong to the importer that created this one. */

@@ -20,6 +20,7 @@ import computer.autonet.ml.data.column.OmittedIfNull;
 import computer.autonet.ml.data.column.ValueAdjustment;
 import computer.autonet.ml.data.hub.PretrainedDecoder;
 import computer.autonet.ml.data.image.PixelGrid;
+import computer.autonet.ml.data.image.Resampling;
 import computer.autonet.ml.data.image.SampleRange;
 import computer.autonet.ml.data.table.Cells;
 import computer.autonet.port.training.ExampleSchema;
@@ -56,6 +57,9 @@ public record Preprocessing(
     /** Likewise for images with a sample range. */
     private static final String DEEP_IMAGE = "deep-image";
 
+    /** Likewise for images that are resized as a pretrained model expects. */
+    private static final String RESAMPLED_IMAGE = "resampled-image";
+
     /** Its name among a manifest's preprocessing files. */
     public static final String FILE = "preprocessing.json";
 
@@ -77,7 +81,10 @@ public record Preprocessing(
         @JsonSubTypes.Type(value = TextInput.class, name = "text"),
         @JsonSubTypes.Type(value = TextTableInput.class, name = "text-and-table"),
         @JsonSubTypes.Type(value = CorpusInput.class, name = "corpus"),
-        @JsonSubTypes.Type(value = ImageInput.class, name = "image", names = DEEP_IMAGE)
+        @JsonSubTypes.Type(
+                value = ImageInput.class,
+                name = "image",
+                names = {DEEP_IMAGE, RESAMPLED_IMAGE})
     })
     public sealed interface InputEncoding {
         ExampleSchema.Input schema();
@@ -245,11 +252,35 @@ public record Preprocessing(
         }
     }
 
-    /** A whole image, scaled to {@code size}. Without a {@code range}, samples of any depth span their full scale. */
+    /**
+     * An image, scaled to {@code size}.
+     *
+     * @param range null if samples of any depth span their full scale
+     * @param resampling null if the whole image is scaled by area averaging
+     */
     public record ImageInput(
-            PixelGrid size, @OmittedIfNull @Nullable SampleRange range) implements InputEncoding {
+            PixelGrid size,
+            @OmittedIfNull @Nullable SampleRange range,
+            @OmittedIfNull @Nullable Resampling resampling) implements InputEncoding {
+        public ImageInput {
+            if (resampling != null && !resampling.suits(size)) {
+                throw new IllegalArgumentException(resampling + " cannot give " + size);
+            }
+        }
+
+        public ImageInput(PixelGrid size, @Nullable SampleRange range) {
+            this(size, range, null);
+        }
+
         public ImageInput(PixelGrid size) {
             this(size, null);
+        }
+
+        private String type() {
+            if (resampling != null) {
+                return RESAMPLED_IMAGE;
+            }
+            return range == null ? "image" : DEEP_IMAGE;
         }
 
         @Override
@@ -406,7 +437,7 @@ public record Preprocessing(
         } else if (input instanceof TextTableInput) {
             json.withObjectProperty("input").withObjectProperty("table").put("type", EXTENDED_TABLE);
         } else if (input instanceof ImageInput image) {
-            json.withObjectProperty("input").put("type", image.range() == null ? "image" : DEEP_IMAGE);
+            json.withObjectProperty("input").put("type", image.type());
         }
         return json;
     }

@@ -7,6 +7,7 @@ import computer.autonet.ml.data.dataset.Preprocessing.ClassTarget;
 import computer.autonet.ml.data.dataset.Preprocessing.ImageInput;
 import computer.autonet.ml.data.dataset.Preprocessing.TextInput;
 import computer.autonet.ml.data.hub.ModelHub;
+import computer.autonet.ml.data.hub.PretrainedBackbone;
 import computer.autonet.ml.data.hub.PretrainedDecoder;
 import computer.autonet.ml.data.hub.PretrainedModel;
 import computer.autonet.ml.data.image.PixelGrid;
@@ -116,10 +117,7 @@ final class SourceOpener {
     }
 
     DataAnalysis infer(Path path, Supplier<Path> pretrained, TextUse textUse) {
-        refuseIf(
-                options.task().equals(Optional.of(LearningTask.EMBEDDING)),
-                "only jepa learns embeddings",
-                "give images and --model jepa");
+        refuseEmbeddings();
         DataPath data = resolve(path);
         if (data.hasImages()) {
             return inferImages(data.file());
@@ -183,12 +181,23 @@ final class SourceOpener {
                 splitting.column().map(summary::splitBy).orElse(summary));
     }
 
+    boolean hasImages(Path path) {
+        return resolve(path).hasImages();
+    }
+
     boolean isCorpus(Path path) {
         return options.label().isEmpty() && Files.isRegularFile(resolve(path).file());
     }
 
     DataAnalysis inferCorpus(Path path, Supplier<PretrainedDecoder> pretrained) {
         return corpora().infer(path, resolve(path), pretrained);
+    }
+
+    private void refuseEmbeddings() {
+        refuseIf(
+                options.task().equals(Optional.of(LearningTask.EMBEDDING)),
+                "only jepa learns embeddings",
+                "give images and --model jepa");
     }
 
     private void refuseLanguageOptions() {
@@ -328,14 +337,25 @@ final class SourceOpener {
     DataAnalysis fit(DataAnalysis data, int[] shape) {
         Preprocessing.InputEncoding inferred = data.preprocessing().input();
         Preprocessing.InputEncoding input = new FixedInputShape(shape, options).fit(inferred);
-        if (input.equals(inferred)) {
-            return data;
-        }
+        return input.equals(inferred) ? data : withInput(data, input, "");
+    }
+
+    DataAnalysis inferForBackbone(Path path, Supplier<PretrainedBackbone> pretrained) {
+        refuseEmbeddings();
+        DataAnalysis data = inferImages(requireImages(path));
+        PretrainedBackbone backbone = pretrained.get();
+        PixelGrid grid = backbone.grid(
+                options.imageSize(), limit -> trainingImages(data.path).longestSide(limit), progress);
+        var inferred = (ImageInput) data.preprocessing().input();
+        return withInput(
+                data, new ImageInput(grid, inferred.range(), backbone.resampling(grid)), " for " + backbone.name());
+    }
+
+    private DataAnalysis withInput(DataAnalysis data, Preprocessing.InputEncoding input, String remark) {
         Map<String, byte[]> files = new HashMap<>(data.files());
         files.put(Preprocessing.FILE, data.preprocessing().withInput(input).toBytes());
-        String overview = data.summary()
-                .overview()
-                .replace(inferred.schema().toString(), input.schema().toString());
+        String overview =
+                data.summary().overview().replace(data.schema().input().toString(), input.schema() + remark);
         return new DataAnalysis(
                 data.path,
                 open(data.path, files, Purpose.TRAINING).source,

@@ -7,7 +7,9 @@ import computer.autonet.base.Hash;
 import computer.autonet.ml.data.DataException;
 import computer.autonet.ml.data.DataException.Reason;
 import computer.autonet.ml.data.ScratchFolder;
+import computer.autonet.ml.model.ConfigFile;
 import computer.autonet.ml.model.llama.DecoderCheckpoint;
+import computer.autonet.ml.model.vision.ImageProcessor;
 import computer.autonet.ml.weights.Safetensors;
 import computer.autonet.port.training.TrainingException;
 import computer.autonet.support.SafetensorsHeader;
@@ -24,6 +26,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /**
@@ -84,7 +87,8 @@ public final class ModelHub {
             if (!Files.isRegularFile(found)) {
                 throw notFound(
                         model + " has no " + file,
-                        "give a folder with " + CONFIG + ", " + TOKENIZER + " and " + WEIGHTS);
+                        "give a folder with " + CONFIG + ", " + WEIGHTS + ", and " + TOKENIZER + " for text or "
+                                + ImageProcessor.FILE + " for images");
             }
             checkSize(found.toString(), Files.size(found), limit);
             if (!isComplete(found, file)) {
@@ -169,9 +173,18 @@ public final class ModelHub {
         return Optional.of(Files.readString(main, StandardCharsets.ISO_8859_1).strip())
                 .filter(commit -> commit.matches("\\p{XDigit}+"))
                 .map(commit -> folder.resolve("snapshots").resolve(commit))
-                .filter(snapshot ->
-                        MAX_BYTES.keySet().stream().map(snapshot::resolve).allMatch(Files::isRegularFile))
+                .filter(ModelHub::isWholeModel)
                 .map(snapshot -> snapshot.resolve(file));
+    }
+
+    /** A model needs a tokenizer or an image processor, unless it is timm's, whose config describes its input. */
+    private static boolean isWholeModel(Path snapshot) {
+        Predicate<String> has = name -> Files.isRegularFile(snapshot.resolve(name));
+        return has.test(CONFIG)
+                && has.test(WEIGHTS)
+                && (has.test(TOKENIZER)
+                        || has.test(ImageProcessor.FILE)
+                        || ConfigFile.read(snapshot.resolve(CONFIG)).has("pretrained_cfg"));
     }
 
     private Path home() {

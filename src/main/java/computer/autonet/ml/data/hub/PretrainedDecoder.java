@@ -5,6 +5,7 @@ import static computer.autonet.support.JsonMappers.JSON;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import computer.autonet.ml.data.DataException;
 import computer.autonet.ml.data.text.ChatTokenizer;
+import computer.autonet.ml.model.ConfigFile;
 import computer.autonet.ml.model.llama.DecoderCheckpoint;
 import computer.autonet.ml.model.llama.DecoderMemory;
 import computer.autonet.ml.model.llama.DecoderShape;
@@ -94,7 +95,7 @@ public record PretrainedDecoder(Path folder, String hubName, DecoderShape shape)
 
     private ObjectNode json(String file) {
         return Files.isRegularFile(folder.resolve(file))
-                        && DecoderCheckpoint.json(folder.resolve(file)) instanceof ObjectNode object
+                        && ConfigFile.read(folder.resolve(file)) instanceof ObjectNode object
                 ? object
                 : JSON.createObjectNode();
     }

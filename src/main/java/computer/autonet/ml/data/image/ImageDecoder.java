@@ -20,13 +20,36 @@ public final class ImageDecoder {
 
     /** The upright image, scaled to {@code grid}. Any information lost on the way, other than size, goes to {@code losses}. */
     public static byte[] decode(Path file, PixelGrid grid, Optional<SampleRange> range, Consumer<String> losses) {
+        return decode(file, grid, range, Optional.empty(), losses);
+    }
+
+    /** The same with a pretrained model's {@code resampling}, if there is one. */
+    public static byte[] decode(
+            Path file,
+            PixelGrid grid,
+            Optional<SampleRange> range,
+            Optional<Resampling> resampling,
+            Consumer<String> losses) {
         return ImageFile.read(file, source -> {
             BufferedImage image = source.decode();
             PixelGrid stored = source.orientation() > 4
                     ? new PixelGrid(grid.channels(), /* height= */ grid.width(), /* width= */ grid.height())
                     : grid;
             var rows = new PixelRows(source, image, range);
-            byte[] pixels = stored.resize(image.getHeight(), image.getWidth(), rows::row);
+            int orientation = source.orientation();
+            byte[] pixels = resampling.isPresent()
+                    ? resampling
+                            .get()
+                            .resize(
+                                    stored,
+                                    new Resampling.Axis(
+                                            image.getHeight(),
+                                            orientation > 4 ? mirrorsX(orientation) : mirrorsY(orientation)),
+                                    new Resampling.Axis(
+                                            image.getWidth(),
+                                            orientation > 4 ? mirrorsY(orientation) : mirrorsX(orientation)),
+                                    rows::row)
+                    : stored.resize(image.getHeight(), image.getWidth(), rows::row);
             if (PixelRows.isDeep(image.getColorModel()) != range.isPresent()) {
                 losses.accept(
                         range.isEmpty()
@@ -42,13 +65,21 @@ public final class ImageDecoder {
             if (source.hasMoreFrames()) {
                 losses.accept("only the first page or frame is read");
             }
-            return upright(pixels, grid, source.orientation());
+            return upright(pixels, grid, orientation);
         });
     }
 
+    private static boolean mirrorsX(int orientation) {
+        return orientation == 2 || orientation == 3 || orientation == 6 || orientation == 7;
+    }
+
+    private static boolean mirrorsY(int orientation) {
+        return orientation == 3 || orientation == 4 || orientation == 7 || orientation == 8;
+    }
+
     private static byte[] upright(byte[] stored, PixelGrid grid, int orientation) {
-        boolean mirrorX = orientation == 2 || orientation == 3 || orientation == 6 || orientation == 7;
-        boolean mirrorY = orientation == 3 || orientation == 4 || orientation == 7 || orientation == 8;
+        boolean mirrorX = mirrorsX(orientation);
+        boolean mirrorY = mirrorsY(orientation);
         int plane = grid.height() * grid.width();
         byte[] pixels = new byte[stored.length];
         for (int i = 0; i < pixels.length; i++) {

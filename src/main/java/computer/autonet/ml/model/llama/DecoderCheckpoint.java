@@ -1,14 +1,10 @@
 package computer.autonet.ml.model.llama;
 
-import static computer.autonet.support.JsonMappers.JSON;
-
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
+import computer.autonet.ml.model.ConfigFile;
 import computer.autonet.ml.weights.Safetensors;
 import computer.autonet.ml.weights.StoredTensor;
-import computer.autonet.port.file.BoundedInput;
 import computer.autonet.port.file.IoFailure;
-import computer.autonet.port.training.TrainingException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,7 +16,6 @@ public final class DecoderCheckpoint {
     public static final String INDEX = "model.safetensors.index.json";
 
     private static final String SINGLE = "model.safetensors";
-    private static final int MAX_JSON_BYTES = 4 << 20;
     private static final int MAX_SHARDS = 64;
 
     private final LlamaConfig config;
@@ -32,18 +27,19 @@ public final class DecoderCheckpoint {
             try {
                 files.add(Safetensors.open(folder.resolve(name)));
             } catch (IOException e) {
-                throw invalid(folder.resolve(name), "cannot be read: " + IoFailure.reason(e));
+                throw ConfigFile.invalid(folder.resolve(name), "cannot be read: " + IoFailure.reason(e));
             }
         }
         String surplus = DecoderShape.layer(config.shape().layers()) + "input_layernorm.weight";
         if (files.stream().anyMatch(file -> file.names().contains(surplus))) {
-            throw invalid(folder, "has tensor " + Safetensors.quote(surplus) + ", but config.json has fewer layers");
+            throw ConfigFile.invalid(
+                    folder, "has tensor " + Safetensors.quote(surplus) + ", but config.json has fewer layers");
         }
     }
 
     /** The distinct file names in an index. None leads out of its folder. */
     public static List<String> shards(Path index) {
-        List<String> names = json(index)
+        List<String> names = ConfigFile.read(index)
                 .path("weight_map")
                 .valueStream()
                 .map(JsonNode::asText)
@@ -53,20 +49,10 @@ public final class DecoderCheckpoint {
         if (names.isEmpty()
                 || names.size() > MAX_SHARDS
                 || !names.stream().allMatch(name -> name.matches("\\w[\\w.-]{0,100}\\.safetensors"))) {
-            throw invalid(index, "does not list 1 to " + MAX_SHARDS + " safetensors files of its own folder");
+            throw ConfigFile.invalid(
+                    index, "does not list 1 to " + MAX_SHARDS + " safetensors files of its own folder");
         }
         return names;
-    }
-
-    /** Reads one of the folder's small JSON files. */
-    public static JsonNode json(Path file) {
-        try {
-            return JSON.readTree(BoundedInput.read(file, MAX_JSON_BYTES, "a model's configuration"));
-        } catch (JsonProcessingException e) {
-            throw invalid(file, "is not valid JSON");
-        } catch (IOException e) {
-            throw invalid(file, "cannot be read: " + IoFailure.reason(e));
-        }
     }
 
     DecoderShape shape() {
@@ -82,10 +68,5 @@ public final class DecoderCheckpoint {
                 .findFirst()
                 .orElse(files.get(0))
                 .stored(name, shape);
-    }
-
-    private static TrainingException invalid(Path file, String problem) {
-        return new TrainingException(
-                TrainingException.Reason.RECIPE_INVALID, file + " " + problem, "download the model again");
     }
 }

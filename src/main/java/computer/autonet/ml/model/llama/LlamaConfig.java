@@ -1,6 +1,7 @@
 package computer.autonet.ml.model.llama;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import computer.autonet.ml.model.ConfigFile;
 import computer.autonet.ml.weights.Safetensors;
 import computer.autonet.port.training.ExampleSchema;
 import computer.autonet.port.training.TrainingException;
@@ -17,7 +18,7 @@ public record LlamaConfig(DecoderShape shape, float[] frequencies) {
 
     /** Throws RECIPE_INVALID, naming the key, for anything that this family would compute differently from transformers. */
     public static LlamaConfig read(Path file) {
-        JsonNode config = DecoderCheckpoint.json(file);
+        JsonNode config = ConfigFile.read(file);
         String type = config.path("model_type").asText();
         if (!TYPES.contains(type)) {
             throw unsupported("architecture " + Safetensors.quote(type) + " is not a supported language model");

@@ -1,6 +1,6 @@
 package computer.autonet.ml.model.onnx;
 
-import computer.autonet.base.BlobId;
+import computer.autonet.ml.model.FeatureCache;
 import computer.autonet.ml.model.NeuralNetwork;
 import computer.autonet.ml.model.Objective;
 import computer.autonet.ml.model.ParameterLayout;
@@ -14,29 +14,19 @@ import computer.autonet.port.training.ExampleSchema;
 import computer.autonet.port.training.MemoryAllowance;
 import java.nio.FloatBuffer;
 import java.util.Arrays;
-import java.util.HashMap;
-import java.util.Iterator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 
 /** A user's graph, fitted to a schema (ONNX-05). The output of its frozen layers is cached per example. */
 final class OnnxNetwork implements NeuralNetwork {
-    private static final int CACHE_ENTRY_OVERHEAD = 160;
-
-    /** Back ends round differently, so they share no entries. */
-    private record CacheKey(Class<?> backend, BlobId example) {}
-
     private final UserGraph graph;
     private final GraphInputs inputs;
     private final CompiledGraph compiled;
     private final int outputs;
     private final ParameterLayout layout = new ParameterLayout();
-    private final Map<CacheKey, float[]> cache = new HashMap<>();
-    private long cacheBytesLeft = Runtime.getRuntime().maxMemory() / 10;
+    private final FeatureCache cache = new FeatureCache();
 
     OnnxNetwork(UserGraph graph, ExampleSchema schema) {
         this.graph = graph;
@@ -84,7 +74,7 @@ final class OnnxNetwork implements NeuralNetwork {
     @Override
     public <T> T forward(Ops<T> ops, Function<String, T> parameters, EncodedExamples examples, int[] indices) {
         List<float[]> features = compiled.hasCacheableFeatures()
-                ? cachedFeatures(ops, examples, indices)
+                ? cache.get(ops, examples, indices, missing -> features(ops, examples, missing))
                 : features(ops, examples, indices);
         T padded = compiled.forward(ops, parameters, features);
         T result = ops.arrays().copy(padded, StridedView.of(indices.length, compiled.outputs()));
@@ -101,31 +91,6 @@ final class OnnxNetwork implements NeuralNetwork {
         int[] padded = new int[(indices.length + batch - 1) / batch * batch];
         Arrays.setAll(padded, i -> indices[Math.min(i, indices.length - 1)]);
         return compiled.features(ops, inputs.encode(examples, padded, batch));
-    }
-
-    private List<float[]> cachedFeatures(Ops<?> ops, EncodedExamples examples, int[] indices) {
-        List<CacheKey> keys = Arrays.stream(indices)
-                .mapToObj(index -> new CacheKey(
-                        ops.getClass(), examples.select(new int[] {index}).id()))
-                .toList();
-        float[][] rows = keys.stream().map(cache::get).toArray(float[][]::new);
-        int[] missing =
-                IntStream.range(0, rows.length).filter(i -> rows[i] == null).toArray();
-        if (missing.length > 0) {
-            Iterator<float[]> computed = features(
-                            ops,
-                            examples,
-                            Arrays.stream(missing).map(i -> indices[i]).toArray())
-                    .iterator();
-            for (int i : missing) {
-                rows[i] = computed.next();
-                long bytes = CACHE_ENTRY_OVERHEAD + (long) Float.BYTES * rows[i].length;
-                if (bytes <= cacheBytesLeft && cache.put(keys.get(i), rows[i]) == null) {
-                    cacheBytesLeft -= bytes;
-                }
-            }
-        }
-        return List.of(rows);
     }
 
     @Override

@@ -14,10 +14,13 @@ import ai.djl.training.GradientCollector;
 import computer.autonet.ml.tensor.ArrayOps;
 import computer.autonet.ml.tensor.DecoderOps;
 import computer.autonet.ml.tensor.FloatMatrix;
+import computer.autonet.ml.tensor.FrozenMatrix;
 import computer.autonet.ml.tensor.Ops;
+import computer.autonet.ml.tensor.SlidingWindow;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -31,7 +34,7 @@ public final class DjlOps implements Ops<NDArray>, AutoCloseable {
         TorchLibrary.load(TorchLibrary.defaultCache(), 1);
     }
 
-    private final NDManager manager = Engine.getEngine("PyTorch").newBaseManager();
+    private NDManager manager = Engine.getEngine("PyTorch").newBaseManager();
     private final GradientCollector collector = manager.getEngine().newGradientCollector();
 
     private final Function<FloatMatrix, Optional<NDArray>> resident;
@@ -155,6 +158,12 @@ public final class DjlOps implements Ops<NDArray>, AutoCloseable {
     }
 
     @Override
+    public NDArray frozenConvolution(NDArray images, FrozenMatrix weight, float[] bias, SlidingWindow window) {
+        return reshape(arrays().convolution(images, constant(weight.dense()), window), weight.rows())
+                .add(manager.create(bias));
+    }
+
+    @Override
     public NDArray maxPool(NDArray images, int height, int width) {
         return onPlanes(
                 images,
@@ -201,6 +210,17 @@ public final class DjlOps implements Ops<NDArray>, AutoCloseable {
     @Override
     public float[] values(NDArray x) {
         return x.toFloatArray();
+    }
+
+    @Override
+    public float[] evaluate(Supplier<NDArray> computation) {
+        NDManager outer = manager;
+        try (NDManager inner = outer.newSubManager()) {
+            manager = inner;
+            return values(computation.get());
+        } finally {
+            manager = outer;
+        }
     }
 
     @Override

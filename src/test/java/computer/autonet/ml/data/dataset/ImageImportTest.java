@@ -7,6 +7,7 @@ import computer.autonet.base.BlobId;
 import computer.autonet.ml.data.DataSets;
 import computer.autonet.ml.data.image.ImageDecoder;
 import computer.autonet.ml.data.image.PixelGrid;
+import computer.autonet.ml.data.image.Resampling;
 import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.ExampleSchema;
 import computer.autonet.port.training.GreyImages;
@@ -112,7 +113,24 @@ class ImageImportTest {
                             .mapToObj(i -> "" + Math.round(pixels[i] / 20f))
                             .collect(Collectors.joining()))
                     .isEqualTo(upright.get(orientation - 1));
+            assertSameCropAsUpright(
+                    write("a.jpg", file.array()),
+                    orientation > 4 ? new PixelGrid(1, 24, 16) : new PixelGrid(1, 16, 24));
         }
+    }
+
+    /** VISION-03: the margins of 1 and 9 pixels are odd, so a mirrored crop would be off by one. */
+    private static void assertSameCropAsUpright(Path file, PixelGrid whole) {
+        byte[] upright = ImageDecoder.decode(file, whole, Optional.empty(), loss -> {});
+        byte[] crop = ImageDecoder.decode(
+                file,
+                new PixelGrid(3, 15, 15),
+                Optional.empty(),
+                Optional.of(new Resampling(true, 16, false)),
+                loss -> {});
+        int corner = (whole.height() - 15) / 2 * whole.width() + (whole.width() - 15) / 2;
+        assertThat(IntStream.range(0, 15 * 15))
+                .allMatch(i -> crop[i] == upright[corner + i / 15 * whole.width() + i % 15]);
     }
 
     @Test

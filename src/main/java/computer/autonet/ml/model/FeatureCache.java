@@ -1,0 +1,76 @@
+package computer.autonet.ml.model;
+
+import computer.autonet.base.BlobId;
+import computer.autonet.ml.tensor.Ops;
+import computer.autonet.port.training.EncodedExamples;
+import java.lang.ref.WeakReference;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Function;
+
+/**
+ * Caches the output of a model's frozen layers by example, in up to a tenth of the heap. A full cache keeps its entries:
+ * training cycles through its data, so evicting the oldest would miss every time.
+ */
+public final class FeatureCache {
+    private static final int ENTRY_OVERHEAD = 160;
+
+    /** Back ends round differently, so they share no entries. */
+    private record Key(Class<?> backend, BlobId example) {}
+
+    private final Map<Key, float[]> features = new HashMap<>();
+    private long bytesLeft = Runtime.getRuntime().maxMemory() / 10;
+
+    /** Hashing an image takes longer than a head's training step on it, so the ids of the latest set are kept. */
+    private WeakReference<EncodedExamples> latest = new WeakReference<>(null);
+
+    private final Map<Integer, BlobId> latestIds = new HashMap<>();
+
+    /** The features of each index. {@code compute} gets the distinct examples that are not cached, if there are any. */
+    public List<float[]> get(
+            Ops<?> ops, EncodedExamples examples, int[] indices, Function<int[], List<float[]>> compute) {
+        List<Key> keys = Arrays.stream(indices)
+                .mapToObj(index -> new Key(ops.getClass(), id(examples, index)))
+                .toList();
+        Map<Key, Integer> missing = new LinkedHashMap<>();
+        for (int i = 0; i < indices.length; i++) {
+            if (!features.containsKey(keys.get(i))) {
+                missing.put(keys.get(i), indices[i]);
+            }
+        }
+        Map<Key, float[]> computed = new HashMap<>();
+        if (!missing.isEmpty()) {
+            Iterator<float[]> rows = compute.apply(missing.values().stream()
+                            .mapToInt(Integer::intValue)
+                            .toArray())
+                    .iterator();
+            missing.keySet().forEach(key -> computed.put(key, rows.next()));
+            computed.forEach(this::remember);
+        }
+        return keys.stream()
+                .map(key -> Objects.requireNonNullElseGet(features.get(key), () -> computed.get(key)))
+                .toList();
+    }
+
+    private BlobId id(EncodedExamples examples, int index) {
+        if (!latest.refersTo(examples)) {
+            latest = new WeakReference<>(examples);
+            latestIds.clear();
+        }
+        return latestIds.computeIfAbsent(
+                index, absent -> examples.select(new int[] {index}).id());
+    }
+
+    private void remember(Key key, float[] row) {
+        long bytes = ENTRY_OVERHEAD + (long) Float.BYTES * row.length;
+        if (bytes <= bytesLeft) {
+            features.put(key, row);
+            bytesLeft -= bytes;
+        }
+    }
+}

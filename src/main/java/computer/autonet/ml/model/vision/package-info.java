@@ -1,0 +1,5 @@
+/** Pretrained image models, frozen, with a trained head. */
+@NullMarked
+package computer.autonet.ml.model.vision;
+
+import org.jspecify.annotations.NullMarked;
