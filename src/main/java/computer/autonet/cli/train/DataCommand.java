@@ -9,6 +9,7 @@ import computer.autonet.terminal.Report;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -66,7 +67,9 @@ public final class DataCommand implements Runnable {
             DataInspection inspection = model == null
                     ? importer.inspect(path, Optional.ofNullable(test), seed)
                     : importer.inspect(
-                            new InitialModel(choice, output::progress).analyze(importer, path),
+                            new ModelSelection(
+                                            choice, Set.of(), ModelSelection.ProjectKind.OWNER_DATA, output::progress)
+                                    .analyze(importer, path),
                             Optional.ofNullable(test),
                             seed);
             Report report = report(inspection);

@@ -18,22 +18,12 @@ record GraphChoice(Path path, UserGraph graph) {
     private static final Pattern MODEL_FILE = Pattern.compile("(?i).*\\.(onnx|pt|pth|pkl|ckpt)");
 
     static Optional<GraphChoice> of(ModelDesigner.Choice choice, boolean namesFamily) {
-        Optional<Path> file = choice.model()
+        return choice.model()
                 .filter(name -> !namesFamily)
                 .map(Path::of)
                 .filter(path -> Files.isRegularFile(path)
-                        || MODEL_FILE.matcher(path.toString()).matches());
-        if (file.isEmpty() && !choice.trainable().isEmpty()) {
-            throw new UserError(
-                    "FLAG_INVALID",
-                    "--train names tensors of a new ONNX model",
-                    "give its file with --model, or leave out --train");
-        }
-        if (file.isPresent() && choice.loraRank() != 0) {
-            throw new UserError(
-                    "FLAG_INVALID", "--lora does not apply to an ONNX model", "name the tensors to train with --train");
-        }
-        return file.map(path -> new GraphChoice(path, UserGraph.read(path, choice.trainable())));
+                        || MODEL_FILE.matcher(path.toString()).matches())
+                .map(path -> new GraphChoice(path, UserGraph.read(path, choice.trainable())));
     }
 
     DataAnalysis analyze(DataImporter importer, Path data) {

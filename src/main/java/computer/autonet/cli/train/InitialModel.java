@@ -2,6 +2,7 @@ package computer.autonet.cli.train;
 
 import computer.autonet.ml.data.dataset.DataAnalysis;
 import computer.autonet.ml.data.dataset.DataImporter;
+import computer.autonet.ml.data.dataset.TextUse;
 import computer.autonet.ml.data.folder.ModelFolder;
 import computer.autonet.ml.data.hub.ModelHub;
 import computer.autonet.ml.data.hub.PretrainedBackbone;
@@ -28,12 +29,13 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/** Chooses the model that a project starts from: a new one that suits the data, a pretrained one, or an earlier result. */
+/** Builds the model that a project starts from: a new one that suits the data, a pretrained one, or an earlier result. */
 public final class InitialModel {
     /** The candidates when {@code --model} names no family. Any other family is used only by name. */
     private static final List<String> DEFAULT_FAMILIES = List.of("mlp", "cnn", "bert", "llama");
 
     private final ModelDesigner.Choice choice;
+    private final TextUse textUse;
     private final Consumer<String> progress;
     private final Optional<SavedModel> earlier;
     private final Optional<ModelFamily> namedFamily;
@@ -41,11 +43,9 @@ public final class InitialModel {
     private Optional<Path> pretrained = Optional.empty();
     private Optional<PretrainedBackbone> backbone = Optional.empty();
 
-    InitialModel(ModelDesigner.Choice choice, Consumer<String> progress) {
-        if (choice.from().isPresent() && (choice.model().isPresent() || choice.loraRank() != 0)) {
-            throw new UserError("FLAG_INVALID", "--from already fixes the model", "leave out --model and --lora");
-        }
+    InitialModel(ModelDesigner.Choice choice, TextUse textUse, Consumer<String> progress) {
         this.choice = choice;
+        this.textUse = textUse;
         this.progress = progress;
         this.earlier = choice.from().map(ModelFolder::read);
         this.namedFamily = ModelFamily.installed().stream()
@@ -58,7 +58,8 @@ public final class InitialModel {
     public static ModelDesigner.Designed design(
             ModelDesigner.SampleData sample, ModelDesigner.Choice choice, Consumer<String> progress) {
         try (var importer = new DataImporter(ReadingFlags.optionsFor(sample), progress)) {
-            var initial = new InitialModel(choice, progress);
+            var initial = new ModelSelection(
+                    choice, FamilyOption.given(choice), ModelSelection.ProjectKind.SOLVER_DATA, progress);
             DataAnalysis analysis = initial.analyze(importer, sample.path());
             analysis.description().forEach(progress);
             EncodedExamples examples = importer.whole(analysis);
@@ -84,7 +85,7 @@ public final class InitialModel {
         }
         return earlier.isPresent()
                 ? importer.analyze(data, earlier.get().preprocessing())
-                : importer.analyze(data, this::fetchPretrained);
+                : importer.analyze(data, this::fetchPretrained, textUse);
     }
 
     /** A bare word that is not a folder is taken for a misspelled family, and is not looked up on the hub. */
@@ -134,12 +135,6 @@ public final class InitialModel {
         if (earlier.isPresent()) {
             return earlier.get();
         }
-        if (pretrained.isEmpty() && choice.loraRank() != 0) {
-            throw new UserError(
-                    "FLAG_INVALID",
-                    "--lora adapts a pretrained text model",
-                    "name the text column with --text, or leave out --lora");
-        }
         ModelFamily.Request request = request(analysis, sample, exampleCount);
         return initialize(
                 graph.isPresent()
@@ -174,7 +169,14 @@ public final class InitialModel {
         return new SavedModel(design.manifest(), design.frozen(), analysis.files(), Parameters.of(parameters));
     }
 
-    private ModelFamily family(ExampleSchema schema) {
+    /** The family's name, unless it depends on the data. */
+    Optional<String> knownFamily() {
+        return earlier.map(model -> model.manifest().family())
+                .or(() -> graph.map(file -> new OnnxFamily().name()))
+                .or(() -> namedFamily.map(ModelFamily::name));
+    }
+
+    ModelFamily family(ExampleSchema schema) {
         if (backbone.isPresent()) {
             return new VisionFamily();
         }
@@ -190,6 +192,6 @@ public final class InitialModel {
                                 choice.model()
                                                 .map(name -> "--model " + name + " cannot")
                                                 .orElse("no model can") + " read " + schema.input(),
-                                "use mlp for a table, cnn or a name such as timm/resnet18.a1_in1k for images, or a pretrained BERT-family encoder with --text COLUMN"));
+                                "use --model auto; or trees or mlp for a table, cnn or a name such as timm/resnet18.a1_in1k for images, or a pretrained BERT-family encoder with --text COLUMN"));
     }
 }

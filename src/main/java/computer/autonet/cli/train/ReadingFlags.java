@@ -26,7 +26,8 @@ public final class ReadingFlags {
     @Option(
             names = "--text",
             paramLabel = "COLUMN",
-            description = "Learn from this column of free text, and from no other.")
+            description =
+                    "Learn from this column of free text: alone, or with --model auto together with the other columns.")
     @Nullable
     String text;
 

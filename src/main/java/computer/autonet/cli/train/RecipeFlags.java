@@ -18,10 +18,13 @@ import computer.autonet.protocol.project.Sampling;
 import computer.autonet.service.settings.UserError;
 import computer.autonet.terminal.Topic;
 import java.util.Objects;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
 /** The flags of {@code train} that choose the model and how it is trained and checked. */
 @Topic("Model and training")
@@ -38,6 +41,9 @@ final class RecipeFlags {
         OFF,
         ON
     }
+
+    @Spec
+    CommandSpec spec = CommandSpec.create();
 
     @Mixin
     SafeguardOptions safeguards = new SafeguardOptions();
@@ -97,6 +103,14 @@ final class RecipeFlags {
             throw new UserError(
                     "FLAG_INVALID", "--learning-rate " + learningRate + " is out of range", "give 0.000001 to 1");
         }
+    }
+
+    ModelSelection selection(Scaling scaling, Consumer<String> progress) {
+        return new ModelSelection(
+                training.choice(),
+                FamilyOption.given(spec.commandLine().getParseResult()),
+                scaling == Scaling.ON ? ModelSelection.ProjectKind.OWNER_DATA : ModelSelection.ProjectKind.OLDER_RULES,
+                progress);
     }
 
     static void requireRange(String flag, @Nullable Integer value, int min, int max) {

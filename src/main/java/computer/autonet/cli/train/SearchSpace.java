@@ -34,12 +34,6 @@ final class SearchSpace {
      * @param variants other initial models for the same data
      */
     static TrainingOrder trials(int count, TrainingJob standard, List<SavedModel> variants, RecipeFlags flags) {
-        if (standard.initial().manifest().schema().learnsEmbeddings()) {
-            throw new UserError(
-                    "FLAG_INVALID",
-                    "--search ranks by validation loss, and a self-supervised encoder's loss does not measure its quality",
-                    "leave out --search, and compare runs with --probe");
-        }
         Map<TrainingPlan, TrainingJob> trials = standard.growsTrees()
                 ? treeTrials(count, standard, variants, flags)
                 : gradientTrials(count, standard, variants, flags);

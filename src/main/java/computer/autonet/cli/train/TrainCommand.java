@@ -46,10 +46,10 @@ import picocli.CommandLine.Spec;
             "After an interruption, the same command continues."
         },
         footer = {
-            "Example: autonet train examples/penguins.csv --label species --out model",
-            "         autonet train train.csv --text text --label category --test test.csv --out intents",
+            "Example: autonet train examples/penguins.csv --label species --model auto --out model",
+            "         autonet train train.csv --text text --label category --model auto --test test.csv --out intents",
             "         autonet train corpus.txt --model HuggingFaceTB/SmolLM2-135M-Instruct --out tuned",
-            "         autonet train photos/ --out photos-model",
+            "         autonet train photos/ --model auto --out photos-model",
             "         autonet train data.csv --label y --search 16 --estimate",
             "         autonet train data.csv --label y --gateway HOST:PORT --as alice --budget 500 --publish-data"
         })

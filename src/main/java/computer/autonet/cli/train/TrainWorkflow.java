@@ -25,6 +25,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -45,7 +46,7 @@ record TrainWorkflow(Screen screen, DataImporter importer, Trainer trainer, Loca
 
     Prepared prepare(Path path, RecipeFlags flags, RecipeFlags.Scaling scaling) {
         screen.status("reading the data");
-        var chooser = new InitialModel(flags.training.choice(), screen::note);
+        ModelSelection chooser = flags.selection(scaling, screen::note);
         DataAnalysis analysis = chooser.analyze(importer, path);
         analysis.description().forEach(screen::note);
         if (flags.classWeight != null) {
@@ -72,6 +73,7 @@ record TrainWorkflow(Screen screen, DataImporter importer, Trainer trainer, Loca
                 .toCompletableFuture()
                 .join();
         screen.line("model      %s, %s", initial.manifest().family(), size(initial.manifest()));
+        chooser.suggestAuto(importer, path, analysis);
         if (job.rounds() * job.solvers() < data.shards().size()) {
             screen.line(
                     "warning    only %d of the shards will be used; --rounds %d uses all",
@@ -111,7 +113,7 @@ record TrainWorkflow(Screen screen, DataImporter importer, Trainer trainer, Loca
      */
     Optional<Prepared> earlierRun(
             Path path, RecipeFlags flags, List<byte[]> candidates, Predicate<TrainingOrder> isStarted) {
-        if (flags.trials > 1) {
+        if (flags.trials > 1 || AutoModel.isChosen(flags.training.choice())) {
             return Optional.empty();
         }
         screen.status("looking for an earlier run");
@@ -150,10 +152,6 @@ record TrainWorkflow(Screen screen, DataImporter importer, Trainer trainer, Loca
     /** Empty unless the model is a self-supervised encoder and this machine has images to measure it on. */
     private Optional<EncoderMonitor> monitor(SavedModel initial, long seed, Optional<EncodedExamples> heldOut) {
         if (!initial.manifest().schema().learnsEmbeddings()) {
-            if (locations.probe().isPresent()) {
-                throw new UserError(
-                        "FLAG_INVALID", "--probe tests the embeddings of --model jepa", "use --test for this model");
-            }
             return Optional.empty();
         }
         Optional<LinearProbe> probe = locations
@@ -233,6 +231,10 @@ record TrainWorkflow(Screen screen, DataImporter importer, Trainer trainer, Loca
     Report resume(Session session, ProcessId project) throws IOException, InterruptedException {
         screen.status("downloading the initial model");
         SavedModel initial = ModelDelivery.fetchInitial(session, terms(session, project));
+        locations
+                .probe()
+                .ifPresent(path -> FamilyOption.check(
+                        Set.of(FamilyOption.PROBE), initial.manifest().family()));
         List<EncodedExamples> test =
                 locations.test().map(path -> importer.whole(importer.analyze(path, initial.preprocessing()))).stream()
                         .toList();

@@ -259,7 +259,8 @@ final class NewProjectOptions {
     }
 
     private ModelSpec.Architecture architecture() {
-        return ModelSpec.Architecture.ofLabel(Objects.requireNonNullElse(training.model, "mlp"));
+        return ModelSpec.Architecture.ofLabel(
+                "auto".equals(training.model) ? "cnn" : Objects.requireNonNullElse(training.model, "mlp"));
     }
 
     /** DATA-02: participants that divide the named set could not do more rounds, and the project would wait for ever. */

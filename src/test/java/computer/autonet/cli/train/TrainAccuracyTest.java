@@ -34,6 +34,16 @@ class TrainAccuracyTest {
     }
 
     @Test
+    void adultReaches87PercentWithAuto() throws IOException {
+        double accuracy = new TrainRuns(folder)
+                .train("auto", adult("adult.data"), "--label=income", "--model=auto", "--test", adult("adult.test"))
+                .at("/metrics/accuracy")
+                .asDouble();
+        System.out.println("accuracy with auto " + accuracy);
+        assertThat(accuracy).isGreaterThanOrEqualTo(0.87);
+    }
+
+    @Test
     void banking77Reaches90Percent() throws IOException {
         requireAccuracy(
                 0.90,

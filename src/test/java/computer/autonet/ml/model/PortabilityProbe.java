@@ -36,6 +36,7 @@ public final class PortabilityProbe {
             FROZEN_VIT 360b87977115bc2e501c8a67cf8ca31a
             FROZEN_TEXT 3bebdbae3dda4b7aaafd92456a5c2b19
             LORA_TEXT 98dee5dd7ff5bbfdced0e9d742df86bc
+            TEXT_AND_TABLE 68e766552ead121fd68df75228a42d4f
             """;
 
     private PortabilityProbe() {}

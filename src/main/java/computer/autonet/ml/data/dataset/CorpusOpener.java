@@ -37,6 +37,15 @@ record CorpusOpener(ReadOptions options, Optional<String> splitColumn, Consumer<
         return analysis(path, file, profile(file), files);
     }
 
+    /** Whether the options or the file's form call for a language model. */
+    boolean isIntended(DataPath data) {
+        return options.task()
+                .map(task -> task == LearningTask.GENERATION)
+                .orElseGet(() -> options.columns().isEmpty()
+                        && new CorpusFile(options.file(data.file(), data.name(), note -> {}), Optional.empty())
+                                .isUnmistakable());
+    }
+
     DataSummary inspect(DataPath data) {
         CorpusProfile profile = profile(file(data));
         return profile.summary(options.maxTokens().orElse(profile.defaultMaxTokens()));

@@ -115,6 +115,10 @@ public sealed class DataImporter implements AutoCloseable permits LegacyImporter
         return sources.hasImages(path);
     }
 
+    public DataKind kind(Path path) {
+        return sources.kind(path);
+    }
+
     /** Whether only a language model could learn from {@code path}: it is a file, and no label column is named. */
     public boolean isCorpus(Path path) {
         return sources.isCorpus(path);

@@ -56,6 +56,8 @@ sealed interface ImageCollection {
     /** The names of the classes; throws if an image has none. */
     Set<String> classes();
 
+    DataKind kind();
+
     PixelGrid grid(Optional<Integer> side);
 
     /** The longest side of any image, or {@code limit} if that is less. */
@@ -72,6 +74,13 @@ sealed interface ImageCollection {
 
     /** Image files. */
     record Photos(ImageFolder folder) implements ImageCollection {
+        @Override
+        public DataKind kind() {
+            return folder.images().stream().map(folder::classOf).allMatch(String::isEmpty)
+                    ? DataKind.UNLABELLED_IMAGES
+                    : DataKind.PHOTOS;
+        }
+
         @Override
         public Set<String> classes() {
             Set<String> classes = new TreeSet<>();
@@ -144,6 +153,11 @@ sealed interface ImageCollection {
 
     /** Grey images with numbered classes. */
     record Idx(Path path, GreyImages images) implements ImageCollection {
+        @Override
+        public DataKind kind() {
+            return DataKind.IDX_IMAGES;
+        }
+
         @Override
         public Set<String> classes() {
             return IntStream.range(0, images.count())

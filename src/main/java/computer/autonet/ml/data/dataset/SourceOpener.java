@@ -185,6 +185,20 @@ final class SourceOpener {
         return resolve(path).hasImages();
     }
 
+    /** Without a label, a table stays a table: a forgotten option must not start a language model's training. */
+    DataKind kind(Path path) {
+        DataPath data = resolve(path);
+        if (data.hasImages()) {
+            return options.task().equals(Optional.of(LearningTask.EMBEDDING))
+                    ? DataKind.UNLABELLED_IMAGES
+                    : ImageCollection.training(data.file(), options.legacy()).kind();
+        }
+        if (options.label().isEmpty() && corpora().isIntended(data)) {
+            return DataKind.CORPUS;
+        }
+        return options.text().isPresent() ? DataKind.TABLE_WITH_TEXT : DataKind.TABLE;
+    }
+
     boolean isCorpus(Path path) {
         return options.label().isEmpty() && Files.isRegularFile(resolve(path).file());
     }

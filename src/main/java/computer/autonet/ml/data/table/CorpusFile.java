@@ -75,6 +75,14 @@ public final class CorpusFile {
         return isJson ? Optional.of(TableFile.open(file, List.of())) : table;
     }
 
+    /** False for a table that may as well have a label to predict. */
+    public boolean isUnmistakable() {
+        return asTable()
+                .map(rows -> CorpusRecord.namesCorpus(
+                        rows.columns().stream().map(Cells::columnKey).toList()))
+                .orElseGet(() -> CorpusTables.regularColumns(file).size() < 2);
+    }
+
     public void read(Visitor visitor) {
         if (table.isPresent()) {
             readTable(table.get(), visitor);

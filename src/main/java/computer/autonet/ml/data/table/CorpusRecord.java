@@ -105,6 +105,12 @@ public final class CorpusRecord {
         return !Collections.disjoint(keys, PROMPTS) && !Collections.disjoint(keys, REPLIES);
     }
 
+    /** Whether these are the flattened keys of chats, of prompts with replies, or of nothing but text. */
+    static boolean namesCorpus(List<String> keys) {
+        boolean chats = keys.stream().anyMatch(key -> CHATS.stream().anyMatch(list -> key.startsWith(list + ".0.")));
+        return chats || namesPair(keys) || keys.equals(List.of(TEXT));
+    }
+
     public long line() {
         return line;
     }

@@ -37,7 +37,7 @@ final class CorpusTables {
         return CorpusRecord.namesPair(keys) || (keys.size() > 1 && keys.contains("text") && !line.contains(" "));
     }
 
-    private static List<String> regularColumns(DataFile file) {
+    static List<String> regularColumns(DataFile file) {
         try {
             TableFile table =
                     TableFile.open(new DataFile(file.path(), file.name(), file.options(), note -> {}), List.of());

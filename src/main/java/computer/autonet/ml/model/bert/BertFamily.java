@@ -59,7 +59,7 @@ public final class BertFamily extends CpuFamily {
         }
         return schema.target() instanceof ExampleSchema.Regression
                 ? penalty(request, 120, 0.5)
-                : penalty(request, 6, 0.05);
+                : penalty(request, 18, 0.05);
     }
 
     private Design design(

@@ -26,8 +26,10 @@ record JointHead(ExampleSchema.Features features, int width, int linearPercent, 
     private static final String LINEAR_PERCENT = "text_linear_percent";
     private static final String HIDDEN_PERCENT = "text_hidden_percent";
 
+    /** Many classes need large logits, which the narrow perceptron cannot supply. */
     static Map<String, Integer> defaultSettings(ExampleSchema.Target target) {
-        return Map.of(WIDTH, 48, LINEAR_PERCENT, 100, HIDDEN_PERCENT, 50);
+        int classes = target instanceof ExampleSchema.Classes labels ? labels.count() : 0;
+        return Map.of(WIDTH, 48, LINEAR_PERCENT, classes == 0 ? 50 : Math.min(700, 25 * classes), HIDDEN_PERCENT, 30);
     }
 
     static JointHead read(ExampleSchema.Features features, ModelSettings settings) {
@@ -46,7 +48,7 @@ record JointHead(ExampleSchema.Features features, int width, int linearPercent, 
         layout.addLayer("hidden.0", 1, width, inputs);
         layout.addLayer("hidden.1", 1, width, width);
         layout.addLayer("head", 0.1, outputs, width);
-        layout.addLayer("skip", 0, outputs, inputs);
+        layout.addUnpenalized("skip.weight", 0, outputs, inputs);
     }
 
     @Override
@@ -64,7 +66,7 @@ record JointHead(ExampleSchema.Features features, int width, int linearPercent, 
                 hiddenPercent / 100f));
         T second = ops.relu(linear(ops, parameters, "hidden.1", first));
         T additive = ops.add(
-                linear(ops, parameters, "skip", columns),
+                ops.linear(columns, parameters.apply("skip.weight"), null),
                 linear(ops, parameters, "text.head", embeddings),
                 linearPercent / 100f);
         return ops.add(linear(ops, parameters, "head", second), additive, 1);

@@ -1,0 +1,108 @@
+package computer.autonet.cli.train;
+
+import computer.autonet.ml.model.jepa.JepaFamily;
+import computer.autonet.ml.model.trees.TreesFamily;
+import computer.autonet.port.training.ModelDesigner;
+import computer.autonet.service.settings.UserError;
+import java.util.EnumSet;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import picocli.CommandLine.ParseResult;
+
+/** The options that only some model families take. A combination that a release accepted must stay accepted. */
+enum FamilyOption {
+    LORA(
+            "--lora",
+            Scope.ONLY,
+            "adapts a pretrained text model",
+            "leave it out, or name a text column with --text",
+            "bert",
+            "llama"),
+    TRAIN(
+            "--train",
+            Scope.ONLY,
+            "names tensors of an ONNX model",
+            "leave it out, or give an .onnx file with --model",
+            "onnx"),
+    PROBE("--probe", Scope.ONLY, "tests the embeddings of --model jepa", "use --test", JepaFamily.NAME),
+    SEARCH(
+            "--search",
+            Scope.EXCEPT,
+            "needs a validation loss that measures quality",
+            "leave it out, and compare runs with --probe",
+            JepaFamily.NAME),
+    BATCH(
+            "--batch",
+            Scope.EXCEPT,
+            "sets the examples per step of a neural network",
+            "leave it out, or use --model mlp",
+            TreesFamily.NAME),
+    AGGREGATION(
+            "--aggregation",
+            Scope.EXCEPT,
+            "chooses how weights are averaged",
+            "leave it out: the solvers' trees are appended",
+            TreesFamily.NAME),
+    SAMPLES(
+            "--samples",
+            Scope.EXCEPT,
+            "replays parts of a training",
+            "leave it out, or give 0: trees are replayed in full",
+            TreesFamily.NAME),
+    IMAGE_SIZE("--image-size", Scope.EXCEPT, "scales images", "leave it out", TreesFamily.NAME);
+
+    private enum Scope {
+        ONLY,
+        EXCEPT
+    }
+
+    private final String flag;
+    private final Scope scope;
+    private final String purpose;
+    private final String remedy;
+
+    @SuppressWarnings("ImmutableEnumChecker") // Set.of is immutable.
+    private final Set<String> families;
+
+    FamilyOption(String flag, Scope scope, String purpose, String remedy, String... families) {
+        this.flag = flag;
+        this.scope = scope;
+        this.purpose = purpose;
+        this.remedy = remedy;
+        this.families = Set.of(families);
+    }
+
+    /** The options on a command line. A value that turns an option off, as in {@code --lora 0}, suits every family. */
+    static Set<FamilyOption> given(ParseResult command) {
+        return Stream.of(values())
+                .filter(option -> command.hasMatchedOption(option.flag)
+                        && !Integer.valueOf(option == SEARCH ? 1 : 0)
+                                .equals(command.matchedOption(option.flag).getValue()))
+                .collect(Collectors.toSet());
+    }
+
+    /** The options that a choice of model holds. */
+    static Set<FamilyOption> given(ModelDesigner.Choice choice) {
+        Set<FamilyOption> given = EnumSet.noneOf(FamilyOption.class);
+        if (choice.loraRank() != 0) {
+            given.add(LORA);
+        }
+        if (!choice.trainable().isEmpty()) {
+            given.add(TRAIN);
+        }
+        return given;
+    }
+
+    /** Refuses the first of the given options that the family does not take. */
+    static void check(Set<FamilyOption> given, String family) {
+        for (FamilyOption option : values()) {
+            if (given.contains(option) && option.families.contains(family) != (option.scope == Scope.ONLY)) {
+                throw new UserError(
+                        "FLAG_INVALID",
+                        option.flag + " " + option.purpose + ", and does not apply to " + family,
+                        option.remedy);
+            }
+        }
+    }
+}
