@@ -127,6 +127,10 @@ final class TrainingEstimate {
                 pay.toTokens(4),
                 Report.count(updates, "update"),
                 hasBudget ? "" : "; this is an example, and --budget sets the price");
+        if (job.mode() != TrainingJob.Mode.PLAIN
+                && job.bestRound().filter(best -> best.patience() > 0).isPresent()) {
+            screen.line("note       these figures are for all %d rounds; training may stop sooner", job.rounds());
+        }
         quote.printStake(screen);
         screen.line("upload     %,d bytes", uploadBytes);
         screen.line("advice     %s", advice());
