@@ -58,6 +58,9 @@ final class EmbeddedNetwork implements AutoCloseable {
     private static final long REWARD_ATN = 100;
     private static final SigningKey OWNER = key("owner");
 
+    /** Smaller models are encrypted in less time than the native library takes to load. */
+    private static final int NATIVE_SEALING_PARAMETERS = 20_000;
+
     /** The rules version of a run whose marker names none. */
     private static final int FIRST_RULES_VERSION = 2;
 
@@ -89,12 +92,16 @@ final class EmbeddedNetwork implements AutoCloseable {
         Hash fingerprint = order.fingerprint();
         int rulesVersion = claim(folder, fingerprint);
         host = hosts.apply(folder, genesis(fingerprint, rulesVersion));
-        NativeBulk.useForSealing();
+        if (order.jobs().stream()
+                .anyMatch(job -> job.initial().manifest().parameterCount() >= NATIVE_SEALING_PARAMETERS)) {
+            NativeBulk.useForSealing();
+        }
         session = new Session(host.api(), new HostPort("localhost", 0), PATIENCE, () -> {});
         var store = new WorkFolder(folder.resolve("work"));
         engineFor = role -> engines.computeIfAbsent(
                 trainers.apply(role),
-                trainer -> new WorkEngine(session.client(), trainer, store, threads, () -> true, listener));
+                trainer -> new WorkEngine(session.client(), trainer, store, threads, () -> true, listener)
+                        .withoutSpeedTest());
         host.certifyWith(() -> engines.values().stream()
                 .flatMap(engine -> engine.members().stream())
                 .toList());

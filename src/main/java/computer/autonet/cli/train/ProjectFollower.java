@@ -25,6 +25,7 @@ import computer.autonet.terminal.CliException;
 import computer.autonet.terminal.Report;
 import computer.autonet.terminal.Session;
 import java.math.BigDecimal;
+import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -35,6 +36,9 @@ import java.util.concurrent.TimeUnit;
 /** Follows a project's log to its end, and prints each round. */
 final class ProjectFollower {
     private static final long POLL_MILLIS = 1_000;
+
+    /** The status line needs the project's whole state, which costs too much to fetch after every entry. */
+    private static final Duration STATUS_PAUSE = Duration.ofMillis(500);
 
     /** A settled project: its valid rounds in order, the one that is delivered, the withdrawn ones, each participant's total pay, and what measured an encoder's rounds. */
     record Finished(
@@ -71,13 +75,15 @@ final class ProjectFollower {
         var entries = new LinkedBlockingQueue<SealedEntry>();
         try (Subscription watch = session.client().watch(project, 0, entries::add)) {
             long nextSlot = 0;
+            long statusDueNanos = System.nanoTime();
             while (!history.isSettled()) {
                 SealedEntry entry = entries.poll(POLL_MILLIS, TimeUnit.MILLISECONDS);
                 if (entry != null) {
                     nextSlot++;
                     entry.draft().events().forEach(event -> take(event, metric, encoder));
                 }
-                if (entries.isEmpty() && !history.isSettled()) {
+                if (entries.isEmpty() && !history.isSettled() && System.nanoTime() - statusDueNanos >= 0) {
+                    statusDueNanos = System.nanoTime() + STATUS_PAUSE.toNanos();
                     try {
                         showState(nextSlot);
                     } catch (UnreachableException | CliException e) {

@@ -11,6 +11,7 @@ import computer.autonet.ml.data.dataset.DataImporter;
 import computer.autonet.ml.data.folder.ModelFolder;
 import computer.autonet.ml.training.DispatchingTrainer;
 import computer.autonet.protocol.crypto.SigningKey;
+import computer.autonet.service.local.EmbeddedHost;
 import computer.autonet.service.settings.UserError;
 import computer.autonet.terminal.GatewayOptions;
 import computer.autonet.terminal.GrpcConnector;
@@ -184,6 +185,7 @@ public final class TrainCommand implements Callable<Integer> {
             }
         }
         if (!isRemote() && !estimate) {
+            EmbeddedHost.preload();
             return workflow.embedded(Objects.requireNonNull(data), recipe);
         }
         var keyFiles = new Pkcs12KeyFiles();

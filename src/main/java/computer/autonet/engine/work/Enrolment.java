@@ -73,6 +73,7 @@ final class Enrolment {
     private final Declarations declarations;
     private final Function<ProjectTerms, Optional<RefusedException>> objection;
     private final Optional<CommitteeSeat> seat;
+    private final boolean testsSpeed;
     private volatile boolean declared;
 
     /** Whether it has staked, or was seen to have: the stake may be known to the account alone, or released already. */
@@ -92,7 +93,9 @@ final class Enrolment {
             Optional<Hash> data,
             Declarations declarations,
             Function<ProjectTerms, Optional<RefusedException>> objection,
-            Optional<CommitteeSeat> seat) {
+            Optional<CommitteeSeat> seat,
+            boolean testsSpeed) {
+        this.testsSpeed = testsSpeed;
         this.seat = seat;
         this.context = context;
         this.duty = duty;
@@ -380,7 +383,7 @@ final class Enrolment {
     /** The other half of the time is for fetching, measuring, and whatever else the machine does. */
     private CompletionStage<Void> fastEnough(
             ProjectTerms terms, long steps, DatasetSize size, long phaseMillis, String act) {
-        if (steps == 0) {
+        if (steps == 0 || !testsSpeed) {
             return Duty.NOTHING;
         }
         return context.trainer().stepTime(Recipes.toTrainer(terms.recipe())).thenAccept(step -> {

@@ -52,6 +52,7 @@ public final class WorkEngine implements AutoCloseable {
     private final Declarations declarations = new Declarations();
     private final SharedLogs logs;
     private final Set<ProcessId> acceptedCourts = ConcurrentHashMap.newKeySet();
+    private volatile boolean testsSpeed = true;
     private final AtomicBoolean stakeCheckScheduled = new AtomicBoolean();
     private final List<Participant> participants = new CopyOnWriteArrayList<>();
 
@@ -86,6 +87,12 @@ public final class WorkEngine implements AutoCloseable {
     /** CHAL-09: a project's court can slash its members, so participants stake only under courts that the operator names here. */
     public void acceptCourts(Collection<ProcessId> courts) {
         acceptedCourts.addAll(courts);
+    }
+
+    /** Later participants stake without timing a training step first. For a private network whose phases last days. */
+    public WorkEngine withoutSpeedTest() {
+        testsSpeed = false;
+        return this;
     }
 
     /** Why participants do not stake in a project with these terms, if its court is the reason. */
@@ -181,7 +188,8 @@ public final class WorkEngine implements AutoCloseable {
                 data,
                 declarations,
                 this::courtObjection,
-                role == Role.COORDINATOR ? Optional.of(seat(context, duties.makesBeacons())) : Optional.empty());
+                role == Role.COORDINATOR ? Optional.of(seat(context, duties.makesBeacons())) : Optional.empty(),
+                testsSpeed);
         var participant = new Participant(context, enrolment, duty, duties.checker(context), phase, logs, fresh, open);
         participants.add(participant);
         // After the end of its project it has no duties: it releases logs, data and updates.

@@ -1,8 +1,11 @@
 package computer.autonet.service.local;
 
+import computer.autonet.base.Kind;
 import computer.autonet.client.GatewayApi;
+import computer.autonet.codec.KindCodec;
 import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.genesis.Genesis;
+import computer.autonet.support.DaemonThreads;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.InstantSource;
@@ -16,6 +19,21 @@ public interface EmbeddedHost extends AutoCloseable {
         return Files.isDirectory(folder.resolve("journal"))
                 ? new NodeHost(folder, genesis)
                 : LightHost.open(folder, genesis, InstantSource.system());
+    }
+
+    /** Builds the codecs of a training's processes on another thread, while the caller reads its data. */
+    static void preload() {
+        DaemonThreads.start(
+                "autonet-preload",
+                () -> List.of(
+                                Kind.ACCOUNT,
+                                Kind.PROJECT,
+                                Kind.COMMITTEE,
+                                Kind.SOLVER,
+                                Kind.COORDINATOR,
+                                Kind.TASK,
+                                Kind.AGGREGATOR)
+                        .forEach(KindCodec::of));
     }
 
     GatewayApi api();
