@@ -119,7 +119,7 @@ public final class BenchCommand implements Callable<Integer> {
             paramLabel = "NAME",
             split = ",",
             description =
-                    "For train: measure only these of language, onnx, vision, trees, encoder and network. For scale: of search, rounds, steps and curve.")
+                    "For train: measure only these of language, onnx, vision, trees, encoder, network and small. For scale: of search, rounds, steps and curve.")
     private List<String> parts = new ArrayList<>();
 
     @Option(

@@ -53,6 +53,7 @@ final class TrainingBenchmark implements Benchmark {
                                 scratch.resolve("network"),
                                 SHARD_SIZE * Math.max(1, seconds / 10))));
         parts.put("trees", (scratch, seconds) -> TreeBenchmark.measure(scratch));
+        parts.put("small", SmallJobBenchmark::measure);
         return parts;
     }
 
