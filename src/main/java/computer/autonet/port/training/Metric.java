@@ -28,7 +28,7 @@ public enum Metric {
     public static String format(String label, double value) {
         return label.equals(ACCURACY.label())
                 ? String.format(Locale.ROOT, "%.1f%%", 100 * value)
-                : String.format(Locale.ROOT, "%.5g", value);
+                : String.format(Locale.ROOT, value >= 1e4 && value < 1e10 ? "%.0f" : "%.5g", value);
     }
 
     /** The metric over all examples of several measurements. */
