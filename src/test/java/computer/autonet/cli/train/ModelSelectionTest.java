@@ -105,7 +105,7 @@ class ModelSelectionTest {
                 Files.writeString(folder.resolve("play.txt"), "HAMLET\nTo be, or not to be.\nThat is the question.\n");
         Path chats = Files.writeString(folder.resolve("chats.jsonl"), """
                 {"messages": [{"role": "user", "content": "Hi"}, {"role": "assistant", "content": "Hello"}]}
-                """);
+                """.repeat(2));
 
         assertThat(kind(photos)).isEqualTo(DataKind.PHOTOS);
         assertThat(kind(photos.resolve("red"))).isEqualTo(DataKind.UNLABELLED_IMAGES);

@@ -43,7 +43,8 @@ class TextAndTableTest {
         for (int i = 0; i < rows; i++) {
             boolean good = random.nextBoolean();
             boolean cheap = random.nextBoolean();
-            String text = List.of("", "very ", "it was ").get(random.nextInt(3)) + (good ? "good" : "bad");
+            String text =
+                    (good ? "good " : "bad ").repeat(3 + random.nextInt(3)).strip();
             double price = (cheap ? 10 : 30) + random.nextDouble(10);
             csv.append(i + "," + text + "," + price + "," + (random.nextBoolean() ? "north" : "south") + ","
                     + (good == cheap ? "surprise" : "expected") + "\n");
@@ -62,7 +63,7 @@ class TextAndTableTest {
             SavedModel start = builder.create(analysis, examples, 5_000);
             float[] trained = start.open(1)
                     .advance(
-                            new TrainingPlan(start.manifest(), 1, 150, 16, 20_000, 150),
+                            new TrainingPlan(start.manifest(), 1, 500, 16, 7_000, 500),
                             TrainingPoint.start(start.parameters().toArray()),
                             examples)
                     .end()
