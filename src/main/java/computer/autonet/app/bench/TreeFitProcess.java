@@ -9,11 +9,10 @@ import computer.autonet.port.training.TrainableModel;
 import computer.autonet.port.training.TrainingPlan;
 import computer.autonet.port.training.TrainingPoint;
 import java.io.BufferedReader;
+import java.io.FileInputStream;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Map;
 
@@ -26,8 +25,17 @@ public final class TreeFitProcess {
 
     private TreeFitProcess() {}
 
+    /** A file channel would keep a native buffer of the file's size. */
+    private static EncodedExamples read(String file) throws IOException {
+        try (var in = new FileInputStream(file)) {
+            return EncodedExamples.parse(in.readAllBytes());
+        }
+    }
+
     public static void main(String[] arguments) throws IOException {
-        EncodedExamples table = EncodedExamples.parse(Files.readAllBytes(Path.of(arguments[0])));
+        EncodedExamples table = read(arguments[0]);
+        // Frees the file's bytes, as Python does on its side.
+        System.gc();
         ModelManifest manifest = TreesFamily.design(RandomExamples.request(table, 0), SETTINGS, STEPS)
                 .manifest();
         TrainableModel model = new TreesFamily().open(manifest, Map.of(), 1);
