@@ -9,6 +9,7 @@ import computer.autonet.cli.progress.Screen;
 import computer.autonet.engine.work.training.WorkListener;
 import computer.autonet.ml.data.folder.ModelFolder;
 import computer.autonet.ml.training.DispatchingTrainer;
+import computer.autonet.port.training.ModelFamily;
 import computer.autonet.port.training.Trainer;
 import computer.autonet.protocol.project.RoundLoss;
 import computer.autonet.protocol.task.BestRound;
@@ -31,15 +32,17 @@ class EarlyStoppingTest {
     @TempDir
     Path folder;
 
-    /** Random labels, which a model can only overfit. */
-    private Path noise() throws IOException {
+    /** The latest fifth has the opposite labels, so all training raises the validation loss. */
+    private Path drifting() throws IOException {
         var random = new SplittableRandom(1);
-        var table = new StringBuilder("a,b,c,d,species\n");
+        var table = new StringBuilder("a,b,c,d,day,species\n");
         for (int row = 0; row < 200; row++) {
-            random.ints(4, 0, 100).forEach(cell -> table.append(cell).append(".5,"));
-            table.append(random.nextBoolean() ? "yes\n" : "no\n");
+            boolean high = row % 2 == 0;
+            random.ints(4, 0, 30)
+                    .forEach(cell -> table.append(high ? cell + 70 : cell).append(".5,"));
+            table.append(row / 2).append(high == (row < 160) ? ",yes\n" : ",no\n");
         }
-        return Files.writeString(folder.resolve("noise.csv"), table);
+        return Files.writeString(folder.resolve("drifting.csv"), table);
     }
 
     @Test
@@ -58,6 +61,17 @@ class EarlyStoppingTest {
         }
     }
 
+    @Test
+    void best07ADecayingRateWaitsForHalfOfItsRounds() {
+        try (var penguins = new PenguinOrders()) {
+            TrainingJob usual = penguins.order().first();
+            var momentum = new ModelFamily.Hyperparameters(24, 40, 64, 28_000, 4).withOuterOptimizer(700_000, 0);
+
+            assertThat(term(PenguinOrders.flags().job(usual.initial(), usual.data(), RecipeFlags.Scaling.ON, momentum)))
+                    .contains(new BestRound(12));
+        }
+    }
+
     private static Optional<BestRound> term(TrainingJob job) {
         TrainingOffer offer = PenguinOrders.offer("60");
         return offer.terms("test", job, offer.placeholder(job), job.rounds(), 1, PenguinOrders.LAW)
@@ -70,10 +84,12 @@ class EarlyStoppingTest {
     void best04TrainAndTheGatewayDeliverTheBestRoundOfAStoppedProject() throws Exception {
         Screen screen = Screen.silent();
         Trainer trainer = DispatchingTrainer.withThreads(1);
-        try (var orders = new PenguinOrders()) {
+        try (var orders = new PenguinOrders("--split-time=day")) {
             TrainWorkflow workflow = orders.workflow(screen, trainer, folder, Optional.empty());
-            var prepared =
-                    workflow.prepare(noise(), PenguinOrders.flags("--solvers=1", "--steps=15"), RecipeFlags.Scaling.ON);
+            var prepared = workflow.prepare(
+                    drifting(),
+                    PenguinOrders.flags("--solvers=1", "--steps=2", "--learning-rate=0.00002"),
+                    RecipeFlags.Scaling.ON);
             try (var network =
                     new EmbeddedNetwork(folder.resolve("run"), prepared.order(), role -> trainer, WorkListener.NONE)) {
                 ProcessId project = network.start(screen).get(0);
@@ -108,7 +124,7 @@ class EarlyStoppingTest {
     @Tag("models")
     void aRepeatedCommandFindsItsStoppedProjects() throws IOException {
         var runs = new TrainRuns(folder);
-        List<Object> job = List.of(noise(), "--label=species", "--solvers=1", "--steps=20");
+        List<Object> job = List.of(drifting(), "--label=species", "--solvers=1", "--steps=5", "--split-time=day");
         JsonNode single = runs.train("model", job);
         assertThat(single.get("stoppedEarly").asBoolean()).isTrue();
         assertThat(runs.train("model", job).get("project")).isEqualTo(single.get("project"));

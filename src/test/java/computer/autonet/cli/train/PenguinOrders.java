@@ -17,8 +17,15 @@ import picocli.CommandLine;
 final class PenguinOrders implements AutoCloseable {
     static final Law LAW = EmbeddedNetwork.defaultLaw();
 
-    private final DataImporter importer = new DataImporter(
-            CommandLine.populateCommand(new ReadingFlags(), "--label=species").options(), note -> {});
+    private final DataImporter importer;
+
+    PenguinOrders(String... splitFlags) {
+        importer = new DataImporter(
+                CommandLine.populateCommand(new ReadingFlags(), "--label=species")
+                        .options(),
+                CommandLine.populateCommand(new SplitFlags(), splitFlags).options(),
+                note -> {});
+    }
 
     static RecipeFlags flags(String... flags) {
         return CommandLine.populateCommand(new RecipeFlags(), flags);
