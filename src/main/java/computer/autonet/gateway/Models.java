@@ -45,7 +45,7 @@ final class Models {
     }
 
     /** BEST-04, CHAL-06. */
-    private static Model result(List<Model> models) {
+    static Model result(List<Model> models) {
         return models.stream()
                 .filter(model -> model.getRank() == 1)
                 .findFirst()
@@ -56,7 +56,7 @@ final class Models {
                         "wait for the next round; model list names the trials"));
     }
 
-    private static List<Model> models(ProcessId project, ProjectState message) {
+    static List<Model> models(ProcessId project, ProjectState message) {
         ProjectState.Founded state = message.getFounded();
         List<Integer> ranked = KindCodec.of(Kind.PROJECT).stateFromProto(message) instanceof Founded founded
                 ? founded.ranking().rounds()

@@ -106,7 +106,7 @@ final class ProjectFollower {
         if (run.stoppedEarly()) {
             int skipped = terms.rounds() - history.state().countedRounds();
             screen.line(
-                    "stopped    the loss has not improved since round %d; %s ATN for %s is returned",
+                    "stopped    the loss has not improved since round %d; the unspent budget is returned, with %s ATN for %s",
                     run.result().round(),
                     rounded(terms.reward().share(skipped, 1)),
                     Report.count(skipped, "unused round"));

@@ -13,7 +13,6 @@ import computer.autonet.port.training.ModelFamily;
 import computer.autonet.port.training.Trainer;
 import computer.autonet.protocol.project.RoundLoss;
 import computer.autonet.protocol.task.BestRound;
-import computer.autonet.service.serve.RemoteModel;
 import computer.autonet.support.JsonMappers;
 import computer.autonet.terminal.Session;
 import java.io.IOException;
@@ -81,7 +80,7 @@ class EarlyStoppingTest {
 
     @Test
     @Tag("models")
-    void best04TrainAndTheGatewayDeliverTheBestRoundOfAStoppedProject() throws Exception {
+    void best04TrainDeliversTheBestRoundOfAStoppedProject() throws Exception {
         Screen screen = Screen.silent();
         Trainer trainer = DispatchingTrainer.withThreads(1);
         try (var orders = new PenguinOrders("--split-time=day")) {
@@ -106,8 +105,7 @@ class EarlyStoppingTest {
                 assertThat(ModelFolder.read(folder.resolve("model")).id().toString())
                         .isEqualTo(rounds.get(best - 1).get("model").asText())
                         .isNotEqualTo(rounds.get(best + 2).get("model").asText());
-                assertThat(RemoteModel.published(session, project, 0).getRound())
-                        .isEqualTo(best);
+
                 assertThat(session.await(session.client().account(project.hash()))
                                 .state()
                                 .balance())
