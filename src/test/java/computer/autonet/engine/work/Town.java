@@ -65,7 +65,8 @@ public final class Town implements AutoCloseable {
 
     public final ActorSystem system = ActorSystem.create(
             "town",
-            ConfigFactory.parseString("pekko.fail-mixed-versions = off\npekko.logger-startup-timeout = 60s\npekko.http.server.enable-http2 = on")
+            ConfigFactory.parseString(
+                            "pekko.fail-mixed-versions = off\npekko.logger-startup-timeout = 60s\npekko.http.server.enable-http2 = on")
                     .withFallback(ConfigFactory.defaultReference()));
     public final Materializer materializer = Materializer.createMaterializer(system);
     public final ExecutorService executor = Executors.newFixedThreadPool(2);
