@@ -48,7 +48,7 @@ import picocli.CommandLine.Spec;
         },
         footer = {
             "Example: autonet train examples/penguins.csv --label species --model auto --out model",
-            "         autonet train train.csv --text text --label category --model auto --test test.csv --out intents",
+            "         autonet train train.csv --text text --label category --model auto --out intents",
             "         autonet train corpus.txt --model HuggingFaceTB/SmolLM2-135M-Instruct --out tuned",
             "         autonet train photos/ --model auto --out photos-model",
             "         autonet train data.csv --label y --search 16 --estimate",
