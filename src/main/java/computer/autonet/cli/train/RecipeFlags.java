@@ -180,6 +180,8 @@ final class RecipeFlags {
     /** Trees are appended and replayed in full (LEARN-14), and their vector is sized for the schedule. */
     private TrainingJob treeJob(
             SavedModel initial, ImportedData data, Scaling scaling, ModelFamily.Hyperparameters defaults) {
+        long shardRows = (data.trainingCount() - 1) / data.shards().size() + 1;
+        BoostedFamily.requireRows(BoostedFamily.shapeOf(initial.manifest()).orElseThrow(), shardRows);
         int steps = Objects.requireNonNullElse(training.steps, defaults.steps());
         var schedule = new BoostingSchedule(initial, training.solvers, steps);
         int wanted = Math.max(roundsPerPass(data), defaults.rounds());
@@ -191,7 +193,7 @@ final class RecipeFlags {
                 steps,
                 defaults.batch(),
                 rateMicros(defaults),
-                schedule.segmentSteps(data.trainingCount() / data.shards().size()));
+                schedule.segmentSteps(shardRows));
         return new TrainingJob(
                 sized,
                 data,

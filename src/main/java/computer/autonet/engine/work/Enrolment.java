@@ -37,6 +37,7 @@ import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.law.Parameter;
 import computer.autonet.protocol.learning.Aggregation;
 import computer.autonet.protocol.learning.Parameters;
+import computer.autonet.protocol.learning.TreeEnsemble;
 import computer.autonet.protocol.process.Code;
 import computer.autonet.protocol.process.Refusal;
 import computer.autonet.protocol.project.Member;
@@ -332,6 +333,7 @@ final class Enrolment {
                     base.isTrainable(),
                     "the project's model " + project.base() + " has parameters so large that a training may overflow");
             refuseUnlessAggregable(project, base);
+            BoostedFamily.shapeOf(Recipes.model(recipe)).ifPresent(shape -> requireScorable(shape, size));
             refuseUnlessShowable(project.terms(), expected);
             return fastEnough(project.terms(), size);
         });
@@ -408,6 +410,15 @@ final class Enrolment {
         refuseUnless(
                 Recipes.updateFormat(Recipes.toTrainer(recipe)).acceptsStart(base),
                 "the project's model " + project.base() + " has malformed trees");
+    }
+
+    /** LEARN-15: boosting holds two copies of every row's scores, so its memory depends on the data. */
+    private static void requireScorable(TreeEnsemble.Shape shape, DatasetSize size) {
+        long rows = (long) Math.max(size.shard(), size.validation());
+        BoostedFamily.requireRows(shape, rows);
+        long scoreBytes = 2 * rows * shape.outputs() * Float.BYTES;
+        MemoryAllowance.require(
+                "the project's model", MemoryAllowance.forWeights(shape.parameterCount(), 0) + scoreBytes);
     }
 
     /** TRAIN-12. */

@@ -5,8 +5,22 @@ import java.util.Optional;
 
 /** A family whose parameters are a {@link TreeEnsemble}. Its updates are appended instead of averaged (LEARN-12). */
 public interface BoostedFamily extends ModelFamily {
+    /** Bounds rows times outputs of one example set, whose scores are held in memory (TREE-08). */
+    long MAX_SCORES = 1 << 26;
+
     /** The shape of an untrusted manifest's ensemble; throws RECIPE_INVALID if it has none. */
     TreeEnsemble.Shape ensembleShape(ModelManifest manifest);
+
+    /** Throws EXAMPLES_MISMATCH if an example set with this many rows exceeds {@link #MAX_SCORES}. */
+    static void requireRows(TreeEnsemble.Shape shape, long rows) {
+        if (rows * shape.outputs() > MAX_SCORES) {
+            throw new TrainingException(
+                    TrainingException.Reason.EXAMPLES_MISMATCH,
+                    "trees for " + shape.outputs() + " classes take at most " + MAX_SCORES / shape.outputs()
+                            + " rows at once, not " + rows,
+                    "use fewer rows, or --model mlp");
+        }
+    }
 
     /** Empty unless the model's family is installed and boosted. */
     static Optional<TreeEnsemble.Shape> shapeOf(ModelDefinition model) {

@@ -76,6 +76,16 @@ class TreeJobsTest {
     }
 
     @Test
+    void anExistingModelRefusesAShardThatItCannotScore() {
+        TrainingJob small = penguins.order(TREES).first();
+        var large =
+                new ImportedData(small.data().shards(), 30_000_000, small.data().validation(), List.of(), 0);
+
+        assertThatThrownBy(() -> PenguinOrders.flags(TREES).job(small.initial(), large, RecipeFlags.Scaling.ON))
+                .hasMessageContainingAll("3 classes", "not 30000000");
+    }
+
+    @Test
     void defaultRoundsShrinkToFitAndGivenOnesAreRefused() {
         assertThat(penguins.order(TREES, "--steps=1000").first().rounds()).isEqualTo(3);
         assertThatThrownBy(() -> penguins.order(TREES, "--steps=1000", "--rounds=4"))

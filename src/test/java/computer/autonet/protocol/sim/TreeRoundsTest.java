@@ -24,9 +24,11 @@ import computer.autonet.protocol.learning.TreeEnsemble;
 import computer.autonet.protocol.project.ContestedWork;
 import computer.autonet.protocol.project.MemberKey;
 import computer.autonet.protocol.project.ProjectEvent;
+import computer.autonet.protocol.role.Role;
 import computer.autonet.protocol.task.Safeguards;
 import computer.autonet.protocol.task.ScalingTerms;
 import computer.autonet.protocol.task.TaskTerms;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -93,9 +95,21 @@ class TreeRoundsTest {
         return rows.build();
     }
 
+    private static EncodedExamples rowsOf256Classes(int count) {
+        var rows = EncodedExamples.builder(
+                new ExampleSchema(new ExampleSchema.Features(1, List.of()), new ExampleSchema.Classes(256)));
+        for (int i = 0; i < count; i++) {
+            rows.addFeatures(new float[] {1}, new int[0], i % 256);
+        }
+        return rows.build();
+    }
+
     private void installTrees(boolean checkers) {
+        installTrees(checkers, rows(1), rows(2));
+    }
+
+    private void installTrees(boolean checkers, EncodedExamples shard, EncodedExamples validation) {
         var family = new TreesFamily();
-        EncodedExamples shard = rows(1);
         ModelManifest manifest = family.design(
                         new ModelFamily.Request(Map.of(), shard, shard.count(), Optional.empty(), 0))
                 .manifest();
@@ -110,7 +124,7 @@ class TreeRoundsTest {
         workshop.initialModel = Optional.of(initial.parameters());
         workshop.shards.clear();
         workshop.shards.add(shard);
-        workshop.validation = rows(2);
+        workshop.validation = validation;
         workshop.safeguards = APPEND;
         workshop.scaling = Optional.of(new ScalingTerms(Optimization.PLAIN, checkers, Optional.empty()));
         TinyEncoder.installTrainer(workshop);
@@ -142,6 +156,9 @@ class TreeRoundsTest {
         assertThat(auditor.findFault(ContestedWork.update(task, identity(1)))).isPresent();
         assertThat(auditor.findFault(ContestedWork.update(task, identity(2)))).isEmpty();
         assertThat(auditor.findFault(ContestedWork.average(task))).isEmpty();
+        assertThat(auditor.examiner(Duration.ofHours(1))
+                        .examine(workshop.project(), auditor.contest(ContestedWork.update(task, identity(1)))))
+                .hasValueSatisfying(found -> assertThat(found.reason()).contains("does not replay"));
     }
 
     @Test
@@ -192,6 +209,18 @@ class TreeRoundsTest {
         workshop.initialModel = Optional.empty();
 
         assertNobodyStakes("has malformed trees");
+    }
+
+    @Test
+    void learn15NoSolverOrCoordinatorStakesOnASetThatTreesCannotScore() {
+        installTrees(false, rowsOf256Classes(10), rowsOf256Classes(262_145));
+
+        workshop.start().pass(5_000);
+
+        assertThat(workshop.state().roster().keySet())
+                .map(MemberKey::role)
+                .doesNotContain(Role.SOLVER, Role.COORDINATOR);
+        assertThat(workshop.troubles()).anyMatch(trouble -> trouble.contains("at most 262144 rows"));
     }
 
     private void assertNobodyStakes(String reason) {

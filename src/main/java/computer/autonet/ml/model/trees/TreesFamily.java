@@ -84,7 +84,7 @@ public final class TreesFamily extends ReproducibleFamily implements BoostedFami
             throw refusal("trees use neither a pretrained model nor LoRA", "leave out --lora");
         }
         if (Math.min(request.exampleCount(), EncodedExamples.maxCount(schema)) * BoostingLoss.outputs(schema)
-                > TreesModel.MAX_SCORES) {
+                > MAX_SCORES) {
             throw refusal(
                     request.exampleCount() + " rows of " + schema.target() + " are too many for trees",
                     "use --model mlp, or merge rare classes");

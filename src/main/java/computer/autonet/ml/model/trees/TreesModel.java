@@ -4,13 +4,13 @@ import computer.autonet.ml.model.ClassWeights;
 import computer.autonet.ml.model.Objective;
 import computer.autonet.ml.tensor.ParallelLoop;
 import computer.autonet.ml.tensor.ScalarMath;
+import computer.autonet.port.training.BoostedFamily;
 import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.ExampleSchema;
 import computer.autonet.port.training.ModelManifest;
 import computer.autonet.port.training.TrainableModel;
 import computer.autonet.port.training.TrainedSegment;
 import computer.autonet.port.training.Trainer;
-import computer.autonet.port.training.TrainingException;
 import computer.autonet.port.training.TrainingPlan;
 import computer.autonet.port.training.TrainingPoint;
 import computer.autonet.protocol.learning.Parameters;
@@ -24,9 +24,6 @@ import java.util.SplittableRandom;
 
 /** Boosts and evaluates the trees of one manifest. A training step appends one tree per output (TREE-07). */
 final class TreesModel implements TrainableModel {
-    /** Bounds rows times outputs of one example set, whose scores are held in memory. */
-    static final long MAX_SCORES = 1 << 26;
-
     /** A step's reported loss is the mean over this many rows. */
     private static final int LOSS_ROWS = 256;
 
@@ -169,13 +166,7 @@ final class TreesModel implements TrainableModel {
     }
 
     private TreeEnsemble read(float[] parameters, EncodedExamples examples) {
-        if ((long) examples.count() * shape.outputs() > MAX_SCORES) {
-            throw new TrainingException(
-                    TrainingException.Reason.EXAMPLES_MISMATCH,
-                    "trees for " + shape.outputs() + " classes take at most " + MAX_SCORES / shape.outputs()
-                            + " rows at once, not " + examples.count(),
-                    "use fewer rows, or --model mlp");
-        }
+        BoostedFamily.requireRows(shape, examples.count());
         return TreesFamily.read(manifest, parameters);
     }
 
