@@ -1,5 +1,6 @@
 package computer.autonet.app.bench;
 
+import computer.autonet.ml.training.cpu1.Pins;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -64,6 +65,8 @@ final class SmallJobBenchmark {
                     .directory(folder.toFile())
                     .redirectErrorStream(true)
                     .redirectOutput(log.toFile());
+            // The launcher limits libraries to one thread, which a user's script does not.
+            builder.environment().keySet().removeAll(Pins.required().keySet());
             long start = System.nanoTime();
             if (builder.start().onExit().join().exitValue() != 0) {
                 throw new IOException(

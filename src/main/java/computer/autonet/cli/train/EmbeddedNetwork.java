@@ -58,8 +58,8 @@ final class EmbeddedNetwork implements AutoCloseable {
     private static final long REWARD_ATN = 100;
     private static final SigningKey OWNER = key("owner");
 
-    /** Smaller models are encrypted in less time than the native library takes to load. */
-    private static final int NATIVE_SEALING_PARAMETERS = 20_000;
+    /** Parameters times rounds. Smaller jobs do not repay loading the native cipher. */
+    private static final int NATIVE_SEALING_SIZE = 100_000;
 
     /** The rules version of a run whose marker names none. */
     private static final int FIRST_RULES_VERSION = 2;
@@ -92,8 +92,9 @@ final class EmbeddedNetwork implements AutoCloseable {
         Hash fingerprint = order.fingerprint();
         int rulesVersion = claim(folder, fingerprint);
         host = hosts.apply(folder, genesis(fingerprint, rulesVersion));
+        long rounds = order.schedule().totalRounds();
         if (order.jobs().stream()
-                .anyMatch(job -> job.initial().manifest().parameterCount() >= NATIVE_SEALING_PARAMETERS)) {
+                .anyMatch(job -> job.initial().manifest().parameterCount() * rounds >= NATIVE_SEALING_SIZE)) {
             NativeBulk.useForSealing();
         }
         session = new Session(host.api(), new HostPort("localhost", 0), PATIENCE, () -> {});

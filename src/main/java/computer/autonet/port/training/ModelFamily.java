@@ -2,7 +2,6 @@ package computer.autonet.port.training;
 
 import computer.autonet.protocol.learning.Optimization;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -101,11 +100,7 @@ public interface ModelFamily {
 
     /** All families on the class path. Autonet's own come first, so that no other can take over their names. */
     static List<ModelFamily> installed() {
-        return ServiceLoader.load(ModelFamily.class, ModelFamily.class.getClassLoader()).stream()
-                .sorted(Comparator.comparing(
-                        provider -> !provider.type().getName().startsWith("computer.autonet.ml.")))
-                .map(ServiceLoader.Provider::get)
-                .toList();
+        return FamilyProviders.all().stream().map(ServiceLoader.Provider::get).toList();
     }
 
     /** The installed family with that name; throws RECIPE_INVALID if there is none. */

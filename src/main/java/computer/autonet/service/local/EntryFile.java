@@ -1,6 +1,7 @@
 package computer.autonet.service.local;
 
 import computer.autonet.base.Bytes;
+import computer.autonet.service.settings.UserError;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -20,20 +21,35 @@ final class EntryFile implements AutoCloseable {
     /** Far above any entry. Bounds the memory that a damaged length can claim. */
     private static final int MAX_RECORD_BYTES = 64 << 20;
 
+    private final Path file;
     private final FileChannel channel;
     private volatile long size;
     private long syncedSize;
 
     EntryFile(Path file) throws IOException {
+        this.file = file;
         channel = FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE);
+        size = channel.size();
     }
 
-    /** Passes each record and its offset to the reader, and cuts the file before the first torn or damaged one. Call it first. */
+    /**
+     * Passes each record and its offset to the reader, and removes a torn last record. Call it first.
+     *
+     * @throws UserError if an intact record follows a damaged one, because participants may have acted on both
+     */
     void recover(ObjLongConsumer<Bytes> reader) throws IOException {
         long end = 0;
         for (Optional<Bytes> next = read(0); next.isPresent(); next = read(end)) {
             reader.accept(next.get(), end);
             end += HEADER_BYTES + next.get().size();
+        }
+        for (long later = end + 1; later < size; later++) {
+            if (read(later).isPresent()) {
+                throw new UserError(
+                        "JOURNAL_DAMAGED",
+                        file + " is damaged at byte " + end,
+                        "restore its folder from a backup, or delete that folder to start again");
+            }
         }
         channel.truncate(end);
         size = end;
@@ -59,7 +75,7 @@ final class EntryFile implements AutoCloseable {
     Optional<Bytes> read(long offset) throws IOException {
         ByteBuffer header = ByteBuffer.allocate(HEADER_BYTES);
         int length = fill(header, offset) ? header.getInt(0) : 0;
-        if (length <= 0 || length > MAX_RECORD_BYTES) {
+        if (length <= 0 || length > Math.min(MAX_RECORD_BYTES, size - offset)) {
             return Optional.empty();
         }
         byte[] content = new byte[length];

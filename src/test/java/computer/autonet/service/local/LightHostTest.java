@@ -72,7 +72,7 @@ class LightHostTest {
     }
 
     @Test
-    void host30AJournalThatIsCutOrDamagedAnywhereLosesNoMoney() throws IOException {
+    void host30AJournalThatIsCutAnywhereLosesNoMoney() throws IOException {
         try (Session session = open()) {
             pay(session);
             pay(session);
@@ -81,9 +81,8 @@ class LightHostTest {
         byte[] whole = Files.readAllBytes(journal);
         Set<Amount> received = new HashSet<>();
         for (int at = 0; at < whole.length; at += 97) {
-            byte[] damaged = whole.clone();
-            damaged[at] ^= 1;
-            Files.write(journal, at % 2 == 0 ? damaged : Arrays.copyOf(whole, at));
+            // A power failure can leave zeros in place of the missing bytes.
+            Files.write(journal, Arrays.copyOf(Arrays.copyOf(whole, at), at % 2 == 0 ? whole.length : at));
             open().close();
             try (Session session = open()) {
                 received.add(balance(session, BOB));
@@ -94,6 +93,22 @@ class LightHostTest {
             }
         }
         assertThat(received).containsOnly(Amount.ZERO, Amount.ofTokens(1), Amount.ofTokens(2));
+    }
+
+    @Test
+    void host30DamageBeforeAnIntactRecordIsRefusedAndChangesNothing() throws IOException {
+        try (Session session = open()) {
+            pay(session);
+        }
+        Path journal = folder.resolve(LightHost.JOURNAL);
+        byte[] whole = Files.readAllBytes(journal);
+        for (int at = 0; at < 12; at++) {
+            byte[] damaged = whole.clone();
+            damaged[at] ^= 1;
+            Files.write(journal, damaged);
+            assertThatThrownBy(this::open).hasMessageStartingWith("JOURNAL_DAMAGED");
+            assertThat(journal).hasBinaryContent(damaged);
+        }
     }
 
     @Test
