@@ -96,7 +96,7 @@ public sealed class DataImporter implements AutoCloseable permits LegacyImporter
     }
 
     /** Infers the preprocessing for a new model. Only valid text data asks {@code pretrained} for a model's folder. */
-    public DataAnalysis analyze(Path path, Supplier<Path> pretrained) {
+    public final DataAnalysis analyze(Path path, Supplier<Path> pretrained) {
         return analyze(path, pretrained, TextUse.ALONE);
     }
 

@@ -34,8 +34,8 @@ final class LegacyImporter extends DataImporter {
     }
 
     @Override
-    public DataAnalysis analyze(Path path, Supplier<Path> pretrained) {
-        require(options.matchColumnNames());
+    public DataAnalysis analyze(Path path, Supplier<Path> pretrained, TextUse textUse) {
+        require(textUse == TextUse.ALONE && options.matchColumnNames());
         Map<String, byte[]> files = new HashMap<>(Map.of(Preprocessing.FILE, stored));
         if (options.stored().input() instanceof TextInput text) {
             var model = new PretrainedModel(pretrained.get());
