@@ -208,6 +208,13 @@ def encode_row(row: dict[str, str], spec: dict, conventions: dict) -> list[float
     return inputs
 
 
+def encode_table(rows: list[dict[str, str]], spec: dict, conventions: dict) -> np.ndarray:
+    for column in spec["numeric"]:
+        if "cycles" in column:
+            clear_invalid_dates(rows, column["column"], conventions[column["column"]])
+    return np.float32([encode_row(row, spec, conventions) for row in rows])
+
+
 def read_samples(path: Path) -> tuple[np.ndarray, int]:
     """The upright image as RGBA in its own bit depth, and the largest value of that depth."""
     from PIL import ExifTags, Image, ImageOps
@@ -298,6 +305,14 @@ def run_trees(tensors: dict[str, np.ndarray], inputs: np.ndarray, preprocessing:
     return np.hstack([np.zeros_like(scores), scores]) if two_classes else scores
 
 
+def run_joint(tensors: dict[str, np.ndarray], embeddings: np.ndarray, inputs: np.ndarray, settings: dict) -> np.ndarray:
+    text_hidden = linear(tensors, "text.hidden", embeddings) * int(settings["text_hidden_percent"]) / 100
+    text_output = linear(tensors, "text.head", embeddings) * int(settings["text_linear_percent"]) / 100
+    hidden = np.maximum(linear(tensors, "hidden.0", inputs) + text_hidden, 0)
+    hidden = np.maximum(linear(tensors, "hidden.1", hidden), 0)
+    return linear(tensors, "head", hidden) + linear(tensors, "skip", inputs) + text_output
+
+
 def embed(folder, pretrained, texts, max_tokens):
     import torch
     from tokenizers import Tokenizer
@@ -321,19 +336,21 @@ def decode(outputs, target):
 
 
 def main(folder, data, pretrained=None):
-    preprocessing = json.loads((folder / "config.json").read_bytes())["preprocessing"]
-    spec = preprocessing["input"]
+    config = json.loads((folder / "config.json").read_bytes())
+    preprocessing = config["preprocessing"]
+    spec, conventions = preprocessing["input"], preprocessing.get("conventions", {})
     tensors = load_file(folder / "model.safetensors")
     if spec["type"] in ("table", "extended-table"):
-        rows, conventions = read_rows(data), preprocessing.get("conventions", {})
-        for column in spec["numeric"]:
-            if "cycles" in column:
-                clear_invalid_dates(rows, column["column"], conventions[column["column"]])
-        inputs = np.float32([encode_row(row, spec, conventions) for row in rows])
+        inputs = encode_table(read_rows(data), spec, conventions)
         scores = run_trees(tensors, inputs, preprocessing) if "trees" in tensors else run_mlp(tensors, inputs)
         outputs = {"onnx": run_onnx(folder, inputs), "safetensors": scores}
     elif spec["type"] in ("image", "deep-image", "resampled-image"):
         outputs = {"onnx": run_onnx(folder, [encode_image(path, spec) for path in sorted(data.glob("*/*"))])}
+    elif spec["type"] == "text-and-table":
+        rows, text = read_rows(data), spec["text"]
+        embeddings = embed(folder, pretrained, [row[text["column"]] for row in rows], text["maxTokens"])
+        inputs = encode_table(rows, spec["table"], conventions)
+        outputs = {"safetensors": run_joint(tensors, embeddings, inputs, config["settings"])}
     else:
         texts = [row[spec["column"]] for row in read_rows(data)]
         outputs = {"safetensors": linear(tensors, "head", embed(folder, pretrained, texts, spec["maxTokens"]))}

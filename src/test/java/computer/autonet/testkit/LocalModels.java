@@ -6,6 +6,7 @@ import computer.autonet.cli.train.PredictCommand;
 import computer.autonet.ml.data.dataset.DataAnalysis;
 import computer.autonet.ml.data.dataset.DataImporter;
 import computer.autonet.ml.data.dataset.ReadOptions;
+import computer.autonet.ml.data.dataset.TextUse;
 import computer.autonet.ml.data.folder.ModelCard;
 import computer.autonet.ml.model.RandomExamples;
 import computer.autonet.ml.model.bert.BertFamily;
@@ -34,6 +35,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import javax.imageio.ImageIO;
 import picocli.CommandLine;
@@ -55,18 +57,43 @@ public final class LocalModels {
 
     /** Trains for 60 steps.  */
     public static SavedModel train(Path data, ReadOptions options, Optional<Path> pretrained) {
-        return train(data, options, pretrained, ModelFamily.installed(), 10_000);
+        return train(
+                options,
+                importer -> importer.analyze(data, pretrained::orElseThrow),
+                pretrained,
+                ModelFamily.installed(),
+                10_000);
     }
 
     /** Boosts trees for 60 steps. */
     public static SavedModel trees(Path data, String label) {
-        return train(data, ReadOptions.labelled(label), Optional.empty(), List.of(ModelFamily.named("trees")), 300_000);
+        Optional<Path> none = Optional.empty();
+        return train(
+                ReadOptions.labelled(label),
+                importer -> importer.analyze(data, none::orElseThrow),
+                none,
+                List.of(ModelFamily.named("trees")),
+                300_000);
+    }
+
+    /** Trains on the column {@code text} together with the others. */
+    public static SavedModel textAndColumns(Path data, Path encoder) {
+        return train(
+                TEXT,
+                importer -> importer.analyze(data, () -> encoder, TextUse.WITH_COLUMNS),
+                Optional.of(encoder),
+                ModelFamily.installed(),
+                10_000);
     }
 
     private static SavedModel train(
-            Path data, ReadOptions options, Optional<Path> pretrained, List<ModelFamily> families, int rateMicros) {
+            ReadOptions options,
+            Function<DataImporter, DataAnalysis> analyze,
+            Optional<Path> pretrained,
+            List<ModelFamily> families,
+            int rateMicros) {
         try (var importer = new DataImporter(options, line -> {})) {
-            DataAnalysis analysis = importer.analyze(data, pretrained::orElseThrow);
+            DataAnalysis analysis = analyze.apply(importer);
             EncodedExamples examples = importer.whole(analysis);
             Map<String, BlobRef> blobs = new HashMap<>();
             analysis.files().forEach((name, content) -> blobs.put(name, BlobRef.of(content)));

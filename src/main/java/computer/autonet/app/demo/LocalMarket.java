@@ -23,6 +23,7 @@ import computer.autonet.engine.work.training.WorkListener;
 import computer.autonet.ml.inference.MarketModelLoader;
 import computer.autonet.ml.model.RandomExamples;
 import computer.autonet.ml.training.DispatchingTrainer;
+import computer.autonet.port.training.BoostedFamily;
 import computer.autonet.port.training.ExampleSchema;
 import computer.autonet.port.training.SavedModel;
 import computer.autonet.port.training.TrainingPlan;
@@ -34,6 +35,7 @@ import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.genesis.Genesis;
 import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.law.Parameter;
+import computer.autonet.protocol.learning.Aggregation;
 import computer.autonet.protocol.market.MarketTerms;
 import computer.autonet.protocol.process.Event;
 import computer.autonet.protocol.project.OwnerData;
@@ -41,6 +43,7 @@ import computer.autonet.protocol.project.PhaseTimes;
 import computer.autonet.protocol.project.ProjectCommand;
 import computer.autonet.protocol.project.ProjectEvent;
 import computer.autonet.protocol.project.ProjectTerms;
+import computer.autonet.protocol.task.Safeguards;
 import computer.autonet.protocol.trial.CourtTerms;
 import computer.autonet.service.node.Node;
 import java.nio.file.Path;
@@ -163,6 +166,9 @@ public final class LocalMarket implements AutoCloseable {
                 PhaseTimes.each(PATIENCE_MILLIS),
                 0,
                 data.withSchedule(true, false));
+        if (BoostedFamily.shapeOf(model.manifest()).isPresent()) {
+            terms = terms.with(new Safeguards(false, Aggregation.APPEND, Optional.empty(), List.of()));
+        }
         ProcessId project = found(client, owner, new ProjectCommand.Found(owner.identity(), terms), terms.reward());
         awaitEvent(project, Event.class);
         try (var engine = new WorkEngine(

@@ -6,9 +6,11 @@ import com.fasterxml.jackson.databind.JsonNode;
 import computer.autonet.cli.train.TrainRuns;
 import computer.autonet.client.market.MarketClient;
 import computer.autonet.ml.data.folder.ModelFolder;
+import computer.autonet.ml.model.vision.TinyBackbone;
 import computer.autonet.ml.weights.OnnxGraphBuilder;
 import computer.autonet.port.training.SavedModel;
 import computer.autonet.protocol.learning.Parameters;
+import computer.autonet.service.serve.ServerUnderTest;
 import computer.autonet.testkit.LocalModels;
 import computer.autonet.testkit.TestMarket;
 import java.io.IOException;
@@ -19,7 +21,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** ONNX graphs and JEPA encoders at a market on a real node. */
+/** Model families at a market on a real node, compared with their model folders. */
 @Tag("models")
 class MarketFamiliesTest {
     @TempDir
@@ -37,6 +39,61 @@ class MarketFamiliesTest {
     @Test
     void aJepaEncoderIsSold() throws IOException {
         assertPaidEqualsLocal("embedding", "--model=jepa", "--image-size=10");
+    }
+
+    @Test
+    void everyCommandAgreesOnTrees() throws IOException {
+        assertEveryCommandAgrees(
+                LocalModels.trees(LocalModels.PENGUINS, "species"), LocalModels.PENGUINS, " --keep=island");
+    }
+
+    @Test
+    void everyCommandAgreesOnATextWithColumns() throws IOException {
+        Path table = Files.writeString(
+                folder.resolve("t.csv"),
+                "text,x,kind,y\n" + "good,1.5,a,up\nbad bad,1.5,a,down\ngood,,b,down\n,2.5,b,up\n".repeat(10));
+        SavedModel model = LocalModels.textAndColumns(table, LocalModels.tinyEncoder(folder.resolve("encoder")));
+        assertEveryCommandAgrees(model, table, " --keep=text,x");
+    }
+
+    @Test
+    void everyCommandAgreesOnAPretrainedImageModel() throws IOException {
+        Path images = LocalModels.images(folder.resolve("images"));
+        new TrainRuns(folder)
+                .train(
+                        "model",
+                        images,
+                        "--model",
+                        TinyBackbone.write(folder.resolve("backbone")),
+                        "--rounds=1",
+                        "--steps=2");
+        assertEveryCommandAgrees(ModelFolder.read(folder.resolve("model")), images.resolve("red/1.png"), "");
+    }
+
+    private void assertEveryCommandAgrees(SavedModel model, Path input, String flags) throws IOException {
+        try (TestMarket network = TestMarket.start(folder.resolve("node"), model)) {
+            Path published = folder.resolve("published");
+            ModelFolder.write(
+                    published, withPublishedParameters(model, network.local().market()), LocalModels.CARD);
+            JsonNode local = LocalModels.predict((Object[]) (published + " " + input + flags).split(" ", -1))
+                    .get("predictions");
+            var terminal = new MarketTerminal(folder, network.node());
+            for (String source : List.of(
+                    " --project " + network.project(),
+                    " --as buyer --budget 1 --check 100% --market " + network.market())) {
+                assertThat(terminal.ok("infer --input " + input + flags + source)
+                                .get("predictions"))
+                        .isNotEmpty()
+                        .isEqualTo(local);
+            }
+            Path fetched = folder.resolve("fetched.safetensors");
+            terminal.ok("model get " + network.project() + " --out " + fetched);
+            assertThat(fetched).hasSameBinaryContentAs(published.resolve("model.safetensors"));
+            try (var server = ServerUnderTest.start(published)) {
+                assertThat(server.predictFile(input).findValues("probabilities"))
+                        .isEqualTo(local.findValues("probabilities"));
+            }
+        }
     }
 
     /** The market's project has trained one more step. */

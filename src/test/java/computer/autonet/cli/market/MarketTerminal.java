@@ -12,6 +12,7 @@ import computer.autonet.cli.Shell;
 import computer.autonet.cli.bridge.BridgeCommands;
 import computer.autonet.cli.train.InitialModel;
 import computer.autonet.cli.training.InferCommand;
+import computer.autonet.cli.training.ModelCommands;
 import computer.autonet.ml.data.NamedImages;
 import computer.autonet.service.node.Node;
 import computer.autonet.terminal.CliContext;
@@ -25,7 +26,7 @@ import java.util.Map;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 
-/** Runs {@code market} and {@code infer} in this JVM, with the keys of {@link LocalMarket}. */
+/** Runs {@code market}, {@code model} and {@code infer} in this JVM, with the keys of {@link LocalMarket}. */
 final class MarketTerminal {
     private static final String PASSWORD = "a long password";
 
@@ -56,6 +57,7 @@ final class MarketTerminal {
         CommandLine root = new CommandLine(CommandSpec.create().name("autonet"))
                 .addSubcommand(new MarketCommands(context).line(""))
                 .addSubcommand(new BridgeCommands(context).line(""))
+                .addSubcommand(ClientCommands.line(new ModelCommands(context), ""))
                 .addSubcommand(new InferCommand(context, new MarketInferOptions(context)));
         int exit = ClientCommands.shape(root)
                 .setOut(new PrintWriter(out, true))

@@ -241,6 +241,24 @@ class PythonExportTest {
     }
 
     @Test
+    void aTextWithColumnsAgrees() throws Exception {
+        PythonPeer.interpreter();
+        Path encoder = PretrainedModel.fetch(PretrainedModel.DEFAULT, System.out::println);
+        Path data = table(
+                "text,x,kind,y",
+                i -> List.of("Fine", "Too late", "").get(i % 3) + "," + (i % 7 == 0 ? "" : "" + i % 7 * 1.5) + ",k"
+                        + i % 2 + ",c" + (i % 3 + i % 5) / 3);
+        Path model = temp.resolve("model");
+        ModelFolder.write(model, LocalModels.textAndColumns(data, encoder), LocalModels.CARD);
+        String python = PythonPeer.run(
+                Path.of("src/test/python/model_folder.py"), model.toString(), data.toString(), encoder.toString());
+        assertAgree(
+                "safetensors",
+                LocalModels.predict(model, data).get("predictions"),
+                new ObjectMapper().readTree(python).path("safetensors"));
+    }
+
+    @Test
     void unusualAndInvalidDatesAgree() throws Exception {
         List<String> invalid = List.of("31.2.24", "2024-13-01", "soon", "5.3.24 25:00", "30 Feb 2024");
         assertOnlyTheCurrentScriptReads(

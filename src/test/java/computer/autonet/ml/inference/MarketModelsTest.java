@@ -102,6 +102,25 @@ class MarketModelsTest {
     }
 
     @Test
+    void aTextWithColumnsIsSentAsARow() throws IOException {
+        Path table = Files.writeString(
+                folder.resolve("t.csv"), "text,x,kind,y\n" + "good,1.5,a,up\nbad,2.5,b,down\n".repeat(20));
+        SavedModel saved = LocalModels.textAndColumns(table, LocalModels.tinyEncoder(folder.resolve("encoder")));
+        try (MarketModel model = open(saved)) {
+            assertSameProbabilities(
+                    ask(model, "{'rows':[{'text':'good','x':1.5,'kind':'a'}]}", 1), local(saved, table));
+            assertInvalid(
+                    model,
+                    1,
+                    "{'texts':['good']}",
+                    "{'rows':[{'text':'good'}]}",
+                    "{'samples':[{'values':[1],'codes':[0]}]}",
+                    "{'samples':[{'values':[1],'codes':[4,1]}]}",
+                    "{'samples':[{'values':[1],'codes':[0,5]}]}");
+        }
+    }
+
+    @Test
     void rawRowsGiveWhatPredictGivesAndBadRequestsAreInvalid() throws IOException {
         Path table = Files.writeString(folder.resolve("t.csv"), "x,kind,y\n" + "1.5,a,up\n2.5,b,down\n".repeat(20));
         SavedModel saved = train(table, Optional.of("y"));

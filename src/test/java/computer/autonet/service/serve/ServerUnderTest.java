@@ -43,6 +43,12 @@ public record ServerUnderTest(ModelServer server) implements AutoCloseable {
         }
     }
 
+    /** The answer to a CSV or PNG file. */
+    public JsonNode predictFile(Path file) throws IOException {
+        return ok(post(
+                "/predict", file.toString().endsWith(".csv") ? "text/csv" : "image/png", Files.readAllBytes(file)));
+    }
+
     public URI url() {
         return URI.create(server.url());
     }
