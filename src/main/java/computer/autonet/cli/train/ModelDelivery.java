@@ -117,11 +117,11 @@ record ModelDelivery(Session session, Trainer trainer, Screen screen, Path out, 
         screen.status("measuring the model on the %s set", inputs.heldOutName());
         var evaluator = new LocalEvaluator(trainer, model);
         Optional<ModelEvaluation> evaluation = evaluator.evaluate(inputs);
-        Optional<Double> value = inputs.test().isEmpty()
-                ? run.result().report().map(RoundReport::value)
-                : Optional.of(evaluation
-                        .map(known -> known.metrics().score().value())
-                        .orElseGet(() -> evaluator.metric(inputs.test())));
+        Optional<Double> reported =
+                run.result().report().filter(report -> inputs.test().isEmpty()).map(RoundReport::value);
+        Optional<Double> value = evaluation
+                .map(known -> finalScore(known.metrics(), reported))
+                .or(() -> inputs.test().isEmpty() ? reported : Optional.of(evaluator.metric(inputs.test())));
         var result = new TrainingResult(
                 run, model, value, baselineLoss(inputs), evaluation, inputs.heldOutName(), out, export);
         screen.status("writing the model");
@@ -133,6 +133,17 @@ record ModelDelivery(Session session, Trainer trainer, Screen screen, Path out, 
         var unused = new Exporter(new GatewayLogSource(session), note -> {}).write(export, exported);
         screen.endStatus();
         return result;
+    }
+
+    /**
+     * The committee's figure, which scripts may look up among the rounds. The local measurement replaces it if it is false, or if its
+     * rounding to millionths erases a tiny RMSE or lifts a constant prediction above the baseline.
+     */
+    static double finalScore(HeldOutMetrics local, Optional<Double> reported) {
+        double measured = local.score().value();
+        return reported.filter(value -> Math.abs(value - measured) <= 1e-4 * measured)
+                .filter(value -> Double.compare(value, local.baseline()) == Double.compare(measured, local.baseline()))
+                .orElse(measured);
     }
 
     /** A language model's loss before training, on the data on which the result is measured. */

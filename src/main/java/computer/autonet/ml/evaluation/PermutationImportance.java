@@ -5,6 +5,7 @@ import computer.autonet.port.training.ExampleSchema;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
+import java.util.SplittableRandom;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 
@@ -40,6 +41,7 @@ public final class PermutationImportance {
     private final List<String> sources;
     private final Function<EncodedExamples, double[]> losses;
     private final int[] rows;
+    private final double[] weights;
     private final int[] donors;
     private final double[] intactLosses;
 
@@ -48,14 +50,11 @@ public final class PermutationImportance {
         this.examples = examples;
         this.sources = sources;
         this.losses = losses;
-        var sample = new ReservoirSample<Integer>(rowCount);
-        IntStream.range(0, examples.count()).forEach(sample::add);
-        List<Integer> order = sample.items();
-        int size = order.size();
-        this.rows = IntStream.range(0, rowCount).map(i -> order.get(i % size)).toArray();
-        this.donors = IntStream.range(0, rowCount)
-                .map(i -> order.get((i + 1 + i / size) % size))
-                .toArray();
+        var random = new SplittableRandom(0);
+        var sample = new WeightedRows(examples, rowCount, random);
+        this.rows = sample.rows;
+        this.weights = sample.weights;
+        this.donors = random.ints(rowCount, 0, examples.count()).toArray();
         this.intactLosses = losses.apply(examples.select(rows));
     }
 
@@ -100,7 +99,7 @@ public final class PermutationImportance {
         double[] shuffled = losses.apply(withShuffled(Set.copyOf(columns)));
         var increase = new RunningMoments();
         for (int i = 0; i < rows.length; i++) {
-            increase.add(shuffled[i] - intactLosses[i]);
+            increase.add(weights[i] * (shuffled[i] - intactLosses[i]));
         }
         int distinctRows = Math.min(rows.length, examples.count());
         return new Block(columns, ConfidenceInterval.normal(increase.mean(), increase.variance(), distinctRows));

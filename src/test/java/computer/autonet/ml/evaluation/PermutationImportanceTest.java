@@ -38,6 +38,29 @@ class PermutationImportanceTest {
                 .containsExactly("review");
     }
 
+    @Test
+    void aColumnThatMattersOnlyToARareClassIsMeasuredOnFewRows() {
+        var builder = EncodedExamples.builder(
+                new ExampleSchema(new ExampleSchema.Features(2, List.of()), new ExampleSchema.Classes(2)));
+        for (int i = 0; i < 20_000; i++) {
+            int fraud = i % 500 == 7 ? 1 : 0;
+            builder.addFeatures(new float[] {i % 3, fraud}, new int[0], fraud);
+        }
+
+        ColumnEffect first = PermutationImportance.measure(
+                        builder.build(),
+                        List.of("noise", "risk"),
+                        1_000_000_000,
+                        rows -> IntStream.range(0, rows.count())
+                                .mapToDouble(i -> rows.label(i) * (1 - rows.numeric(i, 1)))
+                                .toArray())
+                .get(0);
+
+        assertThat(first.column()).isEqualTo("risk");
+        assertThat(first.lossIncrease().low()).isPositive();
+        assertThat(first.lossIncrease().value()).isCloseTo(0.002, within(0.0007));
+    }
+
     @ParameterizedTest
     @CsvSource({"6, 7", "600, 180"})
     void theColumnsThatAModelUsesAreRankedInFewPasses(int numbers, int maxPasses) {
