@@ -173,7 +173,13 @@ final class ProjectFollower {
         if (round.report().filter(report -> !report.diverged().isEmpty()).isPresent()) {
             screen.line("warning    training diverged: its numbers overflowed; use a smaller --learning-rate");
         } else if (!round.accepted().isEmpty() && round.unaveraged().containsAll(round.accepted())) {
-            screen.line("note       the updates raised the validation loss, so none was used");
+            // After earlier progress this is ordinary overfitting, which needs no action.
+            if (round.round() == 1) {
+                screen.line(
+                        "warning    training diverged or overfitted, so no update was used; use a smaller --learning-rate");
+            } else {
+                screen.line("note       the updates raised the validation loss, so none was used");
+            }
         }
         encoder.ifPresent(monitor -> monitor.printRound(session, round, screen));
     }
