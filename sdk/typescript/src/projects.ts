@@ -12,7 +12,7 @@ import {
 import { toHex, withKind } from "./ids.js";
 import { download, type DownloadedModel } from "./models.js";
 
-/** A training project. Round 0 stands for its result so far: the model with `rank` 1. */
+/** A training project. Round 0 is its latest model until it completes, and then its result (`rank` 1). */
 export class Project {
   readonly id: string;
   readonly #client: Client;

@@ -12,7 +12,7 @@ from .v1.project_pb2 import ProjectEvent, ProjectState, RoundSummary
 
 
 class Project:
-    """A training project. Round 0 stands for its result so far: the model with `rank` 1."""
+    """A training project. Round 0 is its latest model until it completes, and then its result (`rank` 1)."""
 
     def __init__(self, client: Client, project_id: str) -> None:
         self.id = with_kind("project", project_id)

@@ -26,29 +26,33 @@ final class Models {
         return queries.state(id, ProjectState.class).thenApply(found -> models(id, found.domain()));
     }
 
-    /** @param round 0 asks for the project's result */
+    /** @param round 0 asks for the latest model, or for the result of a complete project */
     CompletionStage<Model> find(computer.autonet.v1.ProcessId project, int round) {
-        return list(project).thenApply(models -> {
-            if (round < 0 || round > models.size() || models.isEmpty()) {
-                throw Problem.of(
-                        Status.Code.NOT_FOUND,
-                        "NO_SUCH_MODEL",
-                        models.isEmpty()
-                                ? "the project has published no model"
-                                : "round " + round + " has published no model, the last one is " + models.size(),
-                        models.isEmpty()
-                                ? "retry when a round is published; project show reports the progress"
-                                : "wait for the round, or ask for round 0, the result so far");
-            }
-            return round == 0 ? result(models) : models.get(round - 1);
-        });
+        ProcessId id = Queries.idOf(Kind.PROJECT, project);
+        return queries.state(id, ProjectState.class).thenApply(found -> find(id, found.domain(), round));
     }
 
-    /** BEST-04, CHAL-06. */
-    static Model result(List<Model> models) {
+    static Model find(ProcessId project, ProjectState state, int round) {
+        List<Model> models = models(project, state);
+        if (round < 0 || round > models.size() || models.isEmpty()) {
+            throw Problem.of(
+                    Status.Code.NOT_FOUND,
+                    "NO_SUCH_MODEL",
+                    models.isEmpty()
+                            ? "the project has published no model"
+                            : "round " + round + " has published no model, the last one is " + models.size(),
+                    models.isEmpty()
+                            ? "retry when a round is published; project show reports the progress"
+                            : "wait for the round, or ask for round 0");
+        }
+        return round == 0 ? current(models, state.getFounded().getStage().hasComplete()) : models.get(round - 1);
+    }
+
+    /** BEST-04, CHAL-06. Clients follow a running project by asking for round 0, so it must advance with every round. */
+    private static Model current(List<Model> models, boolean complete) {
         return models.stream()
-                .filter(model -> model.getRank() == 1)
-                .findFirst()
+                .filter(model -> complete ? model.getRank() == 1 : !model.hasWithdrawnBy())
+                .reduce((earlier, later) -> later)
                 .orElseThrow(() -> Problem.of(
                         Status.Code.NOT_FOUND,
                         "NO_SUCH_MODEL",

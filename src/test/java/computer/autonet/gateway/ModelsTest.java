@@ -20,15 +20,17 @@ import computer.autonet.protocol.task.BestRound;
 import computer.autonet.protocol.task.ScalingTerms;
 import computer.autonet.v1.Model;
 import computer.autonet.v1.ProjectState;
+import computer.autonet.v1.Stage;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class ModelsTest {
     private static final Hash HASH = Hash.digest("any");
+    private static final ProcessId PROJECT = new ProcessId(Kind.PROJECT, HASH);
 
     /** Four rounds, of which the last has the lowest loss and is withdrawn. */
-    private static List<Model> models(Optional<BestRound> term) {
+    private static ProjectState running(Optional<BestRound> term) {
         var blob = new BlobId(HASH);
         var data = new OwnerData(List.of(blob), blob, Optional.empty(), false, true).with(ScalingTerms.NONE.with(term));
         var recipe = new Recipe("mlp", 8, 8, 10, 1, 96, 32, 1_200, 8);
@@ -48,19 +50,33 @@ class ModelsTest {
                 .addWithdrawnBuilder()
                 .setRound(4)
                 .setTrial(Ids.toProto(new ProcessId(Kind.TASK, HASH)));
-        return Models.models(new ProcessId(Kind.PROJECT, HASH), state.build());
+        return state.build();
+    }
+
+    private static ProjectState complete(Optional<BestRound> term) {
+        var state = running(term).toBuilder();
+        state.getFoundedBuilder().getStageBuilder().setComplete(Stage.Complete.getDefaultInstance());
+        return state.build();
     }
 
     @Test
-    void best04RoundZeroIsTheValidModelWithTheLowestLoss() {
-        List<Model> models = models(Optional.of(new BestRound(0)));
+    void gate10RoundZeroFollowsARunningProjectPastItsBestRound() {
+        assertThat(Models.find(PROJECT, running(Optional.of(new BestRound(0))), 0)
+                        .getRound())
+                .isEqualTo(3);
+    }
 
-        assertThat(models).map(Model::getRank).containsExactly(2, 1, 3, 0);
-        assertThat(Models.result(models).getRound()).isEqualTo(2);
+    @Test
+    void best04RoundZeroOfACompleteProjectIsTheValidModelWithTheLowestLoss() {
+        ProjectState state = complete(Optional.of(new BestRound(0)));
+
+        assertThat(Models.models(PROJECT, state)).map(Model::getRank).containsExactly(2, 1, 3, 0);
+        assertThat(Models.find(PROJECT, state, 0).getRound()).isEqualTo(2);
     }
 
     @Test
     void gate10WithoutTheTermItIsTheNewestValidModel() {
-        assertThat(Models.result(models(Optional.empty())).getRound()).isEqualTo(3);
+        assertThat(Models.find(PROJECT, complete(Optional.empty()), 0).getRound())
+                .isEqualTo(3);
     }
 }

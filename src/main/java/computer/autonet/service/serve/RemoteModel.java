@@ -23,6 +23,7 @@ import computer.autonet.terminal.CliException;
 import computer.autonet.terminal.Session;
 import computer.autonet.v1.GetModelRequest;
 import computer.autonet.v1.InferRequest;
+import computer.autonet.v1.ListModelsRequest;
 import computer.autonet.v1.Model;
 import computer.autonet.v1.Prediction;
 import computer.autonet.v1.Recipe;
@@ -71,10 +72,19 @@ public final class RemoteModel {
         return new RemoteModel(session, published(session, id, round));
     }
 
+    /** For round 0 this is the best model so far, although a gateway returns the latest until the project completes (GATE-10). */
     public static Model published(Session session, ProcessId project, int round) {
         var request =
                 GetModelRequest.newBuilder().setProject(Ids.toProto(project)).setRound(round);
-        return session.await(session.gateway().getModel(request.build())).getModel();
+        Model model = session.await(session.gateway().getModel(request.build())).getModel();
+        if (round != 0 || model.getRank() <= 1) {
+            return model;
+        }
+        var all = ListModelsRequest.newBuilder().setProject(request.getProject());
+        return session.await(session.gateway().listModels(all.build())).getModelsList().stream()
+                .filter(each -> each.getRank() == 1)
+                .findFirst()
+                .orElse(model);
     }
 
     public static ModelDefinition definition(Model model) {

@@ -39,19 +39,41 @@ public class ModelCommandsTest extends AtAShell {
 
     public static byte[] publish(Shell shell, String project, Parameters model) {
         byte[] parameters = model.encode();
-        shell.network.publish(
-                Model.newBuilder()
-                        .setProject(Ids.toProto(ProcessId.parse(project)))
-                        .setRound(1)
-                        .setId(ByteString.copyFrom(BlobId.of(parameters).hash().toArray()))
-                        .setRecipe(Recipe.newBuilder()
-                                .setModel("mlp")
-                                .setRows(8)
-                                .setCols(8)
-                                .setClasses(10))
-                        .build(),
-                parameters);
+        shell.network.publish(describe(project, parameters).build(), parameters);
         return parameters;
+    }
+
+    private static Model.Builder describe(String project, byte[] parameters) {
+        return Model.newBuilder()
+                .setProject(Ids.toProto(ProcessId.parse(project)))
+                .setRound(1)
+                .setId(ByteString.copyFrom(BlobId.of(parameters).hash().toArray()))
+                .setRecipe(Recipe.newBuilder()
+                        .setModel("mlp")
+                        .setRows(8)
+                        .setCols(8)
+                        .setClasses(10));
+    }
+
+    @Test
+    void best04CommandsTakeTheBestRoundWhileTheGatewayReturnsTheLatest() throws IOException {
+        String project = project();
+        for (int round = 1; round <= 2; round++) {
+            byte[] parameters = Parameters.of(round).encode();
+            shell.network.publish(
+                    describe(project, parameters).setRound(round).setRank(round).build(), parameters);
+        }
+        Path file = temp.resolve("model.bin");
+
+        assertThat(ok("model", "list", project, "--json")
+                        .json()
+                        .get("resultRound")
+                        .asInt())
+                .isOne();
+        ok("model", "get", project, "--out", file.toString());
+        assertThat(file).hasBinaryContent(Parameters.of(1).encode());
+        ok("model", "get", project, "--round=2", "--out", file.toString());
+        assertThat(file).hasBinaryContent(Parameters.of(2).encode());
     }
 
     @Test
