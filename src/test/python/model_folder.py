@@ -244,7 +244,7 @@ def read_samples(path: Path) -> tuple[np.ndarray, int]:
     return samples * 256 + np.asarray(ImageOps.exif_transpose(image).convert("RGBA")), 65_535
 
 
-def resample(pixels, side, resampling):
+def resample(pixels: np.ndarray, side: int, resampling: dict) -> np.ndarray:
     from PIL import Image
 
     image, shorter = Image.fromarray(np.uint8(pixels)), resampling["shorterSide"]

@@ -12,15 +12,16 @@ import onnxruntime
 import torch
 from PIL import Image, ImageOps
 from safetensors.torch import save_file
+from torch import Tensor
 
 
-def with_timm(source, images):
+def with_timm(source: Path, images: list[Image.Image]) -> tuple[Tensor, Tensor]:
     import timm
 
     model = timm.create_model(f"local-dir:{source}", pretrained=True).eval()
     config = timm.data.resolve_model_data_config(model)
 
-    def prepare(**options):
+    def prepare(**options: bool) -> Tensor:
         transform = timm.data.create_transform(**config, **options)
         return torch.stack([transform(image) for image in images])
 
@@ -28,7 +29,7 @@ def with_timm(source, images):
     return prepare(normalize=False), features
 
 
-def with_transformers(source, images, side):
+def with_transformers(source: Path, images: list[Image.Image], side: int) -> tuple[Tensor, Tensor]:
     from transformers import AutoImageProcessor, AutoModel
 
     model = AutoModel.from_pretrained(source).eval()
@@ -37,7 +38,7 @@ def with_transformers(source, images, side):
         processor.size = {"shortest_edge": 256 * side // 224}
         processor.crop_size = {"height": side, "width": side}
 
-    def prepare(**options):
+    def prepare(**options: bool) -> Tensor:
         return processor(images, return_tensors="pt", **options).pixel_values
 
     result = model(prepare())
@@ -47,7 +48,7 @@ def with_transformers(source, images, side):
     return pixels, result.last_hidden_state[:, 0]
 
 
-def main(source, folder, side):
+def main(source: Path, folder: Path, side: int) -> None:
     torch.set_num_threads(1)
     torch.set_grad_enabled(False)
     paths = sorted(folder.glob("images/*/*"))

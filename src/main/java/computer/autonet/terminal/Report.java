@@ -133,13 +133,12 @@ public final class Report {
             text.append(name).append(": none\n");
             return;
         }
-        List<String> columns = new ArrayList<>();
-        for (Object row : rows) {
-            ((Report) row)
-                    .values.keySet().stream().filter(c -> !columns.contains(c)).forEach(columns::add);
-        }
+        List<String> columns = rows.stream()
+                .flatMap(row -> ((Report) row).values.keySet().stream())
+                .distinct()
+                .toList();
         List<List<String>> cells = new ArrayList<>();
-        cells.add(columns);
+        cells.add(columns.stream().map(TerminalText::escape).toList());
         for (Object row : rows) {
             cells.add(columns.stream()
                     .map(c -> Optional.ofNullable(((Report) row).values.get(c))

@@ -67,6 +67,14 @@ class PredictionColumnsTest {
         return temp.resolve("out.csv");
     }
 
+    private static String printed(Path data, String keep) {
+        var text = new StringWriter();
+        new CommandLine(new PredictCommand())
+                .setOut(new PrintWriter(text))
+                .execute(model.toString(), data.toString(), "--keep=" + keep, "--probabilities");
+        return text.toString();
+    }
+
     private List<CSVRecord> written() throws IOException {
         try (var parser = CSVParser.parse(
                 out(), UTF_8, CSVFormat.RFC4180.builder().setHeader().get())) {
@@ -160,12 +168,24 @@ class PredictionColumnsTest {
                         .toString())
                 .contains("2 kept cells");
         assertThat(written()).map(row -> row.get("id")).startsWith("'=SUM(1)", "'-a|b!c");
-        var text = new StringWriter();
-        new CommandLine(new PredictCommand())
-                .setOut(new PrintWriter(text))
-                .execute(model.toString(), data.toString(), "--keep=id", "--probabilities");
-        assertThat(text.toString())
+        assertThat(printed(data, "id"))
                 .contains("probability  probability_no  probability_yes, sure  id\n", " =SUM(1)\n", "a\\u202eb");
+    }
+
+    @Test
+    void aColumnNameStaysTextInATerminal() throws IOException {
+        String name = "a\u001b[2Jb";
+        assertThat(printed(input("x," + name + "\n0,1\n"), name))
+                .contains("a\\u001b[2Jb\n")
+                .doesNotContain(name);
+    }
+
+    @Test
+    void oneLongKeptCellCannotInflateThePrintedTable() throws IOException {
+        Path data = input("x,id\n0," + "a".repeat(30_000) + "\n" + "0,b\n".repeat(700));
+        var command = CommandLine.populateCommand(new PredictCommand(), model.toString(), data.toString(), "--keep=id");
+        assertThatThrownBy(command::call).hasMessageContainingAll("cannot be printed", "--out");
+        assertThat(predict(model, data, "--keep=id").get("predictions")).hasSize(701);
     }
 
     @Test
