@@ -6,13 +6,12 @@ import com.fasterxml.jackson.databind.JsonNode;
 import computer.autonet.ml.model.vision.TinyBackbone;
 import computer.autonet.port.file.Folders;
 import computer.autonet.service.serve.ServerUnderTest;
+import computer.autonet.testkit.LocalModels;
 import computer.autonet.testkit.Printed;
 import computer.autonet.testkit.TestData;
-import java.awt.image.BufferedImage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import javax.imageio.ImageIO;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -27,13 +26,7 @@ class TrainVisionTest {
     @Tag("integration")
     @Timeout(600)
     void aBackboneFromAFolderIsTrainedSavedAndServed() throws IOException {
-        Path photos = folder.resolve("photos");
-        for (int i = 0; i < 20; i++) {
-            var image = new BufferedImage(1, 1, BufferedImage.TYPE_INT_RGB);
-            image.setRGB(0, 0, (200 + i) << (i % 2 * 16));
-            Path label = Files.createDirectories(photos.resolve(i % 2 == 0 ? "blue" : "red"));
-            ImageIO.write(image, "png", label.resolve(i + ".png").toFile());
-        }
+        Path photos = LocalModels.images(folder.resolve("photos"));
         Path backbone = TinyBackbone.write(folder.resolve("backbone"));
 
         new TrainRuns(folder).train("model", photos, "--model", backbone, "--rounds=1", "--learning-rate=0.1");

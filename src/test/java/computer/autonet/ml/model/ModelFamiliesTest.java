@@ -82,20 +82,20 @@ class ModelFamiliesTest {
         EncodedExamples examples = sample.examples(7);
         ModelManifest manifest = sample.design().manifest();
         TrainingPoint start = TrainingPoint.start(model.initial(1));
-        TrainedSegment whole = model.advance(new TrainingPlan(manifest, 3, 30, 4, 10_000, 30), start, examples);
-        var segmented = new TrainingPlan(manifest, 3, 30, 4, 10_000, 27);
+        // The uncentred features of a random transformer differ little between images, so its head converges slowly.
+        int steps = sample == SampleModel.FROZEN_VIT ? 300 : 30;
+        TrainedSegment whole = model.advance(new TrainingPlan(manifest, 3, steps, 4, 10_000, steps), start, examples);
+        var segmented = new TrainingPlan(manifest, 3, steps, 4, 10_000, steps - 3);
         TrainedSegment last = sample.open()
                 .advance(segmented, model.advance(segmented, start, examples).end(), examples);
 
         assertThat(last.end().root()).isEqualTo(whole.end().root());
         assertThat(whole.losses()).endsWith(last.losses());
         assertThat(whole.end().hasOrdinaryMoments()).isTrue();
-        // The class token of a random transformer depends little on the image.
-        double share = sample == SampleModel.FROZEN_VIT ? 0.7 : 0.6;
         assertThat(Arrays.stream(model.evaluate(whole.end().parameters(), examples)
                                 .losses())
                         .sum())
-                .isLessThan(share
+                .isLessThan(0.6
                         * Arrays.stream(model.evaluate(start.parameters(), examples)
                                         .losses())
                                 .sum());

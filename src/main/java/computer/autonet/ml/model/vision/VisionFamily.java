@@ -8,12 +8,15 @@ import computer.autonet.ml.model.NeuralNetwork;
 import computer.autonet.ml.model.Objective;
 import computer.autonet.ml.model.RandomExamples;
 import computer.autonet.ml.tensor.FloatMatrix;
+import computer.autonet.ml.weights.NamedTensor;
+import computer.autonet.ml.weights.Safetensors;
 import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.ExampleSchema;
 import computer.autonet.port.training.ModelManifest;
 import computer.autonet.port.training.TrainingException;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.function.BiFunction;
@@ -45,27 +48,42 @@ public final class VisionFamily extends CpuFamily {
         Path folder = request.pretrained().get();
         BackboneConfig config = BackboneConfig.read(folder);
         var checkpoint = new BackboneCheckpoint(folder, config);
-        Design design = design(request, config.settings(), penalty(request, 10, 0.1), checkpoint::read);
+        ExampleSchema schema = request.sample().schema();
+        Map<String, byte[]> blobs = encode(schema, config.settings(), checkpoint::read);
         checkpoint.requireAllLayersRead();
-        return design;
+        var frozen = new FrozenWeights(blobs);
+        var uncentered = (VisionNetwork) network(schema, new ModelSettings(config.settings()), frozen);
+        frozen.load();
+        putCentering(blobs, uncentered.centeringBias(request.sample()));
+        return assemble(request, config.settings(), penalty(request, 10, 0.1), blobs);
     }
 
-    private Design design(
-            Request request, Map<String, String> settings, double penalty, BiFunction<String, int[], float[]> weights) {
-        ExampleSchema schema = request.sample().schema();
+    /** The frozen blobs, with a centring bias of zero. */
+    private Map<String, byte[]> encode(
+            ExampleSchema schema, Map<String, String> settings, BiFunction<String, int[], float[]> weights) {
         requireSupported(schema);
-        LayerSizes sizes = VisionNetwork.requireFits(Backbone.read(new ModelSettings(settings)), side(schema));
-        return assemble(request, settings, penalty, FrozenWeights.encode(sizes.tensors(), weights));
+        Backbone backbone = Backbone.read(new ModelSettings(settings));
+        LayerSizes sizes = VisionNetwork.requireFits(backbone, side(schema));
+        Map<String, byte[]> blobs = FrozenWeights.encode(sizes.tensors(), weights);
+        putCentering(blobs, new float[backbone.width()]);
+        return blobs;
+    }
+
+    /** A blob of its own, so that projects with different data share the backbone's blobs. */
+    private static void putCentering(Map<String, byte[]> blobs, float[] bias) {
+        var tensor = new NamedTensor(VisionNetwork.CENTERING, new int[] {bias.length}, bias);
+        blobs.put("centering.safetensors", Safetensors.write(List.of(tensor), Map.of()));
     }
 
     /** A model with seeded random frozen weights: it costs as much as a pretrained one and needs no download. */
     public Design withRandomWeights(SampleBackbone backbone, EncodedExamples sample) {
         var random = new SplittableRandom(1);
-        return design(RandomExamples.request(sample, 0), backbone.settings(), 0.001, (name, shape) -> {
+        Map<String, byte[]> blobs = encode(sample.schema(), backbone.settings(), (name, shape) -> {
             int inputs = Arrays.stream(shape).skip(1).reduce(1, Math::multiplyExact);
             double bound = name.endsWith(Layers.BIAS) ? 0.02 : Math.sqrt(3.0 / inputs);
             return FloatMatrix.uniform(shape[0], inputs, bound, random).values();
         });
+        return assemble(RandomExamples.request(sample, 0), backbone.settings(), 0.001, blobs);
     }
 
     @Override

@@ -4,6 +4,7 @@ import computer.autonet.ml.model.FeatureCache;
 import computer.autonet.ml.model.FrozenWeights;
 import computer.autonet.ml.model.NeuralNetwork;
 import computer.autonet.ml.model.ParameterLayout;
+import computer.autonet.ml.tensor.CpuOps;
 import computer.autonet.ml.tensor.FloatMatrix;
 import computer.autonet.ml.tensor.Ops;
 import computer.autonet.ml.weights.NamedTensor;
@@ -20,8 +21,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** A linear head on the cached features of a frozen backbone (VISION-01, VISION-04). */
+/** A linear head on the cached features of a frozen backbone (VISION-01, VISION-04, VISION-05). */
 final class VisionNetwork implements NeuralNetwork {
+    /** The frozen bias of the features' layer normalization. */
+    static final String CENTERING = "centering.bias";
+
+    /** The mean of this many images has an error of about a sixth of the features' spread. */
+    private static final int CENTERING_IMAGES = 32;
+
     private static final String HEAD = "head";
     private static final float EPSILON = 1e-6f;
     private static final int MICRO_BATCH = 128;
@@ -51,6 +58,7 @@ final class VisionNetwork implements NeuralNetwork {
         this.ones = FloatMatrix.zeros(1, backbone.width());
         Arrays.fill(ones.values(), 1);
         frozen.declareStored(sizes.tensors());
+        frozen.declareStored(Map.of(CENTERING, new int[] {backbone.width()}));
         layout.addLayer(HEAD, 0, outputs, backbone.width());
     }
 
@@ -86,18 +94,34 @@ final class VisionNetwork implements NeuralNetwork {
         return NeuralNetwork.split(indices, index -> 1, MICRO_BATCH);
     }
 
-    /** Standardizing each image's features lets one learning rate suit all backbones. */
     @Override
     public <T> T forward(Ops<T> ops, Function<String, T> parameters, EncodedExamples examples, int[] indices) {
+        return NeuralNetwork.linear(ops, parameters, HEAD, standardized(ops, examples, indices));
+    }
+
+    /**
+     * The bias that centres the head's inputs, given a current bias of zero. Similar images share most of their features. Without
+     * centring, each solver fits that shared part to its shard's class frequencies, and the average can predict only one class.
+     */
+    float[] centeringBias(EncodedExamples sample) {
+        int count = Math.min(CENTERING_IMAGES, sample.count());
+        int[] indices = new int[count];
+        Arrays.setAll(indices, i -> (int) ((long) i * sample.count() / count));
+        var ops = new CpuOps(1);
+        float[] values = ops.values(standardized(ops, sample, indices));
+        float[] bias = new float[backbone.width()];
+        for (int i = 0; i < values.length; i++) {
+            bias[i % bias.length] -= values[i] / count;
+        }
+        return bias;
+    }
+
+    /** Standardizing each image's features lets one learning rate suit all backbones. */
+    private <T> T standardized(Ops<T> ops, EncodedExamples examples, int[] indices) {
         FloatMatrix features = FloatMatrix.zeros(indices.length, backbone.width());
         cache.get(ops, examples, indices, missing -> features(ops, examples, missing))
                 .forEach(FloatBuffer.wrap(features.values())::put);
-        T standardized = ops.layerNorm(
-                ops.constant(features),
-                ops.constant(ones),
-                ops.constant(FloatMatrix.zeros(1, backbone.width())),
-                EPSILON);
-        return NeuralNetwork.linear(ops, parameters, HEAD, standardized);
+        return ops.layerNorm(ops.constant(features), ops.constant(ones), ops.constant(weights.row(CENTERING)), EPSILON);
     }
 
     /** Runs the backbone, without the cache. */
@@ -136,7 +160,8 @@ final class VisionNetwork implements NeuralNetwork {
                 "LayerNormalization",
                 Map.of("epsilon", EPSILON),
                 features,
-                graph.stored("ones", StoredTensor.of(ones.values()), width));
+                graph.stored("ones", StoredTensor.of(ones.values()), width),
+                graph.stored(CENTERING, frozen.stored(CENTERING), width));
         graph.output("output", layers.linear(HEAD, standardized, width, outputs), outputs);
         graph.output("features", features, width);
         return Optional.of(graph.finish());

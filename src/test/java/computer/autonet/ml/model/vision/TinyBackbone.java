@@ -41,7 +41,7 @@ public final class TinyBackbone {
                 (name, shape) -> FloatMatrix.uniform(
                                 1,
                                 Arrays.stream(shape).reduce(1, Math::multiplyExact),
-                                name.matches(".*(weight|lambda1)") ? 0.5 : 0.001,
+                                name.endsWith(Layers.BIAS) ? 0.01 : 0.5,
                                 random)
                         .values());
         Files.write(
