@@ -17,6 +17,8 @@ import java.util.Optional;
  * @param model the equivalent value of {@code --model}
  */
 record AutoModel(String model, String description, Optional<Download> download) {
+    static final String NAME = "auto";
+
     private static final String LANGUAGE_MODEL = "HuggingFaceTB/SmolLM2-135M-Instruct";
     private static final String LOCAL_COPY = "give --model a folder that holds a copy";
 
@@ -24,7 +26,7 @@ record AutoModel(String model, String description, Optional<Download> download) 
     record Download(String name, String offline) {}
 
     static boolean isChosen(ModelDesigner.Choice choice) {
-        return choice.model().equals(Optional.of("auto"));
+        return choice.model().equals(Optional.of(NAME));
     }
 
     static AutoModel of(DataKind kind) {

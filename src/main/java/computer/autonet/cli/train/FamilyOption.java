@@ -2,6 +2,7 @@ package computer.autonet.cli.train;
 
 import computer.autonet.ml.model.jepa.JepaFamily;
 import computer.autonet.ml.model.trees.TreesFamily;
+import computer.autonet.ml.model.vision.VisionFamily;
 import computer.autonet.port.training.ModelDesigner;
 import computer.autonet.service.settings.UserError;
 import java.util.EnumSet;
@@ -12,13 +13,18 @@ import picocli.CommandLine.ParseResult;
 
 /** The options that only some model families take. A combination that a release accepted must stay accepted. */
 enum FamilyOption {
+    /** A plug-in family decides for itself whether it takes a rank. */
     LORA(
             "--lora",
-            Scope.ONLY,
+            Scope.EXCEPT,
             "adapts a pretrained text model",
-            "leave it out, or name a text column with --text",
-            "bert",
-            "llama"),
+            "leave it out, or use a text encoder with --text COLUMN; for an ONNX model, name the tensors with --train",
+            "mlp",
+            "cnn",
+            "onnx",
+            JepaFamily.NAME,
+            TreesFamily.NAME,
+            VisionFamily.NAME),
     TRAIN(
             "--train",
             Scope.ONLY,

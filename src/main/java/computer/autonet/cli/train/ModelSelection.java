@@ -45,12 +45,12 @@ final class ModelSelection {
         if (choice.from().isPresent() && !choice.trainable().isEmpty()) {
             throw new UserError("FLAG_INVALID", "--from already fixes the tensors to train", "leave out --train");
         }
-        this.choice = choice;
+        this.choice = LocalModelName.resolve(choice, Path.of("."));
         this.options = options;
         this.project = project;
         this.progress = progress;
         this.model = new InitialModel(
-                AutoModel.isChosen(choice) ? naming(Optional.empty()) : choice, TextUse.ALONE, progress);
+                AutoModel.isChosen(this.choice) ? naming(Optional.empty()) : this.choice, TextUse.ALONE, progress);
     }
 
     DataAnalysis analyze(DataImporter importer, Path data) {

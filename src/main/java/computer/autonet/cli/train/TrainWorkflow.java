@@ -113,7 +113,7 @@ record TrainWorkflow(Screen screen, DataImporter importer, Trainer trainer, Loca
      */
     Optional<Prepared> earlierRun(
             Path path, RecipeFlags flags, List<byte[]> candidates, Predicate<TrainingOrder> isStarted) {
-        if (flags.trials > 1 || AutoModel.isChosen(flags.training.choice())) {
+        if (flags.trials > 1 || AutoModel.isChosen(LocalModelName.resolve(flags.training.choice(), Path.of(".")))) {
             return Optional.empty();
         }
         screen.status("looking for an earlier run");

@@ -12,6 +12,7 @@ import computer.autonet.ml.data.hub.PretrainedModel;
 import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.ModelDesigner;
 import computer.autonet.port.training.SavedModel;
+import computer.autonet.port.training.TrainingException;
 import computer.autonet.testkit.Forked;
 import computer.autonet.testkit.LocalModels;
 import java.io.IOException;
@@ -105,15 +106,43 @@ class ModelSelectionTest {
                 Files.writeString(folder.resolve("play.txt"), "HAMLET\nTo be, or not to be.\nThat is the question.\n");
         Path chats = Files.writeString(folder.resolve("chats.jsonl"), """
                 {"messages": [{"role": "user", "content": "Hi"}, {"role": "assistant", "content": "Hello"}]}
+                """);
+        Path pairs = Files.writeString(folder.resolve("pairs.jsonl"), """
+                {"prompt": [{"role": "user", "content": "Hi"}], "completion": [{"role": "assistant", "content": "Hello"}]}
                 """.repeat(2));
+        Path envelope = Files.writeString(folder.resolve("rows.json"), "{\"data\": [{\"x\": 1, \"y\": 2}]}");
 
         assertThat(kind(photos)).isEqualTo(DataKind.PHOTOS);
         assertThat(kind(photos.resolve("red"))).isEqualTo(DataKind.UNLABELLED_IMAGES);
         assertThat(kind(Path.of("digits"))).isEqualTo(DataKind.IDX_IMAGES);
-        assertThat(List.of(kind(prose), kind(chats), kind(reviews, "--task=GENERATION")))
+        assertThat(List.of(kind(prose), kind(chats), kind(pairs), kind(reviews, "--task=GENERATION")))
                 .containsOnly(DataKind.CORPUS);
+        assertThat(kind(envelope)).isEqualTo(DataKind.TABLE);
         assertThat(kind(reviews)).as("a forgotten label").isEqualTo(DataKind.TABLE);
         assertThat(kind(reviews, "--text=text")).isEqualTo(DataKind.TABLE_WITH_TEXT);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"auto", "trees", "vision"})
+    void aKeywordStillNamesALocalModelButNotDataOrAResult(String name) throws IOException {
+        var choice = new ModelDesigner.Choice(Optional.of(name), 0, Optional.empty(), 1);
+        Path path = folder.resolve(name);
+        Files.writeString(path, "x,y\n1,2\n");
+        assertThat(LocalModelName.resolve(choice, folder)).isEqualTo(choice);
+        Files.write(path, new byte[] {8, 9});
+        assertThat(LocalModelName.resolve(choice, folder).model()).contains(path.toString());
+        Files.delete(path);
+        LocalModels.tinyEncoder(path);
+        assertThat(LocalModelName.resolve(choice, folder).model()).contains(path.toString());
+        Files.writeString(path.resolve("config.json"), "{\"format\": \"autonet-model-1\"}");
+        assertThat(LocalModelName.resolve(choice, folder)).isEqualTo(choice);
+    }
+
+    @Test
+    void aPlugInFamilyDecidesWhetherItTakesLora() {
+        assertThatThrownBy(() -> family(LocalModels.PENGUINS, RecipeFlags.Scaling.ON, "--model=toy-linear", "--lora=4"))
+                .isInstanceOf(TrainingException.class)
+                .hasMessageContaining("--lora");
     }
 
     @ParameterizedTest

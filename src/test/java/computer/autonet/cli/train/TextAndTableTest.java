@@ -43,8 +43,7 @@ class TextAndTableTest {
         for (int i = 0; i < rows; i++) {
             boolean good = random.nextBoolean();
             boolean cheap = random.nextBoolean();
-            String text =
-                    (good ? "good " : "bad ").repeat(3 + random.nextInt(3)).strip();
+            String text = List.of("", "very ", "it was ").get(random.nextInt(3)) + (good ? "good" : "bad");
             double price = (cheap ? 10 : 30) + random.nextDouble(10);
             csv.append(i + "," + text + "," + price + "," + (random.nextBoolean() ? "north" : "south") + ","
                     + (good == cheap ? "surprise" : "expected") + "\n");
@@ -60,7 +59,8 @@ class TextAndTableTest {
             DataAnalysis analysis = builder.analyze(importer, data);
             EncodedExamples examples =
                     EncodedExamples.parse(importer.whole(analysis).toBytes());
-            SavedModel start = builder.create(analysis, examples, 5_000);
+            // The L2 penalty falls with the example count. That of 200 rows outweighs a random encoder's weak signal.
+            SavedModel start = builder.create(analysis, examples, 1_000_000);
             float[] trained = start.open(1)
                     .advance(
                             new TrainingPlan(start.manifest(), 1, 500, 16, 7_000, 500),

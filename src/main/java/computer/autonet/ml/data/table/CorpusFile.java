@@ -77,7 +77,10 @@ public final class CorpusFile {
 
     /** False for a table that may as well have a label to predict. */
     public boolean isUnmistakable() {
-        return asTable()
+        // Unless its lists are expected, a file with one chat is read as an envelope around rows of messages.
+        List<String> lists =
+                CorpusRecord.FIELDS.stream().map(field -> field + ".0").toList();
+        return (isJson ? Optional.of(TableFile.open(file, lists)) : table)
                 .map(rows -> CorpusRecord.namesCorpus(
                         rows.columns().stream().map(Cells::columnKey).toList()))
                 .orElseGet(() -> CorpusTables.regularColumns(file).size() < 2);

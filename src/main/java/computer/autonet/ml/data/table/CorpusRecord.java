@@ -107,8 +107,10 @@ public final class CorpusRecord {
 
     /** Whether these are the flattened keys of chats, of prompts with replies, or of nothing but text. */
     static boolean namesCorpus(List<String> keys) {
-        boolean chats = keys.stream().anyMatch(key -> CHATS.stream().anyMatch(list -> key.startsWith(list + ".0.")));
-        return chats || namesPair(keys) || keys.equals(List.of(TEXT));
+        List<String> lists = FIELDS.stream()
+                .filter(field -> keys.stream().anyMatch(key -> key.startsWith(field + ".0.")))
+                .toList();
+        return !Collections.disjoint(lists, CHATS) || namesPair(lists) || namesPair(keys) || keys.equals(List.of(TEXT));
     }
 
     public long line() {
