@@ -49,7 +49,7 @@ record PyTorchPeer(Process process, String version) implements AutoCloseable {
         process.outputWriter().append(workload).append('\n').flush();
         String answer = process.inputReader().readLine();
         if (answer == null) {
-            throw new IOException("PyTorch ended during " + workload);
+            throw new IOException("the benchmark's child process ended during " + workload);
         }
         return Double.parseDouble(answer);
     }

@@ -109,7 +109,7 @@ final class TrainingBenchmark implements Benchmark {
         try {
             return PyTorchPeer.start(PyTorchPeer.interpreter(), scratch, script);
         } catch (IOException e) {
-            System.err.println("no comparison with PyTorch: " + e.getMessage()
+            System.err.println("no comparison with " + script + ": " + e.getMessage()
                     + "; set AUTONET_PYTHON to a Python with the packages of src/test/python/requirements.txt");
             return null;
         }

@@ -14,7 +14,8 @@ import java.util.TreeMap;
 
 /**
  * Boosting on a million rows beside LightGBM. Each side is a new process that reads the same file, then bins it and grows the same
- * number of equally large trees on one thread. Our time includes the JIT compiler and the garbage collector.
+ * number of equally large trees on one thread. Our time includes the JIT compiler and the garbage collector. Memory is each
+ * process's peak resident size when the last tree is grown, so it includes the runtime and the unbinned table.
  */
 final class TreeBenchmark {
     private static final int ROWS = 1_000_000;

@@ -17,6 +17,7 @@ record TreeDefaults(ExampleSchema schema, long rows) {
     private static final int WIDE_INPUTS = 200;
     private static final int RATE_MICROS = 200_000;
     private static final int WARM_UP_STEPS = 3 * USUAL_SOLVERS * STEPS;
+    private static final int FULL_PENALTY_ROWS_PER_CLASS = 80;
 
     /** The largest model that a gateway serves. */
     private static final int SERVED_PARAMETERS = 4 << 20;
@@ -54,7 +55,21 @@ record TreeDefaults(ExampleSchema schema, long rows) {
         }
         int minRows = rows < 200 ? 2 : rows < 50_000 ? 5 : 20;
         return new TreeSettings(
-                leaves, minRowsFactor * minRows, bins, penaltyMillis, 70, columnPercent, randomPercent, WARM_UP_STEPS);
+                leaves,
+                minRowsFactor * minRows,
+                bins,
+                scaledPenalty(penaltyMillis),
+                70,
+                columnPercent,
+                randomPercent,
+                WARM_UP_STEPS);
+    }
+
+    /** A class of few rows has a small Hessian. The full penalty would outweigh it, and the last round would end underfitted. */
+    private int scaledPenalty(int millis) {
+        int outputs = BoostingLoss.outputs(schema);
+        long rowsPerClass = Math.max(1, Math.min(FULL_PENALTY_ROWS_PER_CLASS, rows / outputs));
+        return outputs == 1 ? millis : (int) (millis * rowsPerClass / FULL_PENALTY_ROWS_PER_CLASS);
     }
 
     /** The rounds are a ceiling for early stopping. Where the vector is too small for them, rounds are cut before steps. */

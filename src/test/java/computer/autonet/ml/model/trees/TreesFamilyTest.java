@@ -12,6 +12,7 @@ import computer.autonet.port.training.TrainableModel;
 import computer.autonet.port.training.TrainingPlan;
 import computer.autonet.port.training.TrainingPoint;
 import computer.autonet.protocol.learning.Parameters;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -40,6 +41,7 @@ class TreesFamilyTest {
     @CsvSource({
         "8, 1, 2",
         "300, 7, 3",
+        "20, 4, 30",
         "60, 10000, 2",
         "1000000, 10000, 1",
         "100000000, 20, 2",
@@ -108,6 +110,21 @@ class TreesFamilyTest {
         assertThatThrownBy(
                         () -> model.advance(new TrainingPlan(manifest, 1, 1, 1, 1), TrainingPoint.start(trees), table))
                 .hasMessageContaining(problem);
+    }
+
+    @Test
+    void classesOfFewRowsAreFittedWithinTheDefaultSchedule() {
+        var builder = EncodedExamples.builder(SampleTrees.schema(1, List.of(), 7));
+        for (int row = 0; row < 56; row++) {
+            builder.addFeatures(new float[] {1 + row % 7}, new int[0], row % 7);
+        }
+        EncodedExamples tiny = builder.build();
+        ModelManifest design = family.design(RandomExamples.request(tiny, 0)).manifest();
+        ModelFamily.Hyperparameters schedule = family.defaults(design, tiny.count(), 1);
+        float[] trees =
+                SampleTrees.train(design, tiny, schedule.rounds() * schedule.steps(), schedule.learningRateMicros());
+        assertThat(Arrays.stream(SampleTrees.open(design).evaluate(trees, tiny).losses()))
+                .allMatch(loss -> loss < 0.001);
     }
 
     @Test
