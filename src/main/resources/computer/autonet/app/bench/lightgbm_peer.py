@@ -13,6 +13,7 @@ from typing import Any
 import numpy as np
 
 ROWS, NUMBERS, CATEGORIES = 1_000_000, 12, 6
+BLOCK_ROWS = 10_000
 SETTINGS = {
     "objective": "binary",
     "lambda_l2": 1,
@@ -25,12 +26,17 @@ SETTINGS = {
 def read_table() -> tuple[Any, Any]:
     path = Path(__file__).with_name("table.bin")
     row = np.dtype([("y", ">i4"), ("x", ">f4", NUMBERS), ("codes", ">u2", CATEGORIES)])
-    rows = np.fromfile(path, row, offset=path.stat().st_size - ROWS * row.itemsize)
     inputs = np.empty((ROWS, NUMBERS + CATEGORIES), np.float32)
-    inputs[:, NUMBERS:] = rows["codes"]
-    for column, values in enumerate(rows["x"].T):
-        inputs[:, column] = np.where(values == 0, np.nan, values)
-    return inputs, rows["y"].astype(np.float32)
+    labels = np.empty(ROWS, np.float32)
+    # Reading the whole file at once would take about as much memory as the fit.
+    for start in range(0, ROWS, BLOCK_ROWS):
+        offset = path.stat().st_size - (ROWS - start) * row.itemsize
+        rows = np.fromfile(path, row, BLOCK_ROWS, offset=offset)
+        block = slice(start, start + BLOCK_ROWS)
+        inputs[block, :NUMBERS] = np.where(rows["x"] == 0, np.nan, rows["x"])
+        inputs[block, NUMBERS:] = rows["codes"]
+        labels[block] = rows["y"]
+    return inputs, labels
 
 
 def main() -> None:
