@@ -12,7 +12,7 @@ import {
 import { toHex, withKind } from "./ids.js";
 import { download, type DownloadedModel } from "./models.js";
 
-/** A training project. Round 0 is its latest model until it completes, and then its result (`rank` 1). */
+/** A training project. Round 0 stands for its latest model. */
 export class Project {
   readonly id: string;
   readonly #client: Client;
@@ -54,6 +54,11 @@ export class Project {
 
   async models(): Promise<Model[]> {
     return (await this.#client.gateway.call((api) => api.listModels({ project: this.#process }))).models;
+  }
+
+  /** The round of the project's result so far; 0, the latest, if the gateway ranks no model. */
+  async bestRound(): Promise<number> {
+    return (await this.models()).find((model) => model.rank === 1)?.round ?? 0;
   }
 
   async downloadModel(round = 0): Promise<DownloadedModel> {

@@ -122,6 +122,7 @@ test("Network: a balance proof holds only unchanged and for its owner", async (t
 test("Network: paid inference equals free inference and keeps its budget", async (t) => {
   const client = await connect(t);
   const [project] = await Project.all(client);
+  assert.equal((await project.models())[(await project.bestRound()) - 1].rank, 1);
   assert.ok((await project.downloadModel()).files.get("preprocessing.json").includes("Adelie"));
   const [sample, price] = [JSON.parse(env.SAMPLE), atn(env.PRICE)];
   const [free] = await project.infer([sample]);

@@ -12,7 +12,7 @@ from .v1.project_pb2 import ProjectEvent, ProjectState, RoundSummary
 
 
 class Project:
-    """A training project. Round 0 is its latest model until it completes, and then its result (`rank` 1)."""
+    """A training project. Round 0 stands for its latest model."""
 
     def __init__(self, client: Client, project_id: str) -> None:
         self.id = with_kind("project", project_id)
@@ -47,6 +47,10 @@ class Project:
 
     def models(self) -> list[api.Model]:
         return list(self._gateway.call(api.ListModelsRequest(project=self._process), api.ListModelsResponse).models)
+
+    def best_round(self) -> int:
+        """The round of the project's result so far; 0, the latest, if the gateway ranks no model."""
+        return next((model.round for model in self.models() if model.rank == 1), 0)
 
     def download_model(self, round: int = 0) -> DownloadedModel:
         request = api.GetModelRequest(project=self._process, round=round)

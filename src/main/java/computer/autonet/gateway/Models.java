@@ -26,7 +26,7 @@ final class Models {
         return queries.state(id, ProjectState.class).thenApply(found -> models(id, found.domain()));
     }
 
-    /** @param round 0 asks for the latest model, or for the result of a complete project */
+    /** @param round 0 asks for the latest */
     CompletionStage<Model> find(computer.autonet.v1.ProcessId project, int round) {
         ProcessId id = Queries.idOf(Kind.PROJECT, project);
         return queries.state(id, ProjectState.class).thenApply(found -> find(id, found.domain(), round));
@@ -43,15 +43,15 @@ final class Models {
                             : "round " + round + " has published no model, the last one is " + models.size(),
                     models.isEmpty()
                             ? "retry when a round is published; project show reports the progress"
-                            : "wait for the round, or ask for round 0");
+                            : "wait for the round, or ask for round 0, the latest");
         }
-        return round == 0 ? current(models, state.getFounded().getStage().hasComplete()) : models.get(round - 1);
+        return round == 0 ? latest(models) : models.get(round - 1);
     }
 
-    /** BEST-04, CHAL-06. Clients follow a running project by asking for round 0, so it must advance with every round. */
-    private static Model current(List<Model> models, boolean complete) {
+    /** CHAL-06. Clients follow a project by asking for round 0, so it must advance with every round. */
+    private static Model latest(List<Model> models) {
         return models.stream()
-                .filter(model -> complete ? model.getRank() == 1 : !model.hasWithdrawnBy())
+                .filter(model -> !model.hasWithdrawnBy())
                 .reduce((earlier, later) -> later)
                 .orElseThrow(() -> Problem.of(
                         Status.Code.NOT_FOUND,

@@ -67,16 +67,17 @@ class ModelsTest {
     }
 
     @Test
-    void best04RoundZeroOfACompleteProjectIsTheValidModelWithTheLowestLoss() {
+    void best04RanksFollowTheLossAndRoundZeroStaysTheLatestAfterCompletion() {
         ProjectState state = complete(Optional.of(new BestRound(0)));
 
         assertThat(Models.models(PROJECT, state)).map(Model::getRank).containsExactly(2, 1, 3, 0);
-        assertThat(Models.find(PROJECT, state, 0).getRound()).isEqualTo(2);
+        assertThat(Models.find(PROJECT, state, 0).getRound()).isEqualTo(3);
     }
 
     @Test
-    void gate10WithoutTheTermItIsTheNewestValidModel() {
-        assertThat(Models.find(PROJECT, complete(Optional.empty()), 0).getRound())
-                .isEqualTo(3);
+    void best04WithoutTheTermTheNewestValidModelRanksFirst() {
+        assertThat(Models.models(PROJECT, complete(Optional.empty())))
+                .map(Model::getRank)
+                .containsExactly(3, 2, 1, 0);
     }
 }

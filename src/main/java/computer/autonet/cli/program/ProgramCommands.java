@@ -157,7 +157,7 @@ public final class ProgramCommands implements Runnable {
             @Option(
                             names = "--model",
                             paramLabel = "PROJECT",
-                            description = "Project whose current result the program can query (Action=Infer).")
+                            description = "Project whose latest model the program can query (Action=Infer).")
                     @Nullable
                     String project,
             @Option(names = "--no-wait", description = "Do not wait for the program to start.") boolean noWait,

@@ -72,7 +72,7 @@ public final class RemoteModel {
         return new RemoteModel(session, published(session, id, round));
     }
 
-    /** For round 0 this is the best model so far, although a gateway returns the latest until the project completes (GATE-10). */
+    /** For round 0 this is the best model so far, although a gateway returns the latest (GATE-10). */
     public static Model published(Session session, ProcessId project, int round) {
         var request =
                 GetModelRequest.newBuilder().setProject(Ids.toProto(project)).setRound(round);
