@@ -1,10 +1,10 @@
 package computer.autonet.cli.train;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import computer.autonet.ml.data.hub.ModelHub;
 import computer.autonet.ml.model.trees.TreesFamily;
 import computer.autonet.ml.model.vision.VisionFamily;
 import computer.autonet.port.training.ModelDesigner;
+import computer.autonet.support.JsonMappers;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -42,9 +42,7 @@ final class LocalModelName {
         try (InputStream in = Files.newInputStream(isFile ? path : path.resolve(ModelHub.CONFIG))) {
             return isFile
                     ? in.read() == ONNX_FIRST_BYTE
-                    : new ObjectMapper()
-                            .readTree(in.readNBytes(MAX_CONFIG_BYTES))
-                            .has("model_type");
+                    : JsonMappers.JSON.readTree(in.readNBytes(MAX_CONFIG_BYTES)).has("model_type");
         } catch (IOException unreadable) {
             return false;
         }
