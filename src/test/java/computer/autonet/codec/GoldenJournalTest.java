@@ -37,6 +37,7 @@ import computer.autonet.protocol.process.TimeMark;
 import computer.autonet.protocol.project.DeclaredModel;
 import computer.autonet.protocol.project.OwnerData;
 import computer.autonet.protocol.proposal.ProposalReview;
+import computer.autonet.protocol.task.BestRound;
 import computer.autonet.protocol.task.DataAssignment;
 import computer.autonet.protocol.task.RoundReport;
 import computer.autonet.protocol.task.Safeguards;
@@ -74,7 +75,8 @@ class GoldenJournalTest {
             RoundReport.class,
             DeclaredModel.class,
             Safeguards.class,
-            ScalingTerms.class);
+            ScalingTerms.class,
+            BestRound.class);
 
     /** The other components that came with {@link Safeguards}, and their values in version 1. */
     private static final Map<String, Object> WITH_SAFEGUARDS = Map.of(
@@ -111,6 +113,10 @@ class GoldenJournalTest {
             Optional.empty(),
             "ProjectState.Founded.scaling",
             Optional.empty());
+
+    /** The components that came with {@link BestRound}, and their earlier values. */
+    private static final Map<String, Object> WITH_BEST_ROUND =
+            Map.of("RoundReport.baseLossMicros", 0L, "ScalingState.losses", List.of());
 
     private Optional<Type> extension = Optional.empty();
     private Asset asset = Asset.ATN;
@@ -288,7 +294,11 @@ class GoldenJournalTest {
     }
 
     private boolean isScaled() {
-        return extension.equals(Optional.of(ScalingTerms.class));
+        return extension.equals(Optional.of(ScalingTerms.class)) || isRanked();
+    }
+
+    private boolean isRanked() {
+        return extension.equals(Optional.of(BestRound.class));
     }
 
     private Object sample(Type type) throws Exception {
@@ -300,7 +310,10 @@ class GoldenJournalTest {
             if (generic.getRawType() == Optional.class) {
                 boolean holdsScaling = isScaled()
                         && List.<Type>of(OwnerData.class, DataAssignment.class).contains(arguments[0]);
+                boolean holdsRanking = isRanked()
+                        && List.<Type>of(ScalingTerms.class, RoundReport.class).contains(arguments[0]);
                 return EXTENSIONS.contains(arguments[0])
+                                && !holdsRanking
                                 && !holdsScaling
                                 && !extension.equals(Optional.of(arguments[0]))
                         ? Optional.empty()
@@ -380,6 +393,11 @@ class GoldenJournalTest {
             Object unscaled = WITH_SCALING.get(name(c) + "." + component.getName());
             if (unscaled != null && !isScaled()) {
                 values.add(unscaled);
+                continue;
+            }
+            Object unranked = WITH_BEST_ROUND.get(name(c) + "." + component.getName());
+            if (unranked != null && !isRanked()) {
+                values.add(unranked);
                 continue;
             }
             Object absent = WITH_SAFEGUARDS.get(name(c) + "." + component.getName());

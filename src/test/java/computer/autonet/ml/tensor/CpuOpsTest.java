@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class CpuOpsTest {
     /** Instead of {@code apply}, each elementwise function has a case. */
     private static final Set<String> NOT_OPERATORS =
-            Set.of("constant", "parameter", "backward", "values", "gradient", "arrays", "decoder", "apply");
+            Set.of("constant", "parameter", "backward", "values", "evaluate", "gradient", "arrays", "decoder", "apply");
 
     private static final int[] LENGTHS = {1, 70, 5, 24};
 
@@ -114,9 +114,7 @@ class CpuOpsTest {
     }
 
     private static <T> T decoder(String name, DecoderOps<T> ops, BiFunction<Integer, Integer, T> random) {
-        float[] values = fixed(101, 39).values();
-        var weight = new FrozenMatrix(
-                101, 39, (row, target, offset) -> System.arraycopy(values, row * 39, target, offset, 39));
+        FrozenMatrix weight = frozen(101, 39);
         return switch (name) {
             case "project" ->
                 ops.project(random.apply(50, 39), weight, fixed(1, 101).values());
@@ -135,6 +133,14 @@ class CpuOpsTest {
             case "tokenLosses" -> ops.tokenLosses(random.apply(3, 39), weight, new int[] {0, 100, 30});
             default -> throw new AssertionError("add a case for decoder operator " + name);
         };
+    }
+
+    private static FrozenMatrix frozen(int rows, int columns) {
+        float[] values = fixed(rows, columns).values();
+        return new FrozenMatrix(
+                rows,
+                columns,
+                (row, target, offset) -> System.arraycopy(values, row * columns, target, offset, columns));
     }
 
     private static FloatMatrix fixed(int rows, int columns) {
@@ -157,6 +163,15 @@ class CpuOpsTest {
             case "convolution" ->
                 ops.convolution(random.apply(9 * 23 * 22, 5), random.apply(7, 45), random.apply(1, 7), 23, 22);
             case "maxPool" -> ops.maxPool(random.apply(9 * 23 * 21, 13), 23, 21);
+            case "frozenConvolution" -> {
+                var axis = new SlidingWindow.Axis(10, 3, 2, 1, 1, 5);
+                T features = ops.frozenConvolution(
+                        ops.constant(fixed(300, 11)),
+                        frozen(7, 99),
+                        fixed(1, 7).values(),
+                        new SlidingWindow(axis, axis, 11));
+                yield ops.linear(features, random.apply(2, 7), null);
+            }
             case "reshape" -> ops.linear(ops.reshape(random.apply(6, 4), 8), random.apply(2, 8), null);
             case "crossEntropy" -> ops.crossEntropy(random.apply(3, 77), new int[] {0, 76, 30});
             case "squaredError" -> ops.squaredError(random.apply(3, 1), new float[] {1, -2, 0});
