@@ -165,6 +165,7 @@ final class BridgeProjectCommands {
                     publisher.record(Optional.ofNullable(contract).map(ChainOptions::address), all);
             return new Report()
                     .with("round", done.round().round())
+                    .with("result round", publisher.resultRound())
                     .with("model", done.round().model())
                     .with("rounds recorded", done.proved())
                     .with("contract", EvmWords.hex(done.contract()))

@@ -121,10 +121,9 @@ public final class ProjectPublisher {
                     "retry two checkpoints and one challenge window after a round is final");
         }
         FinalRound newest = rounds.get(rounds.size() - 1).getValue();
-        FinalRound best = state.ranking().rounds().stream()
-                .flatMap(number -> rounds.stream().map(Map.Entry::getValue).filter(round -> round.round() == number))
-                .findFirst()
-                .orElse(newest);
+        FinalRound best = best(
+                state.ranking().rounds(),
+                rounds.stream().map(Map.Entry::getValue).toList());
         int proved = 0;
         for (Map.Entry<Long, FinalRound> row : rounds) {
             if (all || row.getValue().equals(best) || row.getValue().equals(newest)) {
@@ -143,6 +142,19 @@ public final class ProjectPublisher {
                 chain.matureModel(contract).equals(best.model().hash()),
                 registerShards(best.model()),
                 forward(contract));
+    }
+
+    /** The anchored round that ranks first, or the newest if none is ranked. */
+    static FinalRound best(List<Integer> ranking, List<FinalRound> anchored) {
+        return ranking.stream()
+                .flatMap(number -> anchored.stream().filter(round -> round.round() == number))
+                .findFirst()
+                .orElse(anchored.get(anchored.size() - 1));
+    }
+
+    /** The project's result so far, which may not be anchored yet. */
+    int resultRound() {
+        return state.ranking().best();
     }
 
     /** A complete project's escrow pays no more rounds: investors' ATN would go to its owner. */
