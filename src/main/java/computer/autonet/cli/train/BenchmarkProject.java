@@ -56,7 +56,7 @@ public final class BenchmarkProject {
     }
 
     /**
-     * Runs it in an empty folder, on a full node, so that its cost is that of a real network.
+     * Runs all its rounds in an empty folder, on a full node, so that its cost is that of a real network.
      *
      * @param trainers called for each participant; those with different trainers share no result
      * @param published called with the number of each published round
@@ -64,7 +64,7 @@ public final class BenchmarkProject {
     public void run(Path folder, Function<Role, Trainer> trainers, IntConsumer published) {
         var ended = new CompletableFuture<Void>();
         try (var network = new EmbeddedNetwork(
-                        folder, new TrainingOrder(job), trainers, WorkListener.NONE, NodeHost::new);
+                        folder, new TrainingOrder(job.withoutEarlyStop()), trainers, WorkListener.NONE, NodeHost::new);
                 Subscription watch = network.session()
                         .client()
                         .watch(network.start(Screen.silent()).get(0), 0, entry -> {
