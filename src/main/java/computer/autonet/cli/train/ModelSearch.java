@@ -44,25 +44,25 @@ final class ModelSearch {
     }
 
     SearchResult run() throws InterruptedException {
+        int firstRound = 1;
         for (SuccessiveHalving.Rung rung : schedule.rungs()) {
             List<SearchTrial> promoted = promote(rung);
             if (promoted.isEmpty()) {
                 break;
             }
+            String rounds = (firstRound == rung.lastRound() ? "round " : "rounds " + firstRound + " to ")
+                    + rung.lastRound() + " of " + schedule.rounds();
             screen.line(
-                    "rung       %s until round %d of %d: %s",
+                    "rung       %s, for %s: %s",
+                    rounds,
                     Report.count(promoted.size(), "trial"),
-                    rung.lastRound(),
-                    schedule.rounds(),
                     promoted.stream()
                             .map(SearchTrial::number)
                             .sorted()
                             .map(String::valueOf)
                             .collect(Collectors.joining(" ")));
-            pollWhile(
-                    SearchTrial::isTraining,
-                    rung.lastRound(),
-                    "round " + rung.lastRound() + " of " + schedule.rounds());
+            pollWhile(SearchTrial::isTraining, rung.lastRound(), rounds);
+            firstRound = rung.lastRound() + 1;
         }
         pollWhile(trial -> !trial.history().isSettled(), schedule.rounds(), "settling");
         trials.forEach(SearchTrial::reclaim);

@@ -117,12 +117,14 @@ final class TrainingEstimate {
     Report report(Screen screen, boolean hasBudget, Optional<UserError> refusal) {
         long updates = (long) schedule.totalRounds() * job.solvers();
         Amount pay = quote.draft(job).updatePay(quote.law());
-        screen.line("local      about %s on this machine", duration(localMillis()));
+        screen.line("local      about %s on this machine, free of charge", duration(localMillis()));
         screen.line(
-                "network    about %s, if %s as fast as this one work on 20/100 Mbit links",
-                duration(networkMillis()), Report.count(machines(), "solver machine"));
+                "network    about %s, with --gateway and %s like this one on 20/100 Mbit links%s",
+                duration(networkMillis()),
+                Report.count(machines(), "machine"),
+                job.hasCheckers() ? "; half of their work is checking" : "");
         screen.line(
-                "cost       at most %s ATN, of which a solver gets %s for each of %s%s",
+                "cost       on a network at most %s ATN, of which a solver gets %s for each of %s%s",
                 quote.cost().toTokens(4),
                 pay.toTokens(4),
                 Report.count(updates, "update"),
@@ -132,7 +134,7 @@ final class TrainingEstimate {
             screen.line("note       these figures are for all %d rounds; training may stop sooner", job.rounds());
         }
         quote.printStake(screen);
-        screen.line("upload     %,d bytes", uploadBytes);
+        screen.line("upload     %,d bytes to a network", uploadBytes);
         screen.line("advice     %s", advice());
         refusal.map(UserError::getMessage)
                 .ifPresent(why -> screen.line("warning    the network would refuse this job: %s", why));

@@ -48,8 +48,9 @@ class ModelSearchTest {
         try (var penguins = new PenguinOrders()) {
             TrainingOrder order = penguins.order(DATA, RecipeFlags.Scaling.ON, FLAGS);
             Trainer trainer = divergingOn(order.jobs().get(1).plan());
-            assertThatThrownBy(() -> penguins.workflow(stoppingAt("until round 2"), trainer, folder, Optional.empty())
-                            .embedded(DATA, PenguinOrders.flags(FLAGS)))
+            assertThatThrownBy(
+                            () -> penguins.workflow(stoppingAt("round 2 of 2, for"), trainer, folder, Optional.empty())
+                                    .embedded(DATA, PenguinOrders.flags(FLAGS)))
                     .isInstanceOf(CancellationException.class);
 
             Path mislabelled = Files.writeString(
