@@ -70,6 +70,35 @@ final class CheckedPurchases implements AutoCloseable {
         return buyer;
     }
 
+    /** CLI-15: refuses inputs that cannot all be bought, even at the lowest price. */
+    void requireAffordable(long inputs, Optional<Amount> tabBalance) {
+        Amount price = market.offers().stream()
+                .map(row -> row.getValue().offer())
+                .filter(offer -> offer.round() == round)
+                .findFirst()
+                .orElseThrow(() -> CliException.users(
+                        "NO_PROVIDER",
+                        "no active provider offers round " + round,
+                        "see the offers with market show " + market.id().brief()))
+                .price();
+        requireCovered(
+                limits.maxPrice(), price, "the lowest price is " + price + " ATN, and --max-price is ", "raise it");
+        Amount cost = price.share(inputs, 1);
+        String need = "the cost of " + Report.count(inputs, "input") + " is at least " + cost + " ATN, and ";
+        requireCovered(
+                tabBalance,
+                cost,
+                need + "your open tab has ",
+                "run market close and give a larger --budget, or send fewer inputs");
+        requireCovered(limits.budget(), cost, need + "--budget is ", "raise it, or send fewer inputs");
+    }
+
+    private static void requireCovered(Optional<Amount> limit, Amount needed, String problem, String remedy) {
+        if (limit.isPresent() && !limit.get().covers(needed)) {
+            throw CliException.users("INSUFFICIENT_FUNDS", problem + limit.get(), remedy);
+        }
+    }
+
     PaidAnswer ask(byte[] request, int units) {
         Optional<Amount> affordable =
                 limits.budget().map(budget -> budget.minus(spent).share(1, units));

@@ -20,7 +20,6 @@ import computer.autonet.protocol.market.MarketCommand;
 import computer.autonet.protocol.market.MarketRules;
 import computer.autonet.protocol.market.MarketState;
 import computer.autonet.protocol.market.MarketTab;
-import computer.autonet.service.serve.PaidPredictions;
 import computer.autonet.service.serve.RemoteModel;
 import computer.autonet.service.serve.RequestImages;
 import computer.autonet.terminal.CliContext;
@@ -171,16 +170,12 @@ public final class MarketInferOptions implements InferenceSource {
                     () -> tab(session, client, key, owner, limits.budget(), call.output()),
                     MarketCommands.models(context, 1),
                     report)) {
-                call.file()
-                        .ifPresent(file -> file.accept(
-                                new RemoteModel(
-                                        published,
-                                        samples -> new PaidPredictions(
-                                                        RemoteModel.definition(published.model()),
-                                                        purchases.buyer(),
-                                                        purchases::ask)
-                                                .predict(samples)),
-                                report));
+                var seller = new MarketSeller(
+                        RemoteModel.definition(published.model()),
+                        purchases,
+                        () -> openTab(session, client, key, owner)
+                                .map(row -> row.getValue().available()));
+                call.file().ifPresent(file -> file.run(published, seller, report));
                 request.ifPresent(json -> print(purchases, json, report, call.output()));
             }
         }
@@ -248,6 +243,21 @@ public final class MarketInferOptions implements InferenceSource {
         }
     }
 
+    private static Optional<Map.Entry<Long, MarketTab>> openTab(
+            Session session, MarketClient client, SigningKey key, Hash owner) {
+        MarketState state = client.state();
+        long neededUntil = session.nowMillis() + state.terms().orElseThrow().lockMillis();
+        return state.tabs().entrySet().stream()
+                .filter(row -> {
+                    MarketTab tab = row.getValue();
+                    return !tab.closing()
+                            && tab.buyer().equals(owner)
+                            && tab.agent().equals(key.identity().address())
+                            && tab.untilMillis() > neededUntil;
+                })
+                .findFirst();
+    }
+
     private long tab(
             Session session,
             MarketClient client,
@@ -255,20 +265,14 @@ public final class MarketInferOptions implements InferenceSource {
             Hash owner,
             Optional<Amount> wanted,
             OutputOptions output) {
-        MarketState state = client.state();
+        var open = openTab(session, client, key, owner);
+        if (open.isPresent()) {
+            output.progress("using tab " + open.get().getKey() + ", which has "
+                    + open.get().getValue().available() + " ATN left; for a new budget, run market close first");
+            return open.get().getKey();
+        }
         long now = session.nowMillis();
         Hash agent = key.identity().address();
-        for (Map.Entry<Long, MarketTab> row : state.tabs().entrySet()) {
-            MarketTab tab = row.getValue();
-            if (!tab.closing()
-                    && tab.buyer().equals(owner)
-                    && tab.agent().equals(agent)
-                    && tab.untilMillis() > now + state.terms().orElseThrow().lockMillis()) {
-                output.progress("using tab " + row.getKey() + ", which has " + tab.available()
-                        + " ATN left; for a new budget, run market close first");
-                return row.getKey();
-            }
-        }
         Amount amount = wanted.orElseThrow(
                 () -> CliException.users("BUDGET_MISSING", "you have no open tab at this market", "give --budget"));
         long tab = client.lock(

@@ -3,6 +3,7 @@ package computer.autonet.cli.training;
 import computer.autonet.port.training.ModelDefinition;
 import computer.autonet.port.training.ModelManifest;
 import computer.autonet.port.training.ModelSpec;
+import computer.autonet.port.training.TrainableModel;
 import computer.autonet.service.serve.RemoteModel;
 import computer.autonet.service.serve.Samples;
 import computer.autonet.terminal.CliContext;
@@ -81,7 +82,7 @@ public final class InferCommand implements Callable<Integer> {
         new GivenFlags(output.command).onlyWith("--input", "--keep", "--probabilities");
         Samples.requireExists(input, equipment.images());
         OptionalInt status = source.run(new InferenceSource.Invocation(
-                gateway, output, round, input.isEmpty() ? Optional.empty() : Optional.of(this::predict)));
+                gateway, output, round, input.isEmpty() ? Optional.empty() : Optional.of(this::buy)));
         if (status.isPresent()) {
             return status.getAsInt();
         }
@@ -100,16 +101,45 @@ public final class InferCommand implements Callable<Integer> {
         ModelDefinition definition = RemoteModel.definition(remote.model());
         if (definition instanceof ModelManifest manifest) {
             options.run(remote.predictor(manifest), Path.of(input), report, output);
-        } else if (options.anyGiven()) {
+        } else {
+            Samples samples = samples((ModelSpec) definition);
+            output.print(withPredictions(report, samples, remote.predict(samples)));
+        }
+    }
+
+    private void buy(RemoteModel remote, InferenceSource.Seller seller, Report report) {
+        ModelDefinition definition = RemoteModel.definition(remote.model());
+        if (definition instanceof ModelManifest manifest) {
+            options.buy(remote.predictor(manifest), seller, Path.of(input), report, output);
+            return;
+        }
+        Samples samples = samples((ModelSpec) definition);
+        seller.requireAffordable(samples.values().size());
+        List<Prediction> predictions = new ArrayList<>();
+        try (var backup = new AnswerBackup(output)) {
+            seller.buy(samples.values().stream().map(RemoteModel::sample).toList(), values -> {
+                int label = TrainableModel.mostProbable(values);
+                String header = predictions.isEmpty() ? "input,class,probability\n" : "";
+                backup.add(header + predictions.size() + "," + label + "," + values[label] + "\n");
+                predictions.add(Prediction.newBuilder()
+                        .setLabel(label)
+                        .addAllProbabilities(RemoteModel.sample(values).getValuesList())
+                        .build());
+            });
+            output.print(withPredictions(report, samples, predictions));
+            backup.delivered();
+        }
+    }
+
+    /** The inputs of a built-in network. */
+    private Samples samples(ModelSpec model) {
+        if (options.anyGiven()) {
             throw CliException.users(
                     "OPTIONS_INVALID",
                     "--out, --keep, --text, --decimal and --date-order do not apply to a built-in network",
                     "leave them out; --json gives a result for programs");
-        } else {
-            Samples samples = Samples.read(
-                    options.file(Path.of(input)), equipment.images(), (ModelSpec) definition, output::progress);
-            output.print(withPredictions(report, samples, remote.predict(samples)));
         }
+        return Samples.read(options.file(Path.of(input)), equipment.images(), model, output::progress);
     }
 
     private Report withPredictions(Report report, Samples samples, List<Prediction> predictions) {

@@ -1,8 +1,10 @@
 package computer.autonet.cli.training;
 
 import computer.autonet.port.training.ExampleSchema;
+import computer.autonet.port.training.InputBatch;
 import computer.autonet.port.training.ModelFiles;
 import computer.autonet.service.serve.Predictor;
+import computer.autonet.service.serve.RemoteModel;
 import computer.autonet.terminal.CliException;
 import computer.autonet.terminal.OutputFile;
 import computer.autonet.terminal.OutputOptions;
@@ -13,25 +15,19 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** The flags and the output that {@code predict} and {@code infer} share. */
 public final class PredictionOptions {
-    /** Printed results are held in memory; {@code --out} streams. */
-    private static final int MAX_PRINTED_ROWS = 100_000;
-
-    private static final int MAX_PRINTED_PROBABILITIES = 10_000_000;
-
-    /** Limits on the columns that {@code --probabilities} and {@code --keep} add. */
-    private static final int MAX_PRINTED_CELLS = 1_000_000;
-
-    private static final int MAX_PRINTED_CHARS = 20_000_000;
+    /** Produces the predictions in the order of their inputs. */
+    private interface ResultSource {
+        void forEach(Consumer<String> progress, Consumer<Predictor.Result> results);
+    }
 
     enum Mark {
         POINT,
@@ -130,12 +126,59 @@ public final class PredictionOptions {
 
     /** Predicts every input, adds the results to {@code report} and prints it. */
     public void run(Predictor model, Path input, Report report, OutputOptions output) {
+        var limits = new PrintLimits(output.json(), probabilities);
+        deliver(
+                model,
+                input,
+                report,
+                output,
+                (progress, results) -> model.predict(file(input), progress, result -> {
+                    if (out == null) {
+                        limits.add(result.kept(), result.output().length);
+                    }
+                    results.accept(result);
+                }));
+    }
+
+    /** CLI-15: like {@link #run}, but buys the outputs, and only after the whole input has passed every check. */
+    void buy(Predictor model, InferenceSource.Seller seller, Path input, Report report, OutputOptions output) {
+        var limits = new PrintLimits(output.json(), probabilities);
+        int classes = model.labels().size();
+        var csv = new PredictionCsv(new PredictionTable(model, probabilities || output.json(), note -> {}));
+        try (var inputs = new InputSpool();
+                var backup = new AnswerBackup(output)) {
+            deliver(model, input, report, output, (progress, results) -> {
+                model.read(file(input), progress, batch -> {
+                    if (out == null) {
+                        batch.kept().forEach(cells -> limits.add(cells, classes));
+                    }
+                    inputs.add(batch);
+                });
+                seller.requireAffordable(inputs.count());
+                inputs.forEach(batch -> buy(seller, batch, result -> {
+                    backup.add(csv.add(result));
+                    results.accept(result);
+                }));
+            });
+            backup.delivered();
+        }
+    }
+
+    private static void buy(InferenceSource.Seller seller, InputBatch batch, Consumer<Predictor.Result> results) {
+        var next = new AtomicInteger();
+        seller.buy(
+                RemoteModel.samples(batch.inputs()),
+                values -> results.accept(Predictor.Result.of(batch, next.getAndIncrement(), values)));
+    }
+
+    private void deliver(Predictor model, Path input, Report report, OutputOptions output, ResultSource source) {
         requireApplicable(model.manifest().schema());
-        ModelFiles.InputFile file = file(input);
         var table = new PredictionTable(model, probabilities, output::progress);
         Path csv = out;
         if (csv == null) {
-            List<Report> rows = collect(model, file, table, output.json());
+            List<Report> rows = new ArrayList<>();
+            source.forEach(
+                    table::progress, result -> rows.add(output.json() ? table.addJson(result) : table.addText(result)));
             table.summarize(report, output.json());
             output.print(report.with("predictions", rows));
             return;
@@ -145,7 +188,7 @@ public final class PredictionOptions {
                 throw CliException.users("FILE_NOT_WRITTEN", csv + " is the input", "choose another --out");
             }
             OutputFile.write(csv, draft -> {
-                write(model, file, table, draft);
+                write(source, table, draft);
                 return draft;
             });
             table.summarize(report, output.json());
@@ -155,40 +198,10 @@ public final class PredictionOptions {
         }
     }
 
-    private List<Report> collect(Predictor model, ModelFiles.InputFile input, PredictionTable table, boolean json) {
-        List<Report> rows = new ArrayList<>();
-        Map<String, Integer> widths = new HashMap<>();
-        var keptChars = new AtomicLong();
-        model.predict(input, table::progress, result -> {
-            result.kept().forEach((column, cell) -> {
-                keptChars.addAndGet((long) column.length() + cell.length());
-                widths.merge(column, Math.max(column.length(), cell.length()), Math::max);
-            });
-            long count = rows.size();
-            int outputs = result.output().length;
-            // A text table pads every cell to the width of its column.
-            long chars = json
-                    ? keptChars.get()
-                    : count * widths.values().stream().mapToLong(width -> width).sum();
-            if (count == MAX_PRINTED_ROWS
-                    || (json && count * outputs >= MAX_PRINTED_PROBABILITIES)
-                    || count * (widths.size() + (probabilities && !json ? outputs : 0)) >= MAX_PRINTED_CELLS
-                    || chars > MAX_PRINTED_CHARS) {
-                throw CliException.users(
-                        "INPUT_INVALID",
-                        "more than " + count + " predictions cannot be printed",
-                        "write them to a file with --out");
-            }
-            rows.add(json ? table.addJson(result) : table.addText(result));
-        });
-        return rows;
-    }
-
-    private static void write(Predictor model, ModelFiles.InputFile input, PredictionTable table, Path draft)
-            throws IOException {
+    private static void write(ResultSource source, PredictionTable table, Path draft) throws IOException {
         var csv = new PredictionCsv(table);
         try (var file = new BufferedOutputStream(Files.newOutputStream(draft))) {
-            model.predict(input, table::progress, result -> {
+            source.forEach(table::progress, result -> {
                 try {
                     file.write(csv.add(result).getBytes(StandardCharsets.UTF_8));
                 } catch (IOException e) {

@@ -18,8 +18,8 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.BiFunction;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /**
  * Buys predictions for preprocessed inputs, in as many requests as the size limit needs.
@@ -32,9 +32,7 @@ public record PaidPredictions(ModelDefinition model, MarketBuyer buyer, BiFuncti
 
     /** For each input the probabilities, the embedding or the one value. */
     public float[][] predict(EncodedExamples inputs) {
-        return predict(IntStream.range(0, inputs.count())
-                .mapToObj(i -> RemoteModel.sample(inputs, i))
-                .toList());
+        return predict(RemoteModel.samples(inputs));
     }
 
     /** The same for a built-in network. */
@@ -42,8 +40,15 @@ public record PaidPredictions(ModelDefinition model, MarketBuyer buyer, BiFuncti
         return predict(Arrays.stream(pixels).map(RemoteModel::sample).toList());
     }
 
-    public float[][] predict(List<Sample> samples) {
-        return buy(samples.stream().map(this::json).toList()).toArray(float[][]::new);
+    private float[][] predict(List<Sample> samples) {
+        List<float[]> outputs = new ArrayList<>();
+        predict(samples, outputs::add);
+        return outputs.toArray(float[][]::new);
+    }
+
+    /** Passes on each output, in order, before the next request is paid. */
+    public void predict(List<Sample> samples, Consumer<float[]> results) {
+        buy(samples.stream().map(this::json).toList(), results);
     }
 
     private JsonNode json(Sample sample) {
@@ -62,13 +67,15 @@ public record PaidPredictions(ModelDefinition model, MarketBuyer buyer, BiFuncti
     }
 
     /** The size of an embedding is not in the schema, so a provider may also ask for a smaller batch. */
-    private List<float[]> buy(List<JsonNode> samples) {
+    private void buy(List<JsonNode> samples, Consumer<float[]> results) {
         Bytes request = MarketJson.write(MarketJson.object().putPOJO("samples", samples));
         if (samples.size() == 1
                 || Math.max(request.size() + Sealing.OVERHEAD, (long) samples.size() * classes() * BYTES_PER_NUMBER)
                         <= MarketRules.MAX_PAYLOAD_BYTES) {
             try {
-                return outputs(ask.apply(request.toArray(), samples.size()), samples.size());
+                outputs(ask.apply(request.toArray(), samples.size()), samples.size())
+                        .forEach(results);
+                return;
             } catch (RefusedException e) {
                 if (samples.size() == 1 || !e.is(Code.TOO_LARGE)) {
                     throw e;
@@ -76,9 +83,8 @@ public record PaidPredictions(ModelDefinition model, MarketBuyer buyer, BiFuncti
             }
         }
         int half = samples.size() / 2;
-        return Stream.concat(
-                        buy(samples.subList(0, half)).stream(), buy(samples.subList(half, samples.size())).stream())
-                .toList();
+        buy(samples.subList(0, half), results);
+        buy(samples.subList(half, samples.size()), results);
     }
 
     private int classes() {

@@ -2,6 +2,7 @@ package computer.autonet.service.serve;
 
 import computer.autonet.port.training.DataFileException;
 import computer.autonet.port.training.EncodedExamples;
+import computer.autonet.port.training.InputBatch;
 import computer.autonet.port.training.ModelFiles;
 import computer.autonet.port.training.ModelManifest;
 import computer.autonet.terminal.CliException;
@@ -16,7 +17,15 @@ import java.util.stream.Stream;
 public record Predictor(
         ModelManifest manifest, Map<String, byte[]> preprocessing, Function<EncodedExamples, float[][]> outputs) {
     /** An input's origin, label and kept cells, as in {@link InputBatch}, with the model's output. */
-    public record Result(String origin, String truth, Map<String, String> kept, float[] output) {}
+    public record Result(String origin, String truth, Map<String, String> kept, float[] output) {
+        public static Result of(InputBatch batch, int index, float[] output) {
+            return new Result(
+                    batch.origins().get(index),
+                    batch.truths().get(index),
+                    batch.kept().get(index),
+                    output);
+        }
+    }
 
     /** The class names; empty for regression. */
     public List<String> labels() {
@@ -29,17 +38,18 @@ public record Predictor(
     }
 
     public void predict(ModelFiles.InputFile input, Consumer<String> progress, Consumer<Result> results) {
+        read(input, progress, batch -> {
+            float[][] predicted = outputs.apply(batch.inputs());
+            for (int i = 0; i < predicted.length; i++) {
+                results.accept(Result.of(batch, i, predicted[i]));
+            }
+        });
+    }
+
+    /** Encodes the inputs without predicting them. */
+    public void read(ModelFiles.InputFile input, Consumer<String> progress, Consumer<InputBatch> batches) {
         try {
-            ModelFiles.installed().readInputs(input, preprocessing, progress, batch -> {
-                float[][] predicted = outputs.apply(batch.inputs());
-                for (int i = 0; i < predicted.length; i++) {
-                    results.accept(new Result(
-                            batch.origins().get(i),
-                            batch.truths().get(i),
-                            batch.kept().get(i),
-                            predicted[i]));
-                }
-            });
+            ModelFiles.installed().readInputs(input, preprocessing, progress, batches);
         } catch (DataFileException e) {
             throw inputError(e);
         }

@@ -36,7 +36,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.stream.IntStream;
 
 /** One published model, reached through a gateway. Its round is fixed, so that all batches are answered by the same model. */
@@ -45,24 +44,10 @@ public final class RemoteModel {
 
     private final Session session;
     private final Model model;
-    private final Function<List<Sample>, List<Prediction>> inference;
 
     public RemoteModel(Session session, Model model) {
         this.session = session;
         this.model = model;
-        this.inference = this::infer;
-    }
-
-    /** The same model, whose outputs come from elsewhere than the gateway's free inference. */
-    public RemoteModel(RemoteModel published, Function<List<Sample>, float[][]> outputs) {
-        this.session = published.session;
-        this.model = published.model;
-        this.inference = samples -> Arrays.stream(outputs.apply(samples))
-                .map(output -> Prediction.newBuilder()
-                        .setLabel(TrainableModel.mostProbable(output))
-                        .addAllProbabilities(sample(output).getValuesList())
-                        .build())
-                .toList();
     }
 
     /** The model of a round; 0 is the project's result. */
@@ -128,7 +113,7 @@ public final class RemoteModel {
         int capacity = InputBatch.capacity(definition(model).schema().input());
         List<Prediction> predictions = new ArrayList<>();
         while (predictions.size() < samples.values().size()) {
-            predictions.addAll(inference.apply(samples.values().stream()
+            predictions.addAll(infer(samples.values().stream()
                     .skip(predictions.size())
                     .limit(capacity)
                     .map(RemoteModel::sample)
@@ -143,13 +128,7 @@ public final class RemoteModel {
                 manifest,
                 preprocessing(manifest),
                 inputs ->
-                        inference
-                                .apply(IntStream.range(0, inputs.count())
-                                        .mapToObj(i -> sample(inputs, i))
-                                        .toList())
-                                .stream()
-                                .map(RemoteModel::output)
-                                .toArray(float[][]::new));
+                        infer(samples(inputs)).stream().map(RemoteModel::output).toArray(float[][]::new));
     }
 
     /** The model's parameters, or those of one layer of a built-in network, as named tensors. */
@@ -231,6 +210,12 @@ public final class RemoteModel {
                     "ask another node with --gateway");
         }
         return predictions;
+    }
+
+    public static List<Sample> samples(EncodedExamples inputs) {
+        return IntStream.range(0, inputs.count())
+                .mapToObj(i -> sample(inputs, i))
+                .toList();
     }
 
     /** One input as an inference request carries it. */

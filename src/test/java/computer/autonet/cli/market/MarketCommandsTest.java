@@ -15,6 +15,7 @@ import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
+import computer.autonet.cli.Shell;
 import computer.autonet.client.NetworkClient;
 import computer.autonet.client.Subscription;
 import computer.autonet.client.market.MarketClient;
@@ -41,10 +42,12 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -118,6 +121,64 @@ class MarketCommandsTest {
                             .asText())
                     .isEqualTo("0.5872");
         }
+    }
+
+    @Test
+    @Tag("models")
+    void cli15RefusalsCostNothingAndAFailureKeepsThePaidAnswers() throws Exception {
+        Path table = Files.writeString(folder.resolve("t.csv"), "x,y\n" + "1.5,a\n2.5,b\n".repeat(10));
+        SavedModel model = LocalModels.train(table, ReadOptions.labelled("y"), Optional.empty());
+        try (TestMarket network = TestMarket.start(folder.resolve("node"), model)) {
+            var terminal = new MarketTerminal(folder, network.node());
+            MarketClient market = network.local().market();
+            String infer = "infer --as buyer --market " + market.id() + " --input " + table;
+            String rows = "x,id\n" + "1.5,r\n".repeat(1_100);
+
+            Files.writeString(table, "x,id\n" + "1.5,r\n".repeat(100_001));
+            assertThat(terminal.run(infer + " --budget 100").err()).contains("cannot be printed");
+            Files.writeString(table, rows + "1.5,too,many,cells\n");
+            assertThat(terminal.run(infer + " --budget 1").err()).contains("INPUT_INVALID");
+            Files.writeString(table, rows);
+            assertThat(terminal.run(infer + " --budget 0.105").err()).contains("INSUFFICIENT_FUNDS", "0.11 ATN");
+            assertThat(terminal.run(infer + " --budget 1 --max-price 0.00001").err())
+                    .contains("--max-price");
+            assertThat(terminal.run(infer + " --budget 1 --out " + folder.resolve("absent/p.csv"))
+                            .err())
+                    .contains("FILE_NOT_WRITTEN");
+            assertThat(market.state().tabs()).isEmpty();
+
+            Shell.Ran whole = terminal.run(infer + " --budget 0.215");
+            assertThat(whole.json().get("predictions")).hasSize(1_100);
+            assertThat(backup(whole)).doesNotExist();
+            assertThat(terminal.run(infer + " --budget 1").err()).contains("your open tab has 0.105");
+
+            Path out = Files.writeString(folder.resolve("p.csv"), "old");
+            try (var cheaper = answeringOnlyOnce(market)) {
+                Shell.Ran failed = terminal.run(infer + " --keep id --out " + out);
+                assertThat(failed.exit()).isNotZero();
+                assertThat(failed.err()).contains("saved 1024 paid answers", "ANSWER_INVALID");
+                assertThat(Files.readAllLines(Files.move(backup(failed), folder.resolve("saved.csv"))))
+                        .hasSize(1 + 1_024)
+                        .endsWith("1023,1025,b,0.7500,,0.25,0.75,r");
+                assertThat(out).hasContent("old");
+            }
+        }
+    }
+
+    private static Path backup(Shell.Ran ran) {
+        return Path.of(ran.err().split("are kept in ", 2)[1].lines().findFirst().orElseThrow());
+    }
+
+    private static InferenceProvider answeringOnlyOnce(MarketClient market) {
+        var answered = new AtomicBoolean();
+        var models = new PublishedModels((definition, parameters, blobs) -> (request, units, cancelled) -> {
+            String answer = "{\"predictions\":" + Collections.nCopies(units, "{\"probabilities\":[0.25,0.75]}") + "}";
+            return new MarketModel.Output(
+                    answered.getAndSet(true) ? Bytes.EMPTY : Bytes.of(answer.getBytes(UTF_8)), units);
+        });
+        var listing = new InferenceProvider.Listing(TestMarket.PRICE.share(1, 2), Amount.ofTokens(100), 1, 0);
+        return new InferenceProvider(market, LocalMarket.key("rival"), listing, models, Runnable::run, line -> {})
+                .start();
     }
 
     @Test
