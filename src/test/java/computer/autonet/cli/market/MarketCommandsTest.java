@@ -54,12 +54,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The market's commands against a real node. */
-@Tag("integration")
 class MarketCommandsTest {
     @TempDir
     Path folder;
 
     @Test
+    @Tag("integration")
     void paidAnswersEqualFreeOnesAndACheckChallengesALie() throws Exception {
         SavedModel model = LocalModels.train(
                 LocalModels.PENGUINS,
@@ -182,6 +182,7 @@ class MarketCommandsTest {
     }
 
     @Test
+    @Tag("integration")
     void market10PeopleAndProgramsBuyTextByTheTokenWhereNothingIsFree() throws IOException {
         SavedModel model =
                 LanguageModels.load(TinyLlama.write(folder.resolve("llama")).toString(), line -> {});
