@@ -56,8 +56,8 @@ class SpecificationTest {
                 .as("ids that no rule has: begin a row, a heading or a paragraph (**DATA-01.** ...) with it")
                 .isEmpty();
 
-        String code = writtenCode.toUpperCase(Locale.ROOT);
-        String tests = writtenTests.toUpperCase(Locale.ROOT);
+        String code = possibleIds(writtenCode).toUpperCase(Locale.ROOT);
+        String tests = possibleIds(writtenTests).toUpperCase(Locale.ROOT);
         assertThat(rules.keySet().stream().filter(id -> !names(code, id)))
                 .as("rules that no code names: say in a comment where each is kept")
                 .isEmpty();
@@ -102,6 +102,11 @@ class SpecificationTest {
 
     private static List<String> found(Pattern pattern, String text) {
         return pattern.matcher(text).results().map(found -> found.group(1)).toList();
+    }
+
+    /** The words that end in two digits. Searching these for each rule is much faster than searching all sources. */
+    private static String possibleIds(String text) {
+        return String.join(" ", new TreeSet<>(found(Pattern.compile("(?<![A-Za-z])([A-Za-z]++-?\\d{2})"), text)));
     }
 
     private static boolean names(String text, String id) {

@@ -453,6 +453,17 @@ class LauncherTest {
                 .containsExactly("1", "-Dtests.with=compat", "-Dtests.with=models", "1", "2");
     }
 
+    @Test
+    void failuresOfStagesThatRunTogetherAllFailTheRun() throws Exception {
+        checkOutTheTestScripts();
+        script("contracts/check");
+        script("src/test/lint/run");
+        script("bin/sleep", QUICK_SLEEP);
+        script("bin/mvn", "case $* in *spotless:check* | *surefire:test*) exit 1 ;; esac");
+        assertThat(shell("PATH=\"$PWD/bin:$PATH\" src/test/test >out || echo $?", "sed -n '$s/.*FAILED: //p' out"))
+                .containsExactly("1", "format, unit-protocol, unit");
+    }
+
     /** This Maven ends when the run has told its phase and logged its line, or after 15 s. */
     @Test
     void aRunOfTheTestsTellsAndLogsWhatMavenDoesBeforeItEnds() throws Exception {

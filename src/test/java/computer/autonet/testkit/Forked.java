@@ -4,6 +4,7 @@ import computer.autonet.app.Main;
 import computer.autonet.ml.training.cpu1.Pins;
 import java.io.File;
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -17,6 +18,9 @@ import java.util.regex.Pattern;
 public final class Forked implements AutoCloseable {
     /** From here on Java warns of native libraries and Unsafe unless it is told that they are meant. */
     private static final int QUIETED_FROM = 24;
+
+    /** Passed on from the test's JVM, which has it only where the system supports it. */
+    private static final String HUGE_PAGES = "-XX:+UseTransparentHugePages";
 
     private static final long DUMP_SECONDS = 10;
 
@@ -87,6 +91,9 @@ public final class Forked implements AutoCloseable {
         List<String> command = new ArrayList<>(prefix);
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-XX:MetaspaceSize=256m"));
+        if (ManagementFactory.getRuntimeMXBean().getInputArguments().contains(HUGE_PAGES)) {
+            command.add(HUGE_PAGES);
+        }
         command.addAll(flags);
         command.addAll(List.of(arguments));
         var builder = new ProcessBuilder(command);

@@ -68,7 +68,7 @@ class HeartbeatTest {
     }
 
     @Test
-    @Tag("integration")
+    @Tag("faults")
     @Tag("computing")
     void cert13SoItIsAfterThreeDays() {
         signNothingFor(3 * 24 * 60 * MINUTE);
@@ -104,10 +104,21 @@ class HeartbeatTest {
     @Test
     @Tag("integration")
     @Tag("computing")
-    void cert13Comm09IfHalfOfTheStakeIsDownForThreeDaysWorkHaltsAndTheRestGoesOnAloneAfterItsPatience() {
+    void cert13Comm09IfHalfOfTheStakeIsDownForEightHoursWorkHaltsAndTheRestGoesOnAloneAfterItsPatience() {
+        goOnWithoutHalfFor(8 * 60 * MINUTE);
+    }
+
+    @Test
+    @Tag("faults")
+    @Tag("computing")
+    void cert13Comm09ThreeDaysDownCostNoMoreThanEightHours() {
+        goOnWithoutHalfFor(3 * 24 * 60 * MINUTE);
+    }
+
+    private void goOnWithoutHalfFor(long millis) {
         begin();
         workshop.until(5 * MINUTE, () -> workshop.state().stage() instanceof Stage.Funding);
-        long back = workshop.world().nowMillis() + 3 * 24 * 60 * MINUTE;
+        long back = workshop.world().nowMillis() + millis;
         takeDownHalf(back - workshop.world().nowMillis());
         int published = workshop.published();
         pass(LAW.get(Parameter.HEARTBEAT) + MINUTE);

@@ -24,6 +24,7 @@ import computer.autonet.protocol.account.AccountState;
 import computer.autonet.protocol.committee.CommitteeEvent;
 import computer.autonet.protocol.committee.CommitteeState;
 import computer.autonet.protocol.crypto.Ed25519Key;
+import computer.autonet.protocol.crypto.SignatureScheme;
 import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.law.Parameter;
@@ -59,6 +60,11 @@ import org.jspecify.annotations.Nullable;
  * and repeats. Some of them may cheat.
  */
 final class Workshop {
+    static {
+        // Verifies signatures with the native library, as a node does.
+        SignatureScheme.hasten();
+    }
+
     /** The owner of the project first. */
     static final int PEOPLE = 18;
 
@@ -263,7 +269,8 @@ final class Workshop {
         long end = world.nowMillis() + mostMillis;
         while (!holds.getAsBoolean()) {
             assertThat(world.step(end))
-                    .as("seed %s stands at %s\n%s", seed, project == null ? "nothing" : state().stage(), said())
+                    .as(() -> "seed %s stands at %s\n%s"
+                            .formatted(seed, project == null ? "nothing" : state().stage(), said()))
                     .isTrue();
         }
     }
