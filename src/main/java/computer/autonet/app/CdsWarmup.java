@@ -9,6 +9,7 @@ import computer.autonet.base.ProcessId;
 import computer.autonet.codec.Ids;
 import computer.autonet.codec.KindCodec;
 import computer.autonet.codec.UnfitKindException;
+import computer.autonet.port.file.PrivateFolder;
 import computer.autonet.v1.GetNetworkResponse;
 import computer.autonet.v1.GetNonceResponse;
 import computer.autonet.v1.Receipt;
@@ -28,12 +29,13 @@ import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.stream.Stream;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import picocli.CommandLine;
 
 /**
  * Loads the classes that most commands use and exits, so that the launcher can archive them (CDS) and detect an
- * incomplete process kind. It needs no node and leaves no files.
+ * incomplete process kind. It needs no node and leaves no files. With {@code --train} it also trains two tiny models.
  */
 final class CdsWarmup {
     /** The exit status of a program that cannot start. */
@@ -53,16 +55,12 @@ final class CdsWarmup {
         CommandLine all = Main.line();
         all.getUsageMessage();
         all.getSubcommands().values().forEach(CommandLine::getUsageMessage);
-        Path folder = Files.createTempDirectory("autonet-rehearsal");
-        try {
-            runCommands(folder);
-        } finally {
-            try (Stream<Path> files = Files.list(folder)) {
-                for (Path file : files.toList()) {
-                    Files.delete(file);
-                }
+        try (PrivateFolder folder = PrivateFolder.temporary()) {
+            runCommands(folder.path());
+            if (List.of(arguments).contains("--train")) {
+                train(folder.path(), "mlp");
+                train(folder.path(), "auto");
             }
-            Files.delete(folder);
         }
         System.exit(0);
     }
@@ -86,6 +84,25 @@ final class CdsWarmup {
         } finally {
             server.shutdownNow();
         }
+    }
+
+    /** Trains on a made-up table, and returns the exit status. */
+    static int train(Path folder, String model) throws IOException {
+        Path table = Files.writeString(
+                folder.resolve("table.csv"),
+                IntStream.range(0, 60)
+                        .mapToObj(
+                                row -> (row == 0 ? "NA" : row * 7 % 41 + ".5") + ",g" + row % 4 + ",c" + row % 3 + "\n")
+                        .collect(Collectors.joining("", "size,group,class\n", "")));
+        return Main.run(
+                "train",
+                table.toString(),
+                "--label=class",
+                "--model=" + model,
+                "--rounds=2",
+                "--steps=4",
+                "--out=" + folder.resolve(model),
+                "--data-dir=" + folder.resolve(model + "-run"));
     }
 
     /** A server on the loopback interface that has no processes, and a receipt for any message. */

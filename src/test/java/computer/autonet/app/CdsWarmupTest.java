@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -12,5 +13,12 @@ class CdsWarmupTest {
     @Test
     void everyRehearsedCommandRunsToItsEnd(@TempDir Path folder) throws IOException {
         assertThat(CdsWarmup.runCommands(folder)).containsOnly(0);
+    }
+
+    @Test
+    @Tag("models")
+    void bothTrainingsSucceed(@TempDir Path folder) throws IOException {
+        assertThat(CdsWarmup.train(folder, "mlp")).isZero();
+        assertThat(CdsWarmup.train(folder, "auto")).isZero();
     }
 }

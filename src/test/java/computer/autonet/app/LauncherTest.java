@@ -57,7 +57,7 @@ class LauncherTest {
                 "jdk/bin/java",
                 "case \"$*\" in *CdsWarmup*) . \"${0%/*}/rehearsal\" ;; esac",
                 "for word; do",
-                "  case ${before:-} in -cp) echo \"${word%/*}\" ;; esac",
+                "  case ${before:-} in -cp) last=${word##*:}; echo \"${last%/*}\" ;; esac",
                 "  before=$word",
                 "done",
                 "[ \"$before\" != node ] || exec cat");
@@ -331,7 +331,7 @@ class LauncherTest {
                 "jdk/bin/java",
                 "case \"$*\" in *CdsWarmup*) exit ;; esac",
                 "for word; do",
-                "  case ${before:-} in -cp) build=${word%/*} ;; esac",
+                "  case ${before:-} in -cp) last=${word##*:}; build=${last%/*} ;; esac",
                 "  before=$word",
                 "done",
                 "exec '" + Path.of(System.getProperty("java.home"), "bin", "java") + "' -XX:TieredStopAtLevel=1 -cp '"
