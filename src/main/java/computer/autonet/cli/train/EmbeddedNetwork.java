@@ -91,12 +91,13 @@ final class EmbeddedNetwork implements AutoCloseable {
         add(Role.AGGREGATOR, 1);
         Hash fingerprint = order.fingerprint();
         int rulesVersion = claim(folder, fingerprint);
-        host = hosts.apply(folder, genesis(fingerprint, rulesVersion));
         long rounds = order.schedule().totalRounds();
         if (order.jobs().stream()
                 .anyMatch(job -> job.initial().manifest().parameterCount() * rounds >= NATIVE_SEALING_SIZE)) {
-            NativeBulk.useForSealing();
+            // Java's cipher gives the same bytes, so nothing has to wait for the library.
+            DaemonThreads.start("autonet-cipher", NativeBulk::useForSealing);
         }
+        host = hosts.apply(folder, genesis(fingerprint, rulesVersion));
         session = new Session(host.api(), new HostPort("localhost", 0), PATIENCE, () -> {});
         var store = new WorkFolder(folder.resolve("work"));
         engineFor = role -> engines.computeIfAbsent(
