@@ -9,6 +9,8 @@ import java.util.TreeMap;
 
 /** The wall time of the whole {@code train} command on the penguins, beside that of a script with pandas and LightGBM. */
 final class SmallJobBenchmark {
+    private static final int MIN_RUNS = 3;
+
     private SmallJobBenchmark() {}
 
     /** Without Python's packages, the figures that compare with them are left out. */
@@ -30,8 +32,8 @@ final class SmallJobBenchmark {
                 penguins.toString(),
                 "--label=species");
         boolean compares = works(script);
-        double[] times = TrainingBenchmark.alternate(
-                0,
+        double[] times = TrainingBenchmark.meanTimes(
+                MIN_RUNS,
                 seconds,
                 command(scratch, launcher, "train", penguins.toString(), "--label=species"),
                 command(scratch, launcher, "train", penguins.toString(), "--label=species", "--model=auto"),
@@ -46,6 +48,7 @@ final class SmallJobBenchmark {
         return figures;
     }
 
+    /** This untimed run also fills Python's bytecode cache. */
     private static boolean works(TrainingBenchmark.TimedRun script) {
         try {
             return script.seconds() > 0;
@@ -57,7 +60,7 @@ final class SmallJobBenchmark {
     }
 
     /** Each run has a new working folder, so it finds nothing to resume. */
-    private static TrainingBenchmark.TimedRun command(Path scratch, String... words) {
+    static TrainingBenchmark.TimedRun command(Path scratch, String... words) {
         return () -> {
             Path folder = Files.createTempDirectory(scratch, "small");
             Path log = folder.resolve("output.txt");
@@ -67,6 +70,12 @@ final class SmallJobBenchmark {
                     .redirectOutput(log.toFile());
             // The launcher limits libraries to one thread, which a user's script does not.
             builder.environment().keySet().removeAll(Pins.required().keySet());
+            // Packages that were installed without bytecode would otherwise be compiled in every run.
+            builder.environment().remove("PYTHONDONTWRITEBYTECODE");
+            builder.environment()
+                    .put(
+                            "PYTHONPYCACHEPREFIX",
+                            scratch.resolve("bytecode").toAbsolutePath().toString());
             long start = System.nanoTime();
             if (builder.start().onExit().join().exitValue() != 0) {
                 throw new IOException(

@@ -124,9 +124,14 @@ final class TrainingBenchmark implements Benchmark {
         for (int i = 0; i < warmUpRuns * workloads.length; i++) {
             workloads[i % workloads.length].seconds();
         }
+        return meanTimes(MIN_RUNS, seconds, workloads);
+    }
+
+    /** Alternates the workloads at least {@code minRuns} times, and until they have taken {@code seconds} in all. */
+    static double[] meanTimes(int minRuns, double seconds, TimedRun... workloads) throws IOException {
         double[] totals = new double[workloads.length];
         int runs = 0;
-        for (; runs < MIN_RUNS || Arrays.stream(totals).sum() < seconds; runs++) {
+        for (; runs < minRuns || Arrays.stream(totals).sum() < seconds; runs++) {
             for (int i = 0; i < workloads.length; i++) {
                 totals[i] += workloads[i].seconds();
             }

@@ -19,6 +19,8 @@ SETTINGS = {
     "lambda_l2": 1,
     "max_cat_to_onehot": 256,
     "num_threads": 1,
+    # The faster layout for this table. Otherwise a short, noisy timing chooses one.
+    "force_row_wise": True,
     "verbose": -1,
 }
 

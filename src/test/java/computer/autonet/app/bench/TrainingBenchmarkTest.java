@@ -44,6 +44,15 @@ class TrainingBenchmarkTest {
     }
 
     @Test
+    void runsOfTheSmallJobShareABytecodeCache() throws IOException {
+        TrainingBenchmark.TimedRun run = SmallJobBenchmark.command(
+                folder, "sh", "-c", "echo ${PYTHONDONTWRITEBYTECODE:-cached} >>\"$PYTHONPYCACHEPREFIX\"");
+
+        assertThat(TrainingBenchmark.meanTimes(2, 0, run)[0]).isPositive();
+        assertThat(folder.resolve("bytecode")).hasContent("cached\ncached");
+    }
+
+    @Test
     void anUnknownPartIsRefused() {
         assertThatThrownBy(() -> new TrainingBenchmark(List.of("lm"))).hasMessageContainingAll("'lm'", "language");
     }
