@@ -11,10 +11,12 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /** The result of {@code train --estimate}. It assumes that each worker has its own machine, as fast as the owner's. */
 final class TrainingEstimate {
-    /** Assumed time to start the embedded network, or for workers to find and join a project. */
-    private static final long START_MILLIS = 10_000;
-    /** Assumed time for a round's messages and beacons on the embedded network. */
-    private static final long LOCAL_ROUND_MILLIS = 1_000;
+    /** A local run's time outside its rounds, as measured with the penguins on two 2.0 GHz cores. */
+    private static final long LOCAL_START_MILLIS = 5_000;
+    /** A round's messages and beacons in the same run. */
+    private static final long LOCAL_ROUND_MILLIS = 400;
+    /** Assumed time for a network's workers to find and join a project. */
+    private static final long JOIN_MILLIS = 10_000;
     /** All workers download through one gateway, assumed to have 1 Gbit/s. */
     private static final long GATEWAY_BYTES_PER_MILLI = 125_000;
     /** A smaller predicted speed-up is within the error of the assumptions. */
@@ -46,7 +48,7 @@ final class TrainingEstimate {
 
     /** Embedded participants share their results, so nothing is computed twice. */
     long localMillis() {
-        return START_MILLIS
+        return LOCAL_START_MILLIS
                 + embeddingMillis
                 + schedule.totalRounds()
                         * (job.solvers() * round.trainingMillis() + round.validationMillis() + LOCAL_ROUND_MILLIS);
@@ -66,7 +68,7 @@ final class TrainingEstimate {
 
     /** Shards rotate, so every solver ends up computing all of a frozen encoder's embeddings. */
     private long setupMillis() {
-        return START_MILLIS
+        return JOIN_MILLIS
                 + RoundWork.uploadMillis(uploadBytes)
                 + Math.max(
                         RoundWork.downloadMillis(uploadBytes),

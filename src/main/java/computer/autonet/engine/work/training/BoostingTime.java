@@ -4,13 +4,18 @@ import computer.autonet.port.training.BoostedFamily;
 import computer.autonet.port.training.ModelDefinition;
 import computer.autonet.protocol.learning.TreeEnsemble;
 
-/** Estimates a slow core's time to train trees. It grows with the shard, which a step timed on one batch does not show (WORK-25). */
+/**
+ * Estimates a slow core's time to train trees. It grows with the shard, which a step timed on one batch does not show (WORK-25).
+ *
+ * <p>The constants are fitted to CPU times on a busy 2.0 GHz Xeon, for 2,000 to 300,000 rows of 2 to 1,000 inputs. A tree took 0.5 to
+ * 1.3 times its estimate there.
+ */
 public final class BoostingTime {
-    private static final double BINNING_NANOS_PER_CELL = 100;
-    private static final double SCORING_NANOS_PER_ROW = 30;
+    private static final double BINNING_NANOS_PER_CELL = 160;
+    private static final double SCORING_NANOS_PER_ROW = 45;
     private static final double GRADIENT_NANOS_PER_ROW = 100;
-    private static final double HISTOGRAM_NANOS_PER_CELL = 4;
-    private static final double SPLIT_NANOS_PER_HISTOGRAM = 2_000;
+    private static final double HISTOGRAM_NANOS_PER_CELL = 7;
+    private static final double SPLIT_NANOS_PER_HISTOGRAM = 2_500;
     private static final double NANOS_PER_MILLI = 1e6;
 
     private BoostingTime() {}
