@@ -5,7 +5,10 @@ import computer.autonet.cli.progress.Screen;
 import computer.autonet.cli.training.ProjectReport;
 import computer.autonet.engine.work.training.WorkEvent;
 import computer.autonet.engine.work.training.WorkListener;
+import computer.autonet.port.training.ModelDefinition;
+import computer.autonet.port.training.ModelManifest;
 import computer.autonet.protocol.project.ProjectState;
+import computer.autonet.protocol.project.ProjectTerms;
 import computer.autonet.protocol.project.Stage;
 import computer.autonet.protocol.role.Role;
 import computer.autonet.service.settings.UserError;
@@ -14,15 +17,11 @@ import java.util.HashSet;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.LongSupplier;
 
 /** The status line of {@code train}: the current activity and the time left. Embedded participants add their details. */
 final class TrainingProgress implements WorkListener {
-    /** The share of a round that is assumed to be training; verification and averaging take the rest. */
-    private static final double TRAINING_SHARE = 0.8;
-
     private final Screen screen;
     private final LongSupplier clockMillis;
     private final Map<Identity, Double> trained = new HashMap<>();
@@ -34,9 +33,7 @@ final class TrainingProgress implements WorkListener {
     private int solvers = 1;
     private String stage = "";
     private String activity = "";
-    private int firstRound;
-    private long beganMillis;
-    private OptionalLong expectedEndMillis = OptionalLong.empty();
+    private TimeLeft timeLeft = new TimeLeft(0, 1, 0, 0);
 
     TrainingProgress(Screen screen, LongSupplier clockMillis) {
         this.screen = screen;
@@ -57,17 +54,11 @@ final class TrainingProgress implements WorkListener {
         rounds = project.hasStoppedEarly() ? project.models().size() : ProjectReport.lastRound(project);
         solvers = project.terms().solvers();
         if (round == 0 || (project.stage() instanceof Stage.Gathering && !project.awaitsChecks())) {
-            firstRound = project.round();
-            beganMillis = clockMillis.getAsLong();
-            expectedEndMillis = OptionalLong.empty();
+            timeLeft = new TimeLeft(project.round(), solvers, cachedShards(project.terms()), clockMillis.getAsLong());
         }
         if (round != project.round()) {
             round = project.round();
             trained.clear();
-            if (round == firstRound + 1) {
-                beganMillis = clockMillis.getAsLong();
-                expectedEndMillis = OptionalLong.empty();
-            }
             estimate();
         }
         if (!stage.equals(description)) {
@@ -99,31 +90,25 @@ final class TrainingProgress implements WorkListener {
         }
     }
 
-    /** The first round does not predict the others: a frozen encoder computes all its embeddings in it. */
+    /** A pretrained encoder's output is cached, unless LoRA adapts it. */
+    private static int cachedShards(ProjectTerms terms) {
+        boolean caches = ModelDefinition.of(terms.recipe()) instanceof ModelManifest model
+                && Set.of("vision", "bert").contains(model.family())
+                && model.settings().getOrDefault("lora_rank", "0").equals("0");
+        return caches ? terms.ownerData().map(data -> data.shards().size()).orElse(0) : 0;
+    }
+
     private void estimate() {
-        int from = Math.min(round, firstRound + 1);
-        int last = round == firstRound ? round : rounds;
-        double done = round
-                - from
-                + TRAINING_SHARE
-                        * trained.values().stream().mapToDouble(share -> share).sum()
-                        / solvers;
-        if (done > 0) {
-            expectedEndMillis = OptionalLong.of(
-                    beganMillis + Math.round((clockMillis.getAsLong() - beganMillis) * (last + 1.0 - from) / done));
-        }
+        timeLeft.update(round, rounds, trained.values(), clockMillis.getAsLong());
     }
 
     private void show() {
-        long seconds = (expectedEndMillis.orElse(0) - clockMillis.getAsLong()) / 1_000;
-        String left = seconds < 120 ? seconds + " s" : seconds / 60 + " min";
-        String scope = round == firstRound ? " left in this round" : " left";
         screen.status(
                 "round %d of %d%s%s: %s",
                 Math.min(round, rounds),
                 rounds,
                 pending == 0 ? "" : ", " + pending + " pending",
-                seconds > 0 ? ", about " + left + scope : "",
+                timeLeft.describe(clockMillis.getAsLong()),
                 activity);
     }
 }
