@@ -56,9 +56,9 @@ final class AttentionOp {
     private FloatMatrix forward(Head head, FloatMatrix y) {
         FloatMatrix weights = FloatMatrix.zeros(head.length, head.length);
         multiplyAdd(part(queries.matrix(), head), part(keys.matrix(), head).transpose(), weights.view());
-        Reductions.subtractRowMaximum(weights.values(), head.length, scale);
+        Reductions.subtractRowMaximum(tape.kernels(), weights.values(), head.length, scale);
         tape.kernels().exp(weights.values(), 0, weights.values().length);
-        Reductions.normalizeRows(weights.values(), head.length);
+        Reductions.normalizeRows(tape.kernels(), weights.values(), head.length);
         multiplyAdd(weights.view(), part(values.matrix(), head), part(y, head));
         return weights;
     }

@@ -176,10 +176,10 @@ record CpuArrayOps(Tape tape) implements ArrayOps<CpuTensor> {
     @Override
     public CpuTensor softmax(CpuTensor x, int columns, boolean logarithm) {
         float[] y = x.values().clone();
-        Reductions.subtractRowMaximum(y, columns, 1);
+        Reductions.subtractRowMaximum(tape.kernels(), y, columns, 1);
         float[] probabilities = logarithm ? y.clone() : y;
         tape.kernels().exp(probabilities, 0, y.length);
-        float[] sums = Reductions.normalizeRows(probabilities, columns);
+        float[] sums = Reductions.normalizeRows(tape.kernels(), probabilities, columns);
         for (int row = 0; logarithm && row < sums.length; row++) {
             float log = (float) StrictMath.log(sums[row]);
             for (int i = row * columns; i < (row + 1) * columns; i++) {

@@ -23,29 +23,38 @@ record FrozenConvolution(FloatMatrix images, SlidingWindow window) implements Fr
 
     /** Each row of the kernel is one run of values in the image, apart from its padding. */
     @Override
-    public void copy(int pixel, int column, int count, float[] target, int offset) {
-        SlidingWindow.Axis vertical = window.vertical();
-        SlidingWindow.Axis horizontal = window.horizontal();
-        int run = horizontal.kernel() * window.channels();
-        int lineLength = horizontal.input() * window.channels();
-        int line = pixel / horizontal.output();
-        int image = line / vertical.output();
-        int left = horizontal.source(pixel - line * horizontal.output(), 0) * window.channels();
+    public void copy(int firstPixel, int pixels, int column, int count, float[] tile) {
+        int run = window.horizontal().kernel() * window.channels();
         for (int tap = column / run, done = 0; done < count; tap++) {
             int skipped = column + done - tap * run;
             int length = Math.min(count - done, run - skipped);
-            int y = vertical.source(line - image * vertical.output(), tap);
-            int x = left + skipped;
-            int from = Math.max(0, x);
-            int inside = y < 0 || y >= vertical.input() ? 0 : Math.min(lineLength, x + length) - from;
-            if (inside < length) {
-                Arrays.fill(target, offset + done, offset + done + length, 0);
-            }
-            if (inside > 0) {
-                int source = (image * vertical.input() + y) * lineLength + from;
-                System.arraycopy(images.values(), source, target, offset + done + from - x, inside);
-            }
+            copyRuns(firstPixel, pixels, tap, skipped, length, tile, done);
             done += length;
+        }
+    }
+
+    /** Copies part of one kernel row for consecutive pixels. Dividing for each pixel's position would cost as much as its copy. */
+    private void copyRuns(int firstPixel, int pixels, int tap, int skipped, int length, float[] tile, int offset) {
+        SlidingWindow.Axis vertical = window.vertical();
+        SlidingWindow.Axis horizontal = window.horizontal();
+        int lineLength = horizontal.input() * window.channels();
+        for (int line = firstPixel / horizontal.output(), i = 0; i < pixels; line++) {
+            int image = line / vertical.output();
+            int y = vertical.source(line - image * vertical.output(), tap);
+            int lineStart = (image * vertical.input() + y) * lineLength;
+            int first = firstPixel - line * horizontal.output();
+            for (int end = Math.min(pixels, horizontal.output() - first); i < end; i++) {
+                int x = horizontal.source(first + i, 0) * window.channels() + skipped;
+                int from = Math.max(0, x);
+                int inside = y < 0 || y >= vertical.input() ? 0 : Math.min(lineLength, x + length) - from;
+                int target = offset + i * Kernels.DEPTH;
+                if (inside < length) {
+                    Arrays.fill(tile, target, target + length, 0);
+                }
+                if (inside > 0) {
+                    System.arraycopy(images.values(), lineStart + from, tile, target + from - x, inside);
+                }
+            }
         }
     }
 }

@@ -9,21 +9,24 @@ import java.util.stream.IntStream;
  */
 final class FrozenPanels {
     private static final int DEPTH = Kernels.DEPTH;
-    private static final int TILE_ROWS = Kernels.TILE_ROWS;
 
-    /** The left operand is copied in blocks of this many tiles by this many panels. */
-    private static final int BLOCK_TILES = 88;
+    /** The left operand is copied in blocks of this many rows, a multiple of every tile height, by this many panels. */
+    private static final int BLOCK_ROWS = 264;
 
     private static final int BLOCK_PANELS = 3;
+
+    /** Longer rows of the result, such as those of a vocabulary, would miss the cache in every tile. */
+    private static final int MAX_IN_PLACE_COLUMNS = 4_096;
+
     private static final ThreadLocal<float[][][]> LEFT_BLOCK =
-            ThreadLocal.withInitial(() -> new float[BLOCK_PANELS][BLOCK_TILES][TILE_ROWS * DEPTH]);
+            ThreadLocal.withInitial(() -> new float[BLOCK_PANELS][0][]);
 
     /** A matrix that need not be stored as one. */
     interface LeftOperand {
         int columns();
 
-        /** Copies {@code count} values of a row, from {@code column} on. */
-        void copy(int row, int column, int count, float[] target, int offset);
+        /** Copies {@code count} values of each row, from {@code column} on, to the rows of a tile. */
+        void copy(int firstRow, int rows, int column, int count, float[] tile);
     }
 
     private record Dense(FloatMatrix matrix) implements LeftOperand {
@@ -33,13 +36,14 @@ final class FrozenPanels {
         }
 
         @Override
-        public void copy(int row, int column, int count, float[] target, int offset) {
-            System.arraycopy(matrix.values(), row * matrix.columns() + column, target, offset, count);
+        public void copy(int firstRow, int rows, int column, int count, float[] tile) {
+            matrix.view().block(firstRow, column, rows, count).copyTo(tile, DEPTH);
         }
     }
 
     private final Kernels kernels;
     private final Bf16Kernels bf16;
+    private final int tileRows;
     private final int width;
 
     /** By column block and row block: a {@code float[]}, or its narrow form as an {@code int[]}. */
@@ -50,6 +54,7 @@ final class FrozenPanels {
     FrozenPanels(Kernels kernels, FrozenMatrix matrix, boolean transposed) {
         this.kernels = kernels;
         this.bf16 = Bf16Kernels.of(kernels);
+        this.tileRows = kernels.tileRows();
         this.width = kernels.tileColumns();
         this.panels = new Object[Gemm.ceilDiv(transposed ? matrix.rows() : matrix.columns(), width)]
                 [Gemm.ceilDiv(transposed ? matrix.columns() : matrix.rows(), DEPTH)];
@@ -107,13 +112,13 @@ final class FrozenPanels {
         }
     }
 
-    private static long cost(int depth, FloatMatrix c) {
-        return (long) Math.max(TILE_ROWS, c.rows()) * depth * c.columns() / 8;
+    private long cost(int depth, FloatMatrix c) {
+        return (long) Math.max(tileRows, c.rows()) * depth * c.columns() / 8;
     }
 
     private void multiplyBlocks(LeftOperand a, FloatMatrix c, int fromRow, int toRow, int fromPanel, int toPanel) {
-        for (int i = fromRow; i < toRow; i += BLOCK_TILES * TILE_ROWS) {
-            int rows = Math.min(BLOCK_TILES * TILE_ROWS, toRow - i);
+        for (int i = fromRow; i < toRow; i += BLOCK_ROWS) {
+            int rows = Math.min(BLOCK_ROWS, toRow - i);
             multiplyRows(a, i, c.view().block(i, 0, rows, c.columns()), fromPanel, toPanel);
         }
     }
@@ -127,11 +132,11 @@ final class FrozenPanels {
         }
     }
 
-    /** Unlike {@link Gemm}, sums each column block in a contiguous buffer: rows as long as a vocabulary would miss the cache in every tile. */
+    /** Partial tiles, and all tiles of long rows, are summed in a contiguous buffer. */
     private void multiplyRows(LeftOperand a, int firstRow, MatrixView c, int from, int to) {
-        float[][][] left = LEFT_BLOCK.get();
-        int tiles = Gemm.ceilDiv(c.rows(), TILE_ROWS);
-        float[] sums = new float[tiles * TILE_ROWS * width];
+        float[][][] left = leftBlock();
+        int tiles = Gemm.ceilDiv(c.rows(), tileRows);
+        MatrixView sums = FloatMatrix.zeros(tiles * tileRows, width).view();
         float[] buffer = new float[DEPTH * width];
         for (int first = 0; first < panels[0].length; first += BLOCK_PANELS) {
             int end = Math.min(panels[0].length, first + BLOCK_PANELS);
@@ -139,24 +144,36 @@ final class FrozenPanels {
                 copyTiles(a, firstRow, c.rows(), p, left[p - first]);
             }
             for (int j = from; j < to; j++) {
-                MatrixView columns = c.block(0, j * width, c.rows(), Math.min(width, c.columns() - j * width));
-                columns.copyTo(sums, width);
+                int columns = Math.min(width, c.columns() - j * width);
+                int inPlace = columns == width && c.columns() <= MAX_IN_PLACE_COLUMNS ? c.rows() / tileRows : 0;
+                MatrixView whole = c.block(0, j * width, inPlace * tileRows, columns);
+                MatrixView rest = c.block(whole.rows(), j * width, c.rows() - whole.rows(), columns);
+                rest.copyTo(sums.values(), width);
                 for (int p = first; p < end; p++) {
-                    multiplyTiles(depth(a, p), left[p - first], tiles, widened(panels[j][p], buffer), sums);
+                    float[] panel = widened(panels[j][p], buffer);
+                    multiplyTiles(depth(a, p), left[p - first], 0, inPlace, panel, whole);
+                    multiplyTiles(depth(a, p), left[p - first], inPlace, tiles, panel, sums);
                 }
-                copyBack(sums, columns);
+                copyBack(sums.values(), rest);
             }
         }
+    }
+
+    private float[][][] leftBlock() {
+        if (LEFT_BLOCK.get()[0].length != BLOCK_ROWS / tileRows) {
+            LEFT_BLOCK.set(new float[BLOCK_PANELS][BLOCK_ROWS / tileRows][tileRows * DEPTH]);
+        }
+        return LEFT_BLOCK.get();
     }
 
     private static int depth(LeftOperand a, int rowBlock) {
         return Math.min(DEPTH, a.columns() - rowBlock * DEPTH);
     }
 
-    private static void copyTiles(LeftOperand a, int firstRow, int rows, int rowBlock, float[][] tiles) {
+    private void copyTiles(LeftOperand a, int firstRow, int rows, int rowBlock, float[][] tiles) {
         int depth = depth(a, rowBlock);
-        for (int i = 0; i < rows; i++) {
-            a.copy(firstRow + i, rowBlock * DEPTH, depth, tiles[i / TILE_ROWS], i % TILE_ROWS * DEPTH);
+        for (int i = 0; i < rows; i += tileRows) {
+            a.copy(firstRow + i, Math.min(tileRows, rows - i), rowBlock * DEPTH, depth, tiles[i / tileRows]);
         }
     }
 
@@ -168,9 +185,9 @@ final class FrozenPanels {
         return (float[]) panel;
     }
 
-    private void multiplyTiles(int depth, float[][] left, int tiles, float[] panel, float[] sums) {
-        for (int tile = 0; tile < tiles; tile++) {
-            kernels.tile(depth, left[tile], panel, sums, tile * TILE_ROWS * width, width);
+    private void multiplyTiles(int depth, float[][] left, int from, int to, float[] panel, MatrixView c) {
+        for (int tile = from; tile < to; tile++) {
+            kernels.tile(depth, left[tile], panel, c.values(), c.index((tile - from) * tileRows, 0), c.rowStride());
         }
     }
 

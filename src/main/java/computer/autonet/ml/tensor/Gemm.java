@@ -1,7 +1,5 @@
 package computer.autonet.ml.tensor;
 
-import static computer.autonet.ml.tensor.Kernels.TILE_ROWS;
-
 /**
  * Matrix multiplication, {@code C += A B} (KERNEL-01). Each element is one chain of fused multiply-adds in ascending
  * order of the inner index, so tiles, cache blocks and threads decide only where a chain runs.
@@ -9,14 +7,15 @@ import static computer.autonet.ml.tensor.Kernels.TILE_ROWS;
  * <p>The blocking follows Goto and van de Geijn, "Anatomy of High-Performance Matrix Multiplication" (2008).
  */
 final class Gemm {
-    /** Rows of A that stay in the L2 cache together; a multiple of the tile height. */
+    /** Rows of A that stay in the L2 cache together; a multiple of every tile height. */
     private static final int BLOCK_ROWS = 264;
 
     private static final ThreadLocal<Gemm> SCRATCH = ThreadLocal.withInitial(Gemm::new);
 
     /** One array per tile, so that the kernel needs no offset. */
-    private final float[][] block = new float[BLOCK_ROWS / TILE_ROWS][TILE_ROWS * Kernels.DEPTH];
+    private float[][] block = new float[0][];
 
+    private int tileRows;
     private float[] panelBuffer = new float[0];
     private float[] edge = new float[0];
 
@@ -56,12 +55,16 @@ final class Gemm {
     private void multiplyPanels(MatrixView a, Panels b, MatrixView c, int fromPanel, int toPanel) {
         Kernels kernels = b.kernels();
         int width = kernels.tileColumns();
+        if (tileRows != kernels.tileRows()) {
+            tileRows = kernels.tileRows();
+            block = new float[BLOCK_ROWS / tileRows][tileRows * Kernels.DEPTH];
+        }
         if (edge.length < BLOCK_ROWS * width) {
             edge = new float[BLOCK_ROWS * width];
             panelBuffer = new float[Kernels.DEPTH * width];
         }
         int evenRows = ceilDiv(a.rows(), ceilDiv(a.rows(), BLOCK_ROWS));
-        int blockRows = ceilDiv(evenRows, TILE_ROWS) * TILE_ROWS;
+        int blockRows = ceilDiv(evenRows, tileRows) * tileRows;
         for (int i = 0; i < a.rows(); i += blockRows) {
             int rows = Math.min(blockRows, a.rows() - i);
             for (int p = 0; p < b.rowBlocks(); p++) {
@@ -75,8 +78,8 @@ final class Gemm {
     }
 
     private void packRows(MatrixView a) {
-        for (int i = 0; i < a.rows(); i += TILE_ROWS) {
-            a.block(i, 0, Math.min(TILE_ROWS, a.rows() - i), a.columns()).copyTo(block[i / TILE_ROWS], Kernels.DEPTH);
+        for (int i = 0; i < a.rows(); i += tileRows) {
+            a.block(i, 0, Math.min(tileRows, a.rows() - i), a.columns()).copyTo(block[i / tileRows], Kernels.DEPTH);
         }
     }
 
@@ -84,8 +87,8 @@ final class Gemm {
 
         int width = kernels.tileColumns();
         int i = 0;
-        for (; c.columns() == width && i + TILE_ROWS <= c.rows(); i += TILE_ROWS) {
-            kernels.tile(depth, block[i / TILE_ROWS], panel, c.values(), c.index(i, 0), c.rowStride());
+        for (; c.columns() == width && i + tileRows <= c.rows(); i += tileRows) {
+            kernels.tile(depth, block[i / tileRows], panel, c.values(), c.index(i, 0), c.rowStride());
         }
         if (i == c.rows()) {
             return;
@@ -94,8 +97,8 @@ final class Gemm {
 
         MatrixView rest = c.block(i, 0, c.rows() - i, c.columns());
         rest.copyTo(edge, width);
-        for (int r = 0; r < rest.rows(); r += TILE_ROWS) {
-            kernels.tile(depth, block[(i + r) / TILE_ROWS], panel, edge, r * width, width);
+        for (int r = 0; r < rest.rows(); r += tileRows) {
+            kernels.tile(depth, block[(i + r) / tileRows], panel, edge, r * width, width);
         }
         for (int r = 0; r < rest.rows(); r++) {
             System.arraycopy(edge, r * width, rest.values(), rest.index(r, 0), rest.columns());

@@ -5,10 +5,10 @@ interface Kernels {
     /** The longest inner dimension of a tile, and the row stride of its left operand. */
     int DEPTH = 192;
 
-    int TILE_ROWS = 3;
-
     /** The width of a vector register in bits, or 0 for scalar code. */
     int vectorBits();
+
+    int tileRows();
 
     int tileColumns();
 
@@ -26,6 +26,15 @@ interface Kernels {
 
     /** {@code sum = fma(a, b, sum)} for each element of the ranges. */
     void addProducts(float[] a, int aFrom, float[] b, int bFrom, float[] sum, int to, int length);
+
+    /** The largest value of a range, as by {@link Math#max}, whose result does not depend on the order. */
+    float max(float[] values, int from, int to);
+
+    /** {@code maxima = max(maxima, source)} for each element of the ranges. */
+    void maxTo(float[] source, int from, float[] maxima, int to, int length);
+
+    /** Replaces each value in the range by {@code (value - shift) * scale}. C2's own vector loops are slow on short ranges. */
+    void shiftAndScale(float[] values, int from, int to, float shift, float scale);
 
     /** Writes GELU of {@code x} to {@code y} and its derivative to {@code slope}; if they are one array, only GELU. */
     void gelu(float[] x, float[] y, float[] slope, int from, int to);

@@ -10,10 +10,10 @@ final class LossOps {
     static CpuTensor crossEntropy(Tape tape, CpuTensor logits, int[] labels) {
         int classes = logits.columns();
         float[] shifted = logits.values().clone();
-        Reductions.subtractRowMaximum(shifted, classes, 1);
+        Reductions.subtractRowMaximum(tape.kernels(), shifted, classes, 1);
         float[] probabilities = shifted.clone();
         tape.kernels().exp(probabilities, 0, probabilities.length);
-        float[] sums = Reductions.normalizeRows(probabilities, classes);
+        float[] sums = Reductions.normalizeRows(tape.kernels(), probabilities, classes);
         FloatMatrix losses = FloatMatrix.zeros(logits.rows(), 1);
         for (int i = 0; i < sums.length; i++) {
             losses.values()[i] =

@@ -33,28 +33,19 @@ final class Reductions {
     }
 
     /** Replaces each row by {@code scale (row - max(row))}, so that its exponentials cannot overflow. */
-    static void subtractRowMaximum(float[] values, int columns, float scale) {
+    static void subtractRowMaximum(Kernels kernels, float[] values, int columns, float scale) {
         for (int row = 0; row < values.length; row += columns) {
-            float max = values[row];
-            for (int i = row + 1; i < row + columns; i++) {
-                max = Math.max(max, values[i]);
-            }
-            for (int i = row; i < row + columns; i++) {
-                values[i] = (values[i] - max) * scale;
-            }
+            kernels.shiftAndScale(values, row, row + columns, kernels.max(values, row, row + columns), scale);
         }
     }
 
     /** Scales each row so that it sums to one, and returns the former sums. */
-    static float[] normalizeRows(float[] values, int columns) {
+    static float[] normalizeRows(Kernels kernels, float[] values, int columns) {
         float[] sums = new float[values.length / columns];
         for (int row = 0; row < sums.length; row++) {
             int start = row * columns;
             sums[row] = sum(values, start, start + columns);
-            float inverse = 1 / sums[row];
-            for (int i = start; i < start + columns; i++) {
-                values[i] *= inverse;
-            }
+            kernels.shiftAndScale(values, start, start + columns, 0, 1 / sums[row]);
         }
         return sums;
     }

@@ -33,6 +33,11 @@ final class ScalarKernels implements Kernels {
     }
 
     @Override
+    public int tileRows() {
+        return 3;
+    }
+
+    @Override
     public int tileColumns() {
         return TILE_COLUMNS;
     }
@@ -109,6 +114,29 @@ final class ScalarKernels implements Kernels {
     public void addProducts(float[] a, int aFrom, float[] b, int bFrom, float[] sum, int to, int length) {
         for (int i = 0; i < length; i++) {
             sum[to + i] = Math.fma(a[aFrom + i], b[bFrom + i], sum[to + i]);
+        }
+    }
+
+    @Override
+    public float max(float[] values, int from, int to) {
+        float max = Float.NEGATIVE_INFINITY;
+        for (int i = from; i < to; i++) {
+            max = Math.max(max, values[i]);
+        }
+        return max;
+    }
+
+    @Override
+    public void maxTo(float[] source, int from, float[] maxima, int to, int length) {
+        for (int i = 0; i < length; i++) {
+            maxima[to + i] = Math.max(maxima[to + i], source[from + i]);
+        }
+    }
+
+    @Override
+    public void shiftAndScale(float[] values, int from, int to, float shift, float scale) {
+        for (int i = from; i < to; i++) {
+            values[i] = (values[i] - shift) * scale;
         }
     }
 

@@ -18,18 +18,19 @@ import jdk.incubator.vector.VectorOperators;
 import jdk.incubator.vector.VectorSpecies;
 
 /**
- * The kernels on the Vector API. Each lane does exactly what {@link ScalarKernels} does for one element, and no
- * operation combines lanes (KERNEL-02).
+ * The kernels on the Vector API. Each lane does exactly what {@link ScalarKernels} does for one element, and only
+ * the maximum combines lanes (KERNEL-02).
  *
  * <p>Vectors are never passed to or returned from a method here: where C2 does not inline one, it allocates them.
  */
 final class VectorKernels implements Kernels {
-    private static final VectorSpecies<Float> SPECIES = FloatVector.SPECIES_PREFERRED;
-    private static final int LANES = SPECIES.length();
-    private static final int TILE_COLUMNS = 3 * LANES;
+    static final VectorSpecies<Float> SPECIES = FloatVector.SPECIES_PREFERRED;
+    static final int LANES = SPECIES.length();
+    private static final boolean TALL_TILES = LANES >= 16;
+    static final int STRIPS = TALL_TILES ? VectorTallTile.STRIPS : 3;
 
-    /** A panel is three strips, each one vector wide: JDK 17 removes the bounds checks for a stride of 8, but not of 24. */
-    private static final int STRIP = DEPTH * LANES;
+    /** A panel consists of strips, each one vector wide: JDK 17 removes the bounds checks for a stride of 8, but not of 24. */
+    static final int STRIP = DEPTH * LANES;
 
     /** Values per pass of a function with several passes, so that they stay in the L1 cache. */
     private static final int CHUNK = 1024;
@@ -40,8 +41,13 @@ final class VectorKernels implements Kernels {
     }
 
     @Override
+    public int tileRows() {
+        return TALL_TILES ? VectorTallTile.ROWS : 3;
+    }
+
+    @Override
     public int tileColumns() {
-        return TILE_COLUMNS;
+        return STRIPS * LANES;
     }
 
     @Override
@@ -80,9 +86,17 @@ final class VectorKernels implements Kernels {
         }
     }
 
-    /** Nine accumulators and six operands fit AVX2's registers in any order. Larger tiles spill on some JDKs, at half the speed. */
     @Override
     public void tile(int depth, float[] a, float[] b, float[] c, int cOffset, int cStride) {
+        if (TALL_TILES) {
+            VectorTallTile.multiplyAdd(depth, a, b, c, cOffset, cStride);
+        } else {
+            squareTile(depth, a, b, c, cOffset, cStride);
+        }
+    }
+
+    /** Nine accumulators and six operands fit AVX2's registers in any order. Larger tiles spill on some JDKs, at half the speed. */
+    private static void squareTile(int depth, float[] a, float[] b, float[] c, int cOffset, int cStride) {
         int row1 = cOffset + cStride;
         int row2 = row1 + cStride;
         var c00 = FloatVector.fromArray(SPECIES, c, cOffset);
@@ -174,6 +188,41 @@ final class VectorKernels implements Kernels {
                     .intoArray(sum, to + i);
         }
         ScalarKernels.INSTANCE.addProducts(a, aFrom + end, b, bFrom + end, sum, to + end, length - end);
+    }
+
+    @Override
+    public float max(float[] values, int from, int to) {
+        int end = from + SPECIES.loopBound(to - from);
+        float rest = ScalarKernels.INSTANCE.max(values, end, to);
+        return end == from ? rest : Math.max(maxOfVectors(values, from, end), rest);
+    }
+
+    private static float maxOfVectors(float[] values, int from, int to) {
+        var max = FloatVector.fromArray(SPECIES, values, from);
+        for (int i = from + LANES; i < to; i += LANES) {
+            max = max.max(FloatVector.fromArray(SPECIES, values, i));
+        }
+        return max.reduceLanes(VectorOperators.MAX);
+    }
+
+    @Override
+    public void maxTo(float[] source, int from, float[] maxima, int to, int length) {
+        int end = SPECIES.loopBound(length);
+        for (int i = 0; i < end; i += LANES) {
+            FloatVector.fromArray(SPECIES, maxima, to + i)
+                    .max(FloatVector.fromArray(SPECIES, source, from + i))
+                    .intoArray(maxima, to + i);
+        }
+        ScalarKernels.INSTANCE.maxTo(source, from + end, maxima, to + end, length - end);
+    }
+
+    @Override
+    public void shiftAndScale(float[] values, int from, int to, float shift, float scale) {
+        int end = from + SPECIES.loopBound(to - from);
+        for (int i = from; i < end; i += LANES) {
+            FloatVector.fromArray(SPECIES, values, i).sub(shift).mul(scale).intoArray(values, i);
+        }
+        ScalarKernels.INSTANCE.shiftAndScale(values, end, to, shift, scale);
     }
 
     @Override

@@ -130,11 +130,8 @@ record WindowOps(Tape tape, CpuTensor images, SlidingWindow window) {
         float[] x = images.values();
         float[] y = new float[pixels() * channels];
         Arrays.fill(y, Float.NEGATIVE_INFINITY);
-        window.forEachTap(0, pixels(), (pixel, tap, source) -> {
-            for (int c = 0; c < channels; c++) {
-                y[pixel * channels + c] = Math.max(y[pixel * channels + c], x[source + c]);
-            }
-        });
+        window.forEachTap(
+                0, pixels(), (pixel, tap, source) -> tape.kernels().maxTo(x, source, y, pixel * channels, channels));
         return tape.record(new FloatMatrix(pixels(), channels, y), List.of(images), dy -> {
             float[] unclaimed = dy.values();
             float[] dx = images.gradient().values();

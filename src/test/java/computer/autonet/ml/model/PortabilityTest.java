@@ -40,6 +40,15 @@ class PortabilityTest {
                 .isEqualTo(bits + " bits\n" + PortabilityProbe.HASHES.repeat(2));
     }
 
+    /** This width has a tile shape of its own. */
+    @Test
+    void avx512GivesTheSameHashes() throws Exception {
+        Path cpu = Path.of("/proc/cpuinfo");
+        assumeTrue(Files.exists(cpu) && Files.readString(cpu).contains("avx512vl"), "this processor has no AVX-512");
+        assertThat(PortabilityProbe.run(HOME.resolve("bin/java").toString(), "-XX:UseAVX=3"))
+                .isEqualTo("512 bits\n" + PortabilityProbe.HASHES.repeat(2));
+    }
+
     @Test
     void withoutC2TheScalarKernelsGiveTheSameHashes() throws Exception {
         assertThat(PortabilityProbe.run(HOME.resolve("bin/java").toString(), "-XX:TieredStopAtLevel=1"))

@@ -58,6 +58,50 @@ class KernelsTest {
                 .isLessThan(3e-7);
     }
 
+    /** KERNEL-02 */
+    @ParameterizedTest
+    @MethodSource("kernels")
+    void aMaximumIsFoundAtEveryPositionAlsoAmongZerosAndNaNs(Kernels kernels) {
+        for (float[] pair : new float[][] {{-2, -1}, {-0f, 0}, {1, Float.NaN}, {Float.NEGATIVE_INFINITY, -0f}}) {
+            for (int i = 0; i < 37; i++) {
+                float[] smaller = new float[37];
+                Arrays.fill(smaller, pair[0]);
+                float[] values = smaller.clone();
+                values[i] = pair[1];
+                assertThat(Float.compare(kernels.max(values, 0, 37), pair[1])).isZero();
+                kernels.maxTo(values, 0, smaller, 0, 37);
+                assertThat(smaller).isEqualTo(values);
+            }
+        }
+    }
+
+    /** KERNEL-01: the sizes give several blocks of rows and of depth, partial tiles, and rows too long to be summed in place. */
+    @ParameterizedTest
+    @MethodSource("kernels")
+    void aFrozenConvolutionGivesTheBitsOfATrainableOne(Kernels kernels) {
+        var random = new SplittableRandom(1);
+        var ops = new CpuOps(kernels, 1);
+        for (int[] size : new int[][] {{23, 2, 3, 33}, {3, 70, 3, 35}, {9, 5, 7, 8}, {5, 1, 1, 4_100}}) {
+            int side = size[0];
+            int kernel = size[2];
+            var axis = new SlidingWindow.Axis(side, kernel, 2, 1, kernel / 2, (side + 1) / 2);
+            var window = new SlidingWindow(axis, axis, size[1]);
+            int depth = window.taps() * window.channels();
+            CpuTensor images = ops.constant(FloatMatrix.uniform(2 * side * side, window.channels(), 1, random));
+            FloatMatrix weight = FloatMatrix.uniform(size[3], depth, 1, random);
+            var frozen = new FrozenMatrix(
+                    weight.rows(),
+                    depth,
+                    (row, target, offset) -> System.arraycopy(weight.values(), row * depth, target, offset, depth));
+            assertThat(ops.frozenConvolution(images, frozen, new float[weight.rows()], window)
+                            .values())
+                    .as(Arrays.toString(size))
+                    .isEqualTo(ops.arrays()
+                            .convolution(images, ops.constant(weight), window)
+                            .values());
+        }
+    }
+
     /** KERNEL-02: whether a run diverged must not depend on the machine either. */
     @Test
     void extremeValuesGiveTheSameResultsOnVectorsAndScalars() {

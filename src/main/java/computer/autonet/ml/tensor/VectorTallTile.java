@@ -1,0 +1,82 @@
+package computer.autonet.ml.tensor;
+
+import static computer.autonet.ml.tensor.Kernels.DEPTH;
+import static computer.autonet.ml.tensor.VectorKernels.LANES;
+import static computer.autonet.ml.tensor.VectorKernels.SPECIES;
+import static computer.autonet.ml.tensor.VectorKernels.STRIP;
+
+import jdk.incubator.vector.FloatVector;
+
+/**
+ * {@link Kernels#tile} for AVX-512's 32 registers: eight rows by two vectors. Java arrays are not aligned, so most 512-bit loads
+ * cross a cache line; a tall tile needs few of them. Its panel also fits a 32 KiB L1 cache, and its width divides common layer sizes.
+ */
+final class VectorTallTile {
+    static final int ROWS = 8;
+    static final int STRIPS = 2;
+
+    private VectorTallTile() {}
+
+    static void multiplyAdd(int depth, float[] a, float[] b, float[] c, int offset, int stride) {
+        var c00 = FloatVector.fromArray(SPECIES, c, offset);
+        var c01 = FloatVector.fromArray(SPECIES, c, offset + LANES);
+        var c10 = FloatVector.fromArray(SPECIES, c, offset + stride);
+        var c11 = FloatVector.fromArray(SPECIES, c, offset + stride + LANES);
+        var c20 = FloatVector.fromArray(SPECIES, c, offset + 2 * stride);
+        var c21 = FloatVector.fromArray(SPECIES, c, offset + 2 * stride + LANES);
+        var c30 = FloatVector.fromArray(SPECIES, c, offset + 3 * stride);
+        var c31 = FloatVector.fromArray(SPECIES, c, offset + 3 * stride + LANES);
+        var c40 = FloatVector.fromArray(SPECIES, c, offset + 4 * stride);
+        var c41 = FloatVector.fromArray(SPECIES, c, offset + 4 * stride + LANES);
+        var c50 = FloatVector.fromArray(SPECIES, c, offset + 5 * stride);
+        var c51 = FloatVector.fromArray(SPECIES, c, offset + 5 * stride + LANES);
+        var c60 = FloatVector.fromArray(SPECIES, c, offset + 6 * stride);
+        var c61 = FloatVector.fromArray(SPECIES, c, offset + 6 * stride + LANES);
+        var c70 = FloatVector.fromArray(SPECIES, c, offset + 7 * stride);
+        var c71 = FloatVector.fromArray(SPECIES, c, offset + 7 * stride + LANES);
+        for (int p = 0; p < depth; p++) {
+            var b0 = FloatVector.fromArray(SPECIES, b, p * LANES);
+            var b1 = FloatVector.fromArray(SPECIES, b, p * LANES + STRIP);
+            var a0 = FloatVector.broadcast(SPECIES, a[p]);
+            c00 = a0.fma(b0, c00);
+            c01 = a0.fma(b1, c01);
+            var a1 = FloatVector.broadcast(SPECIES, a[DEPTH + p]);
+            c10 = a1.fma(b0, c10);
+            c11 = a1.fma(b1, c11);
+            var a2 = FloatVector.broadcast(SPECIES, a[2 * DEPTH + p]);
+            c20 = a2.fma(b0, c20);
+            c21 = a2.fma(b1, c21);
+            var a3 = FloatVector.broadcast(SPECIES, a[3 * DEPTH + p]);
+            c30 = a3.fma(b0, c30);
+            c31 = a3.fma(b1, c31);
+            var a4 = FloatVector.broadcast(SPECIES, a[4 * DEPTH + p]);
+            c40 = a4.fma(b0, c40);
+            c41 = a4.fma(b1, c41);
+            var a5 = FloatVector.broadcast(SPECIES, a[5 * DEPTH + p]);
+            c50 = a5.fma(b0, c50);
+            c51 = a5.fma(b1, c51);
+            var a6 = FloatVector.broadcast(SPECIES, a[6 * DEPTH + p]);
+            c60 = a6.fma(b0, c60);
+            c61 = a6.fma(b1, c61);
+            var a7 = FloatVector.broadcast(SPECIES, a[7 * DEPTH + p]);
+            c70 = a7.fma(b0, c70);
+            c71 = a7.fma(b1, c71);
+        }
+        c00.intoArray(c, offset);
+        c01.intoArray(c, offset + LANES);
+        c10.intoArray(c, offset + stride);
+        c11.intoArray(c, offset + stride + LANES);
+        c20.intoArray(c, offset + 2 * stride);
+        c21.intoArray(c, offset + 2 * stride + LANES);
+        c30.intoArray(c, offset + 3 * stride);
+        c31.intoArray(c, offset + 3 * stride + LANES);
+        c40.intoArray(c, offset + 4 * stride);
+        c41.intoArray(c, offset + 4 * stride + LANES);
+        c50.intoArray(c, offset + 5 * stride);
+        c51.intoArray(c, offset + 5 * stride + LANES);
+        c60.intoArray(c, offset + 6 * stride);
+        c61.intoArray(c, offset + 6 * stride + LANES);
+        c70.intoArray(c, offset + 7 * stride);
+        c71.intoArray(c, offset + 7 * stride + LANES);
+    }
+}
