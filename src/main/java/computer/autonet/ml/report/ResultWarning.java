@@ -10,7 +10,7 @@ import java.util.function.Predicate;
 
 /** A reason to distrust a model, with a stable code, and a message that gives the finding and the remedy. */
 public record ResultWarning(Finding code, String message) {
-    /** A class is rarely found if its recall's whole interval is below this. */
+    /** A class is rarely found if its recall is zero, or its recall's whole interval is below this. */
     private static final double LOW_RECALL = 0.25;
 
     /** With fewer examples, even a useful model's interval often includes the baseline. */
@@ -45,7 +45,9 @@ public record ResultWarning(Finding code, String message) {
                             classes,
                             Finding.CLASS_RARELY_FOUND,
                             "misses most examples of",
-                            each -> each.predicted() > 0 && each.recall().high() < LOW_RECALL)
+                            each -> each.predicted() > 0
+                                    && (each.recall().value() == 0
+                                            || each.recall().high() < LOW_RECALL))
                     .ifPresent(warnings::add);
         } else if (evaluation.metrics().baseline() == 0) {
             warnings.add(equalLabels(evaluation));

@@ -30,6 +30,7 @@ class ResultWarningTest {
     @CsvSource({
         "50, false, 0, 0, BASELINE_NOT_BEATEN CLASS_NEVER_PREDICTED",
         "50, false, 0, 2, BASELINE_WITHIN_INTERVAL CLASS_RARELY_FOUND",
+        "5, false, 5, 6, BASELINE_NOT_BEATEN CLASS_RARELY_FOUND",
         "50, false, 0, 45, ''",
         "50, false, 5, 200, BASELINE_NOT_BEATEN",
         "50, true, 5, 200, ''",
