@@ -9,6 +9,7 @@ import computer.autonet.port.training.ModelDefinition;
 import computer.autonet.port.training.ModelManifest;
 import computer.autonet.protocol.project.ProjectState;
 import computer.autonet.protocol.project.ProjectTerms;
+import computer.autonet.protocol.project.RoundPolicies;
 import computer.autonet.protocol.project.Stage;
 import computer.autonet.protocol.role.Role;
 import computer.autonet.service.settings.UserError;
@@ -95,7 +96,7 @@ final class TrainingProgress implements WorkListener {
         boolean caches = ModelDefinition.of(terms.recipe()) instanceof ModelManifest model
                 && Set.of("vision", "bert").contains(model.family())
                 && model.settings().getOrDefault("lora_rank", "0").equals("0");
-        return caches ? terms.ownerData().map(data -> data.shards().size()).orElse(0) : 0;
+        return caches ? RoundPolicies.data(terms).shardCount() : 0;
     }
 
     private void estimate() {

@@ -202,7 +202,7 @@ final class VectorKernels implements Kernels {
         for (int i = from + LANES; i < to; i += LANES) {
             max = max.max(FloatVector.fromArray(SPECIES, values, i));
         }
-        return max.reduceLanes(VectorOperators.MAX);
+        return ScalarKernels.INSTANCE.max(max.toArray(), 0, LANES);
     }
 
     @Override

@@ -26,6 +26,11 @@ public abstract sealed class DataPolicy permits OwnerDataPolicy, SolverDataPolic
     /** The data blobs that the terms name, for exports and backups. */
     public abstract List<BlobId> blobs();
 
+    /** The number of training shards that the terms name; 0 if solvers bring their own data. */
+    public int shardCount() {
+        return 0;
+    }
+
     /** CERT-13, OWNED-16: no round begins without this role, but the running one can finish. */
     public abstract Role openingRole();
 

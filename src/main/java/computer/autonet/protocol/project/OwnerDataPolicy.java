@@ -34,6 +34,11 @@ final class OwnerDataPolicy extends DataPolicy {
     }
 
     @Override
+    public int shardCount() {
+        return data.shards().size();
+    }
+
+    @Override
     public Role openingRole() {
         return Role.SOLVER;
     }
