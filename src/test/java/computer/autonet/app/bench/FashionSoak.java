@@ -18,10 +18,11 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Compares 1, 4 and 16 solvers on Fashion-MNIST, with 32 rounds and equally many examples. One seed's accuracy has a standard
- * error of a point, so the gap between one and four solvers is checked as a mean, from the third seed on.
+ * error of a point, so the gap between one and four solvers is checked as the mean of three seeds.
  */
 @Tag("soak")
 class FashionSoak {
+    private static final int SEEDS = 3;
     private static final int ROUNDS = 32;
     private static final int STEPS_OF_ALL_SOLVERS = 64;
 
@@ -33,12 +34,26 @@ class FashionSoak {
         Campaign.run("fashion", FashionSoak::trial);
     }
 
-    private static String trial(long seed) throws IOException {
+    /** Trial 1 has seeds 1 to 3, trial 2 has seeds 4 to 6, and so on. */
+    private static String trial(long number) throws IOException {
+        Map<Long, Map<String, Double>> bySeed = new LinkedHashMap<>();
+        double gap = 0;
+        for (long seed = SEEDS * (number - 1) + 1; seed <= SEEDS * number; seed++) {
+            Map<String, Double> accuracies = accuracies(seed);
+            bySeed.put(seed, accuracies);
+            gap += (Objects.requireNonNull(accuracies.get("1 tuned"))
+                            - Objects.requireNonNull(accuracies.get("4 scaled")))
+                    / SEEDS;
+        }
+        assertThat(gap).as("%s", bySeed).isLessThanOrEqualTo(0.01);
+        return String.format(Locale.ROOT, "mean gap %.3f; by seed %s", gap, bySeed);
+    }
+
+    private static Map<String, Double> accuracies(long seed) throws IOException {
         var fashion = RecipeComparison.of("cnn", Path.of("fashion"), ReadOptions.DEFAULTS, Optional.empty(), seed);
         Map<String, Double> accuracies = new LinkedHashMap<>();
         accuracies.put("uninterrupted", fashion.uninterrupted(TUNED).accuracy());
-        double one = accuracy(fashion, TUNED, 1);
-        accuracies.put("1 tuned", one);
+        accuracies.put("1 tuned", accuracy(fashion, TUNED, 1));
         for (int solvers : List.of(4, 16)) {
             double plain = accuracy(fashion, fashion.plain(solvers), solvers);
             double scaled = accuracy(fashion, fashion.scaled(solvers), solvers);
@@ -46,26 +61,7 @@ class FashionSoak {
             accuracies.put(solvers + " scaled", scaled);
             assertThat(scaled).as("%s", accuracies).isGreaterThan(plain);
         }
-        double gap = one - Objects.requireNonNull(accuracies.get("4 scaled"));
-        Map<Long, Double> gaps = earlierGaps();
-        gaps.put(seed, gap);
-        if (gaps.size() >= 3) {
-            double mean =
-                    gaps.values().stream().mapToDouble(Double::doubleValue).sum() / gaps.size();
-            assertThat(mean).as("gaps %s; this seed %s", gaps, accuracies).isLessThanOrEqualTo(0.01);
-        }
-        return String.format(Locale.ROOT, "seed %d gap %.3f %s", seed, gap, accuracies);
-    }
-
-    private static Map<Long, Double> earlierGaps() throws IOException {
-        Map<Long, Double> gaps = new LinkedHashMap<>();
-        for (String line : Campaign.passed("fashion")) {
-            String[] words = line.split(" ", 5);
-            if (words[0].equals("seed")) {
-                gaps.put(Long.parseLong(words[1]), Double.parseDouble(words[3]));
-            }
-        }
-        return gaps;
+        return accuracies;
     }
 
     private static double accuracy(RecipeComparison fashion, Hyperparameters settings, int solvers) {
