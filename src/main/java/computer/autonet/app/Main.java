@@ -40,6 +40,7 @@ import computer.autonet.cli.training.InferCommand;
 import computer.autonet.codec.UnfitKindException;
 import computer.autonet.ml.data.NamedImages;
 import computer.autonet.ml.training.DispatchingTrainer;
+import computer.autonet.port.file.NativeLoadFailure;
 import computer.autonet.terminal.CliContext;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -81,10 +82,13 @@ public final class Main implements Runnable {
             NameCache.shorten();
             status = run(arguments);
         } catch (UnsatisfiedLinkError e) {
-            System.err.println("LIBRARY_UNUSABLE: a native library cannot be loaded (" + firstLine(e) + "); the folder "
-                    + System.getProperty("java.io.tmpdir")
-                    + " must have room and may not be mounted noexec: name another"
-                    + " with JAVA_TOOL_OPTIONS=-Djava.io.tmpdir=DIR");
+            var failure = NativeLoadFailure.of(
+                    e,
+                    "the folder " + System.getProperty("java.io.tmpdir")
+                            + " must have room and may not be mounted noexec: name another"
+                            + " with JAVA_TOOL_OPTIONS=-Djava.io.tmpdir=DIR");
+            System.err.println("LIBRARY_UNUSABLE: a native library cannot be loaded (" + failure.cause() + "); "
+                    + failure.remedy());
             status = THEIR_FAULT;
         } catch (Error e) {
             Optional<UnfitKindException> unfit = UnfitKindException.behind(e);
@@ -98,10 +102,6 @@ public final class Main implements Runnable {
             // Whatever happened: the threads of a node would keep the program alive without it.
             System.exit(status);
         }
-    }
-
-    private static String firstLine(Throwable failure) {
-        return String.valueOf(failure.getMessage()).lines().findFirst().orElse("");
     }
 
     public static int run(String... arguments) {

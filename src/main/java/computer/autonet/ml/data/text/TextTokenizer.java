@@ -6,6 +6,7 @@ import ai.djl.huggingface.tokenizers.HuggingFaceTokenizer;
 import computer.autonet.ml.data.DataException;
 import computer.autonet.ml.data.DataException.Reason;
 import computer.autonet.ml.training.djl.TorchLibrary;
+import computer.autonet.port.file.NativeLoadFailure;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.util.Arrays;
@@ -55,11 +56,13 @@ public final class TextTokenizer implements AutoCloseable {
     static HuggingFaceTokenizer load(byte[] definition, Map<String, String> options) {
         try {
             return HuggingFaceTokenizer.newInstance(new ByteArrayInputStream(definition), options);
-        } catch (EngineException e) {
+        } catch (EngineException | LinkageError e) {
+            var failure = NativeLoadFailure.of(e, "set XDG_CACHE_HOME to a writable folder that is not mounted noexec");
             throw new DataException(
                     Reason.MODEL_UNSUPPORTED,
-                    "the tokenizer's native library cannot be loaded from " + System.getProperty("DJL_CACHE_DIR"),
-                    "set XDG_CACHE_HOME to a writable folder that is not mounted noexec",
+                    "the tokenizer's native library cannot be loaded from " + System.getProperty("DJL_CACHE_DIR") + " ("
+                            + failure.cause() + ")",
+                    failure.remedy(),
                     e);
         } catch (IOException | RuntimeException e) {
             throw unusable(e);

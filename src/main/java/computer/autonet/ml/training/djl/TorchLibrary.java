@@ -1,6 +1,7 @@
 package computer.autonet.ml.training.djl;
 
 import ai.djl.engine.Engine;
+import computer.autonet.port.file.NativeLoadFailure;
 import computer.autonet.port.training.TrainingException;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -46,11 +47,14 @@ public final class TorchLibrary {
             }
         } catch (IOException | RuntimeException | LinkageError e) {
             TorchPlatform.requireSupported(System.getProperty("os.name"), System.getProperty("os.arch"));
+            var failure = NativeLoadFailure.of(
+                    e,
+                    "check that " + cache + " is writable, has 500 MB free and is not mounted noexec (another folder:"
+                            + " XDG_CACHE_HOME=DIR)");
             throw new TrainingException(
                     TrainingException.Reason.ENGINE_UNAVAILABLE,
-                    "PyTorch did not load: " + e.getMessage(),
-                    "check that " + cache + " is writable, has 500 MB free and is not mounted noexec (another folder:"
-                            + " XDG_CACHE_HOME=DIR)",
+                    "PyTorch did not load: " + failure.cause(),
+                    failure.remedy(),
                     e);
         }
     }
