@@ -2,14 +2,20 @@ package computer.autonet.service.cloud;
 
 import computer.autonet.base.HostPort;
 import computer.autonet.base.ProcessId;
+import computer.autonet.port.file.Folders;
 import computer.autonet.port.file.IoFailure;
 import computer.autonet.port.workload.Sandbox;
 import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.deployment.DeploymentState;
 import computer.autonet.protocol.deployment.ReplicaEndpoint;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -41,11 +47,17 @@ public final class ComputeProvider implements AutoCloseable {
         public ReplicaEndpoint endpoint() {
             return new ReplicaEndpoint(address.toString(), ingress.tlsKey(), sandbox.hasCgroups());
         }
+
+        /** Where a deployment's cached and unpacked files are. */
+        Path folder(ProcessId deployment) {
+            return workDir.resolve(deployment.hash().toHex());
+        }
     }
 
     private final Setup setup;
     private final Map<ProcessId, HostedDeployment> hosted = new ConcurrentHashMap<>();
     private final ScheduledExecutorService threads = Executors.newScheduledThreadPool(2);
+    private final Set<ProcessId> undeletable = new HashSet<>();
     private boolean unreachable;
 
     public ComputeProvider(Setup setup) {
@@ -62,9 +74,8 @@ public final class ComputeProvider implements AutoCloseable {
     private void discover() {
         try {
             for (ProcessId id : setup.cloud().deployments()) {
-                if (!hosted.containsKey(id)
-                        && setup.cloud().find(id).filter(this::isCandidate).isPresent()) {
-                    hosted.put(id, new HostedDeployment(setup, id));
+                if (!hosted.containsKey(id)) {
+                    setup.cloud().find(id).ifPresent(state -> consider(id, state));
                 }
             }
             unreachable = false;
@@ -73,6 +84,31 @@ public final class ComputeProvider implements AutoCloseable {
                 setup.events().accept("cannot list deployments (" + IoFailure.reason(e) + "); replicas keep running");
             }
             unreachable = true;
+        }
+    }
+
+    private void consider(ProcessId id, DeploymentState state) {
+        if (isCandidate(state)) {
+            hosted.put(id, new HostedDeployment(setup, id));
+        } else if (state.version() > 0 && state.active().isEmpty()) {
+            removeEnded(id);
+        }
+    }
+
+    /** Deletes the files of a deployment that ended while this provider did not follow it (CLOUD-14). */
+    private void removeEnded(ProcessId id) {
+        Path folder = setup.folder(id);
+        if (!Files.exists(folder)) {
+            return;
+        }
+        try {
+            Folders.delete(folder);
+            setup.events().accept(id.brief() + ": ended; its files were removed");
+        } catch (IOException | UncheckedIOException e) {
+            if (undeletable.add(id)) {
+                setup.events()
+                        .accept(id.brief() + ": ended, but " + folder + " cannot be removed: " + IoFailure.reason(e));
+            }
         }
     }
 

@@ -66,7 +66,7 @@ final class HostedDeployment implements AutoCloseable {
         this.log = Replica.of(id, CloudClient.await(cloud.network().genesis()));
         this.awaitedEntries =
                 CloudClient.await(cloud.network().process(id, 0, 1)).nextSlot();
-        this.folder = setup.workDir().resolve(id.hash().toHex());
+        this.folder = setup.folder(id);
         this.cache = new SegmentCache(folder.resolve("cache"), cloud::fetch);
         this.signed = new SignedVersions(id);
         this.watch = cloud.network().watch(id, 0, log::take);

@@ -12,6 +12,7 @@ import computer.autonet.app.Main;
 import computer.autonet.app.demo.LocalCloud;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Hash;
+import computer.autonet.base.HostPort;
 import computer.autonet.base.Identity;
 import computer.autonet.base.ProcessId;
 import computer.autonet.base.Tables;
@@ -20,6 +21,8 @@ import computer.autonet.cli.Shell;
 import computer.autonet.cli.identity.IdCommands;
 import computer.autonet.cli.progress.Screen;
 import computer.autonet.cli.train.InitialModel;
+import computer.autonet.client.GatewayApi;
+import computer.autonet.client.NetworkClient;
 import computer.autonet.client.Trust;
 import computer.autonet.gateway.http.ConsoleTest;
 import computer.autonet.ml.data.NamedImages;
@@ -32,17 +35,24 @@ import computer.autonet.protocol.deployment.ActiveVersion;
 import computer.autonet.protocol.deployment.DeploymentCommand;
 import computer.autonet.protocol.deployment.DeploymentState;
 import computer.autonet.protocol.deployment.ReplicaEndpoint;
+import computer.autonet.service.cloud.CloudClient;
+import computer.autonet.service.cloud.ComputeOffer;
+import computer.autonet.service.cloud.ComputeProvider;
 import computer.autonet.service.cloud.DeploymentWatcher;
 import computer.autonet.service.cloud.LogToken;
+import computer.autonet.service.cloud.ReplicaIngress;
 import computer.autonet.service.cloud.ReplicaProbe;
 import computer.autonet.service.cloud.ReplicaRoute;
 import computer.autonet.service.node.SiblingJvm;
 import computer.autonet.terminal.CliContext;
+import computer.autonet.testkit.Patience;
 import computer.autonet.testkit.TestWorkloads;
+import io.grpc.Status;
 import java.io.File;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.lang.reflect.Proxy;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -52,6 +62,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -423,6 +435,56 @@ class CloudCommandsTest {
             assertThat(state(id).bill(who("farm1")).lastEnd()).isEqualTo("vacated: the provider stopped");
         } finally {
             farm.destroyForcibly().waitFor();
+        }
+    }
+
+    @Test
+    void cloud14AProviderThatWasOfflineRemovesOnlyWhatItKnowsToHaveEnded() throws Exception {
+        TestWorkloads.write(folder.resolve("app"), TestWorkloads.EVALUATOR, "");
+        ProcessId ended = approve(propose("~/app --budget 40"));
+        ProcessId active = approve(propose("~/app --budget 40"));
+        cloud.startProvider("farm1");
+        cloud.awaitReplica(ended, "farm1");
+        cloud.awaitReplica(active, "farm1");
+        cloud.kill("farm1");
+        approve(ok("cloud stop " + ended + " --as alice"));
+        Path work = folder.resolve("farm1");
+        Path obsolete = work.resolve(ended.hash().toHex());
+        Path needed = Files.createFile(work.resolve(active.hash().toHex()).resolve("marker"));
+        Path unknown = Files.createDirectory(work.resolve(Hash.digest("another network").toHex()));
+
+        assertThat(firstEventWithoutStates(work)).startsWith("cannot list deployments");
+        assertThat(obsolete).isNotEmptyDirectory();
+
+        cloud.startProvider("farm1");
+        Patience.await("the removal", 5, () -> Files.notExists(obsolete));
+        cloud.kill("farm1");
+        assertThat(needed).exists();
+        assertThat(unknown).exists();
+    }
+
+    /** Runs farm1 against a gateway that lists the processes but cannot give their states. */
+    private String firstEventWithoutStates(Path work) throws Exception {
+        var failing = (GatewayApi) Proxy.newProxyInstance(
+                GatewayApi.class.getClassLoader(),
+                new Class<?>[] {GatewayApi.class},
+                (proxy, method, arguments) -> method.getName().equals("getProcess")
+                        ? CompletableFuture.failedFuture(Status.UNAVAILABLE.asRuntimeException())
+                        : method.invoke(cloud.node().api(), arguments));
+        var event = new CompletableFuture<String>();
+        try (var ingress = new ReplicaIngress(new HostPort("127.0.0.1", 0), Optional.empty());
+                var provider = new ComputeProvider(new ComputeProvider.Setup(
+                        new CloudClient(new NetworkClient(failing)),
+                        LocalCloud.key("farm1"),
+                        TestWorkloads.sandbox(),
+                        ingress,
+                        new HostPort("127.0.0.1", ingress.port()),
+                        new ComputeOffer(Set.of(), Map.of(), 4, 1_024, 2, 4, Amount.ZERO, Amount.ofTokens(1)),
+                        work,
+                        Optional.empty(),
+                        event::complete))) {
+            provider.start();
+            return event.get(2, TimeUnit.MINUTES);
         }
     }
 
