@@ -4,6 +4,7 @@ import computer.autonet.port.file.IoFailure;
 import computer.autonet.port.workload.Sandbox;
 import computer.autonet.port.workload.WorkloadException;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,14 +27,18 @@ public final class Bubblewrap implements Sandbox {
     private static final String ENVIRONMENT =
             "--clearenv --setenv PATH /usr/bin:/bin --setenv HOME /tmp --setenv LANG C.UTF-8";
     private static final long TMP_BYTES = 64 << 20;
+    private static final Path ETC = Path.of("/etc");
+    private static final int FILTER_DESCRIPTOR = 3;
     private static final long PROBE_SECONDS = 60;
     private static final Launch PROBE = new Launch(List.of("true"), Map.of(APP, Path.of("/usr")), 64 << 20, 16, 1);
 
     private final Path program;
+    private final SeccompFilter filter;
     private final boolean cgroups;
 
-    private Bubblewrap(Path program, boolean cgroups) {
+    private Bubblewrap(Path program, SeccompFilter filter, boolean cgroups) {
         this.program = program;
+        this.filter = filter;
         this.cgroups = cgroups;
     }
 
@@ -50,7 +55,11 @@ public final class Bubblewrap implements Sandbox {
                 "-c",
                 "cut -d: -f3 /proc/self/cgroup | xargs -I @ grep -qx " + PROBE.memoryBytes()
                         + " /sys/fs/cgroup@/memory.max"));
-        return new Bubblewrap(plain.program, failure(check).isEmpty());
+        var scoped = new Bubblewrap(plain.program, plain.filter, true);
+        return failure(() -> spawn(check, new byte[0])).isEmpty()
+                        && failure(() -> scoped.start(PROBE)).isEmpty()
+                ? scoped
+                : plain;
     }
 
     /**
@@ -59,29 +68,55 @@ public final class Bubblewrap implements Sandbox {
      * @throws WorkloadException if no sandbox starts
      */
     public static Bubblewrap withPrlimit(String searchPath) throws InterruptedException {
+        return withPrlimit(searchPath, System.getProperty("os.arch"), AppArmor.SETTING);
+    }
+
+    static Bubblewrap withPrlimit(String searchPath, String osArch, Path appArmorSetting) throws InterruptedException {
+        SeccompFilter filter = SeccompFilter.of(osArch)
+                .orElseThrow(() -> unavailable(
+                        "the sandbox has no system call filter for " + osArch, "use Linux on x86-64 or aarch64"));
         Path program = Stream.of(searchPath.split(":", -1))
                 .map(folder -> Path.of(folder, "bwrap"))
                 .filter(file -> file.isAbsolute() && Files.isExecutable(file))
                 .findFirst()
                 .orElseThrow(() -> unavailable("bwrap is not on the PATH"));
-        var sandbox = new Bubblewrap(program, false);
-        Optional<String> failure = failure(sandbox.command(PROBE));
+        var sandbox = new Bubblewrap(program, filter, false);
+        Optional<String> failure = failure(() -> sandbox.start(PROBE));
         if (failure.isPresent()) {
-            throw unavailable("bubblewrap cannot start (" + failure.get() + ")");
+            String cause = "bubblewrap cannot start (" + failure.get() + ")";
+            throw AppArmor.remedy(appArmorSetting, program, failure.get())
+                    .map(remedy -> unavailable(
+                            cause + ", and AppArmor restricts user namespaces here"
+                                    + " (kernel.apparmor_restrict_unprivileged_userns is 1)",
+                            remedy))
+                    .orElseGet(() -> unavailable(cause));
         }
         return sandbox;
     }
 
+    /** The host's folders and files that every workload can read. */
+    public static List<Path> hostPaths() throws IOException {
+        return Stream.concat(SYSTEM_FOLDERS.stream().map(Path::of), EtcFiles.shared(ETC).stream())
+                .toList();
+    }
+
     private static WorkloadException unavailable(String cause) {
-        return new WorkloadException(
-                "SANDBOX_UNAVAILABLE",
+        return unavailable(
                 cause,
                 "on Linux, install bubblewrap 0.8 or later and util-linux (apt install bubblewrap, or from conda-forge), and allow unprivileged user namespaces");
     }
 
-    private static Optional<String> failure(List<String> command) throws InterruptedException {
+    private static WorkloadException unavailable(String cause, String remedy) {
+        return new WorkloadException("SANDBOX_UNAVAILABLE", cause, remedy);
+    }
+
+    private interface Starter {
+        Process start() throws IOException;
+    }
+
+    private static Optional<String> failure(Starter starter) throws InterruptedException {
         try {
-            Process probe = spawn(command);
+            Process probe = starter.start();
             try {
                 if (!probe.waitFor(PROBE_SECONDS, TimeUnit.SECONDS)) {
                     return Optional.of("timed out");
@@ -98,9 +133,14 @@ public final class Bubblewrap implements Sandbox {
         }
     }
 
-    private static Process spawn(List<String> command) throws IOException {
+    private static Process spawn(List<String> command, byte[] input) throws IOException {
         Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
-        process.getOutputStream().close();
+        try (OutputStream in = process.getOutputStream()) {
+            in.write(input);
+        } catch (IOException exited) {
+            // Its status and output say why. bwrap starts nothing with an empty filter.
+            return process;
+        }
         return process;
     }
 
@@ -122,12 +162,37 @@ public final class Bubblewrap implements Sandbox {
                 "--"));
     }
 
-    private List<String> command(Launch launch) {
-        List<String> words = cgroups ? scope(launch) : new ArrayList<>();
+    /**
+     * A shell script that runs its arguments with the filter, taken from standard input, and the generated files on further
+     * descriptors. bwrap reads them only from descriptors, and Java passes none beyond the standard three.
+     */
+    private static String descriptorScript() {
+        var script = new StringBuilder("exec \"$@\" " + FILTER_DESCRIPTOR + "<&0 </dev/null");
+        var documents = new StringBuilder("\n");
+        int descriptor = FILTER_DESCRIPTOR;
+        for (EtcFiles.Generated file : EtcFiles.GENERATED) {
+            script.append(' ').append(++descriptor).append("<<'END'");
+            documents.append(file.content()).append("END\n");
+        }
+        return script.append(documents).toString();
+    }
+
+    private List<String> command(Launch launch) throws IOException {
+        List<String> words = new ArrayList<>(List.of("/bin/sh", "-c", descriptorScript(), "sh"));
+        if (cgroups) {
+            words.addAll(scope(launch));
+        }
         // bwrap is process 1 of the sandbox, so its own environment must be empty too.
         words.addAll(List.of("env", "-i", program.toString()));
-        add(words, ISOLATION + " " + ENVIRONMENT + " --size " + TMP_BYTES + " --tmpfs /tmp");
-        SYSTEM_FOLDERS.forEach(folder -> words.addAll(List.of("--ro-bind-try", folder, folder)));
+        add(words, ISOLATION + " " + ENVIRONMENT + " --seccomp " + FILTER_DESCRIPTOR);
+        for (String folder : List.of("/tmp", "/dev/shm")) {
+            add(words, "--size " + TMP_BYTES + " --tmpfs " + folder);
+        }
+        hostPaths().forEach(path -> words.addAll(List.of("--ro-bind-try", path.toString(), path.toString())));
+        int descriptor = FILTER_DESCRIPTOR;
+        for (EtcFiles.Generated file : EtcFiles.GENERATED) {
+            add(words, "--perms 0444 --file " + ++descriptor + " " + file.path());
+        }
         launch.mounts()
                 .forEach((inside, host) ->
                         words.addAll(List.of("--ro-bind", host.toAbsolutePath().toString(), inside)));
@@ -155,7 +220,7 @@ public final class Bubblewrap implements Sandbox {
         if (cgroups && launch.command().stream().anyMatch(word -> word.contains("$"))) {
             throw new IOException("systemd-run may expand the provider's variables in a command with a dollar sign");
         }
-        return spawn(command(launch));
+        return spawn(command(launch), filter.program());
     }
 
     @Override

@@ -150,9 +150,7 @@ final class ComputeOptions {
 
     /** Refuses to keep a private file where workloads can read it. */
     void requireHidden(Path secret) throws IOException {
-        for (Path visible : Stream.concat(
-                        folders.values().stream(),
-                        Bubblewrap.SYSTEM_FOLDERS.stream().map(Path::of))
+        for (Path visible : Stream.concat(folders.values().stream(), Bubblewrap.hostPaths().stream())
                 .filter(Files::exists)
                 .toList()) {
             require(
