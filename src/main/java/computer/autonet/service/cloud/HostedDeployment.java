@@ -109,7 +109,8 @@ final class HostedDeployment implements AutoCloseable {
         ReplicaLease lease = state.leases().get(me);
         if (workload != null && (lease == null || lease.number() != runningLease)) {
             stop();
-            say("replica stopped: " + state.bill(me).lastEnd());
+            say("replica stopped: "
+                    + (state.bills().containsKey(me) ? state.bill(me).lastEnd() : "the lease ended"));
         }
         if (state.active().isEmpty()) {
             Folders.delete(folder);
