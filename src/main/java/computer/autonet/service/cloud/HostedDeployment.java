@@ -66,7 +66,7 @@ final class HostedDeployment implements AutoCloseable {
         this.log = Replica.of(id, CloudClient.await(cloud.network().genesis()));
         this.awaitedEntries =
                 CloudClient.await(cloud.network().process(id, 0, 1)).nextSlot();
-        this.folder = setup.workDir().resolve(id.hash().toHex());
+        this.folder = setup.folder(id);
         this.cache = new SegmentCache(folder.resolve("cache"), cloud::fetch);
         this.signed = new SignedVersions(id);
         this.watch = cloud.network().watch(id, 0, log::take);
@@ -109,7 +109,8 @@ final class HostedDeployment implements AutoCloseable {
         ReplicaLease lease = state.leases().get(me);
         if (workload != null && (lease == null || lease.number() != runningLease)) {
             stop();
-            say("replica stopped: " + state.bill(me).lastEnd());
+            say("replica stopped: "
+                    + (state.bills().containsKey(me) ? state.bill(me).lastEnd() : "the lease ended"));
         }
         if (state.active().isEmpty()) {
             Folders.delete(folder);
