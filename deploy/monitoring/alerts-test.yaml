@@ -161,5 +161,35 @@ tests:
       - eval_time: 15m
         alertname: AutonetBridgeFails
         exp_alerts:
-          - exp_labels: {severity: warning, instance: a}
-            exp_annotations: {summary: "a cannot sign or relay for its bridge"}
+          - exp_labels: {severity: critical, instance: a}
+            exp_annotations: {summary: "a cannot see the chain or do its bridge duties"}
+  - name: a watcher that dies beside a signing node that dies
+    interval: 1m
+    input_series:
+      - {series: 'up{job="j", instance="w"}', values: "1 1 0x15"}
+      - {series: 'autonet_bridge_healthy{job="j", instance="w"}', values: "1 1 stale"}
+      - {series: 'up{job="j", instance="a"}', values: "1 1 0x15"}
+      - {series: 'autonet_bridge_healthy{job="j", instance="a"}', values: "1 1 stale"}
+      - {series: 'autonet_serving{job="j", instance="a"}', values: "1 1 stale"}
+    alert_rule_test:
+      - {eval_time: 5m, alertname: AutonetBridgeWatcherDown}
+      - eval_time: 15m
+        alertname: AutonetBridgeWatcherDown
+        exp_alerts:
+          - exp_labels: {severity: critical, job: j, instance: w}
+            exp_annotations: {summary: "the watcher w has not answered Prometheus for ten minutes"}
+  - name: checks without a result
+    interval: 1m
+    input_series:
+      - {series: 'autonet_journal_durable{instance="a"}', values: "NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN"}
+      - {series: 'autonet_law_ready{instance="a"}', values: "NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN"}
+      - {series: 'autonet_journal_durable{instance="b"}', values: "NaN 1x15"}
+    alert_rule_test:
+      - {eval_time: 5m, alertname: AutonetCheckUnknown}
+      - eval_time: 16m
+        alertname: AutonetCheckUnknown
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: a, check: durability}
+            exp_annotations: {summary: "a has had no result of its durability check for 15 minutes"}
+          - exp_labels: {severity: warning, instance: a, check: law}
+            exp_annotations: {summary: "a has had no result of its law check for 15 minutes"}

@@ -89,6 +89,21 @@ groups:
       - alert: AutonetBridgeFails
         expr: autonet_bridge_healthy == 0
         for: 10m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.instance }} cannot see the chain or do its bridge duties"
+      - alert: AutonetBridgeWatcherDown
+        expr: up == 0 and on (job, instance) (present_over_time(autonet_bridge_healthy[7d]) unless present_over_time(autonet_serving[7d]))
+        for: 10m
+        labels: {severity: critical}
+        annotations:
+          summary: "the watcher {{ $labels.instance }} has not answered Prometheus for ten minutes"
+      # NaN means that the node could not find out. It satisfies no threshold above, and only it differs from itself.
+      - alert: AutonetCheckUnknown
+        expr: >-
+          label_replace(autonet_journal_durable != autonet_journal_durable, "check", "durability", "", "")
+          or label_replace(autonet_law_ready != autonet_law_ready, "check", "law", "", "")
+        for: 15m
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.instance }} cannot sign or relay for its bridge"
+          summary: "{{ $labels.instance }} has had no result of its {{ $labels.check }} check for 15 minutes"

@@ -17,7 +17,10 @@ public interface BridgeChain extends AutoCloseable {
     /** An open dispute. From {@code overdueSeconds} on, referees stop waiting for missing logs. */
     record OpenDispute(long number, long overdueSeconds) {}
 
-    /** All events in finalized blocks, in order. */
+    /**
+     * All events in finalized blocks, in order; a watcher's client does not wait for finality. It throws rather than return a history
+     * that the contract's state contradicts (BRIDGE-17).
+     */
     List<ChainEvent> events();
 
     /** The contents of a checkpoint that {@link #events} has named. */

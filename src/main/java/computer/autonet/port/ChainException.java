@@ -40,7 +40,13 @@ public final class ChainException extends CodedException {
         /** The folder or a file of the local chain or of pending transactions cannot be used. */
         FOLDER_UNUSABLE,
         /** Too few keys would sign checkpoints or judge them, or one key would do both. */
-        KEYS_NOT_INDEPENDENT
+        KEYS_NOT_INDEPENDENT,
+        /** The node omits events that the contract has emitted. */
+        HISTORY_INCOMPLETE,
+        /** The node is behind the chain. */
+        CHAIN_STALE,
+        /** Watchers would have too little time to challenge a checkpoint. */
+        WINDOW_TOO_SHORT
     }
 
     private final Reason reason;

@@ -65,7 +65,7 @@ public final class Errors implements IExecutionExceptionHandler, IParameterExcep
         if (cause instanceof ChainException chain) {
             return Optional.of(
                     switch (chain.reason()) {
-                        case UNREACHABLE, NOT_CONFIRMED, REQUEST_REFUSED, REVERTED ->
+                        case UNREACHABLE, NOT_CONFIRMED, REQUEST_REFUSED, REVERTED, HISTORY_INCOMPLETE, CHAIN_STALE ->
                             CliException.worded(CliException.OURS, message);
                         default -> CliException.worded(CliException.USERS, message);
                     });

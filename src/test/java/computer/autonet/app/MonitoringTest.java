@@ -1,15 +1,13 @@
 package computer.autonet.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import computer.autonet.testkit.Promtool;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** deploy/monitoring: when it wakes somebody, and whether the guide says what to do. MembersTest asks a node for its series. */
@@ -33,17 +31,6 @@ class MonitoringTest {
 
     @Test
     void alertsComeWhenTheyShall() throws Exception {
-        boolean there = Stream.of(System.getenv("PATH").split(":"))
-                .anyMatch(folder -> Files.isExecutable(Path.of(folder, "promtool")));
-        assumeTrue(there, "no promtool, a part of Prometheus: the alerts are not tested");
-        Process promtool = new ProcessBuilder(
-                        "promtool",
-                        "test",
-                        "rules",
-                        FOLDER.resolve("alerts-test.yaml").toString())
-                .redirectErrorStream(true)
-                .start();
-        String said = new String(promtool.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertThat(promtool.waitFor()).as(said).isZero();
+        Promtool.assertPasses(FOLDER.resolve("alerts-test.yaml"));
     }
 }

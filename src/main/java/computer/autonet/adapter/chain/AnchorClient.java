@@ -14,25 +14,65 @@ import computer.autonet.protocol.bridge.EvmWords;
 import computer.autonet.protocol.bridge.RefereeVerdict;
 import computer.autonet.protocol.bridge.SignerSet;
 import java.math.BigInteger;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 
 /** Checkpoints, seats and disputes on an EVM chain. Closing it closes its connection. */
 public final class AnchorClient implements BridgeChain {
     /** {@code Phase.Closed} of the contracts. */
     private static final int DISPUTE_CLOSED = 6;
 
+    /** A watcher's depth. More would only shorten its time, since a challenge of a replaced checkpoint costs nothing but gas. */
+    private static final int MAX_WATCH_DEPTH = 12;
+
+    /** Fifty of Ethereum's slots. */
+    private static final Duration MAX_BLOCK_AGE = Duration.ofMinutes(10);
+
     private final BridgeConnection link;
     private final AnchorBridge anchor;
     private final AnchorEvents events;
 
     public AnchorClient(BridgeConnection link, int confirmations) {
+        this(link, new AnchorEvents(link, confirmations, OptionalInt.empty(), Optional.empty()));
+    }
+
+    private AnchorClient(BridgeConnection link, AnchorEvents events) {
         this.link = link;
         this.anchor = link.anchor;
-        this.events = new AnchorEvents(link.chain, link.contracts, confirmations);
+        this.events = events;
+    }
+
+    /** Sees finalized events, and saves them in the folder. */
+    public static AnchorClient forSigner(BridgeConnection link, int confirmations, Path folder) {
+        return new AnchorClient(link, new AnchorEvents(link, confirmations, OptionalInt.empty(), Optional.of(folder)));
+    }
+
+    /** BRIDGE-13: also sees events that are deep but not finalized, because a challenge window does not wait for finality. */
+    public static AnchorClient forWatcher(BridgeConnection link, int confirmations, Path folder) {
+        OptionalInt depth = OptionalInt.of(Math.min(confirmations, MAX_WATCH_DEPTH));
+        return new AnchorClient(link, new AnchorEvents(link, confirmations, depth, Optional.of(folder)));
+    }
+
+    /** Allows the default age. The local chain is exempt: it may mine on demand, and has its own clock. */
+    public void requireRecentBlock() {
+        if (!link.isLocal()) {
+            requireRecentBlock(MAX_BLOCK_AGE);
+        }
+    }
+
+    /** BRIDGE-18: throws if the newest block is older than this by the machine's clock. */
+    public void requireRecentBlock(Duration maxAge) {
+        ChainConnection.Head head = link.chain.head();
+        if (Instant.now().getEpochSecond() - head.timestampSeconds() > maxAge.toSeconds()) {
+            throw AnchorEvents.stale(head, "over " + maxAge.toSeconds() + " s ago by this machine's clock");
+        }
     }
 
     @Override

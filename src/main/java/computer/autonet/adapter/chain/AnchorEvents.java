@@ -1,9 +1,11 @@
 package computer.autonet.adapter.chain;
 
+import computer.autonet.adapter.chain.AnchorArchive.SavedLog;
 import computer.autonet.adapter.chain.contract.AnchorBridge;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Tables;
+import computer.autonet.port.ChainException;
 import computer.autonet.protocol.bridge.AnchorRoots;
 import computer.autonet.protocol.bridge.AnchorStatus;
 import computer.autonet.protocol.bridge.BridgeContracts;
@@ -11,35 +13,57 @@ import computer.autonet.protocol.bridge.ChainEvent;
 import computer.autonet.protocol.bridge.EvmWords;
 import computer.autonet.protocol.bridge.SignerSet;
 import java.math.BigInteger;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.function.Function;
-import java.util.stream.Stream;
 import org.web3j.abi.EventEncoder;
 import org.web3j.abi.datatypes.Event;
 import org.web3j.protocol.core.methods.response.Log;
 
-/** Reads the finalized events of {@code AnchorBridge} incrementally, and keeps them in memory. */
+/** Reads the events of {@code AnchorBridge}: finalized ones once, and newer ones at each read, because they can still change. */
 final class AnchorEvents {
     /** Blocks per step, so that a failed request does not lose a long scan. */
     private static final long STEP = 100_000;
 
+    /** Without new logs the archive is saved after this many blocks, far fewer than a pruned node keeps. */
+    private static final long SAVE_EVERY_BLOCKS = 100;
+
+    private final BridgeConnection link;
     private final ChainConnection chain;
     private final BridgeContracts contracts;
     private final int confirmations;
+    private final OptionalInt depth;
+    private final Optional<AnchorArchive> archive;
     private final Map<String, Function<Log, ChainEvent>> decoders = new HashMap<>();
     private final Map<Hash, Hash> parents = new HashMap<>();
     private final Map<Hash, AnchorRoots> roots = new HashMap<>();
-    private List<ChainEvent> events = List.of();
+
+    // Of the finalized blocks before nextBlock.
+    private final List<SavedLog> logs = new ArrayList<>();
+    private final List<ChainEvent> events = new ArrayList<>();
     private long nextBlock;
 
-    AnchorEvents(ChainConnection chain, BridgeContracts contracts, int confirmations) {
-        this.chain = chain;
-        this.contracts = contracts;
+    private long savedBlock;
+    private int savedLogs;
+
+    /**
+     * @param depth at which an event is returned although it is not finalized; empty for never
+     * @param folder for the archive, which is kept only where blocks become final
+     */
+    AnchorEvents(BridgeConnection link, int confirmations, OptionalInt depth, Optional<Path> folder) {
+        this.link = link;
+        this.chain = link.chain;
+        this.contracts = link.contracts;
         this.confirmations = confirmations;
-        this.nextBlock = contracts.firstBlock();
+        this.depth = depth;
+        this.archive = folder.filter(any -> confirmations > 1 && !link.isLocal())
+                .map(path -> AnchorArchive.in(path, link.contracts));
         on(AnchorBridge.DEPOSITED_EVENT, this::deposited);
         on(AnchorBridge.COMMITTEESEATED_EVENT, AnchorEvents::seated);
         on(AnchorBridge.CHECKPOINTACCEPTED_EVENT, this::accepted);
@@ -55,6 +79,7 @@ final class AnchorEvents {
                         AnchorBridge.CHECKPOINTREJECTED_EVENT,
                         AnchorStatus.REJECTED)
                 .forEach((event, status) -> on(event, log -> new ChainEvent.StatusChanged(topic(log, 2), status)));
+        restore();
     }
 
     private void on(Event event, Function<Log, ChainEvent> decoder) {
@@ -62,30 +87,97 @@ final class AnchorEvents {
     }
 
     List<ChainEvent> read() {
-        long height = chain.finalizedHeight(confirmations);
+        long finalized = chain.finalizedHeight(confirmations);
+        AnchorCounters counters = AnchorCounters.read(link);
+        ChainConnection.Head head = chain.head();
+        if (head.timestampSeconds() < counters.activeSeconds()) {
+            throw stale(head, "before the contract's last activity");
+        }
+        scanTo(finalized);
+        long visible = depth.isPresent() ? head.number() - depth.getAsInt() + 1 : finalized;
+        List<ChainEvent> all = new ArrayList<>(events);
+        int returned = all.size();
+        for (Log log : fetch(nextBlock, head.number())) {
+            decode(log).ifPresent(all::add);
+            if (log.getBlockNumber().longValueExact() <= visible) {
+                returned = all.size();
+            }
+        }
+        requireComplete(counters, all);
+        save();
+        // The process does not follow the others, such as the finality of epoch 0.
+        return all.stream().limit(returned).filter(ChainEvent::isWellFormed).toList();
+    }
+
+    /** BRIDGE-18. */
+    static ChainException stale(ChainConnection.Head head, String when) {
+        return new ChainException(
+                ChainException.Reason.CHAIN_STALE,
+                "the endpoint's newest block, " + head.number() + " of "
+                        + Instant.ofEpochSecond(head.timestampSeconds()) + ", was made " + when,
+                "wait until the chain node has synced, or use another RPC endpoint");
+    }
+
+    private void scanTo(long height) {
         // The local chain restarts from an older snapshot after a crash. Elsewhere a lower height is a node that lags.
-        if (height + 1 < nextBlock && contracts.chainId() == AnvilSettings.LOCAL_CHAIN) {
-            events = List.of();
-            nextBlock = contracts.firstBlock();
+        if (height + 1 < nextBlock && link.isLocal()) {
+            restore();
         }
         while (nextBlock <= height) {
             long last = Math.min(height, nextBlock + STEP);
-            List<ChainEvent> added = chain.logs(EvmWords.hex(contracts.anchor()), nextBlock, last).stream()
-                    .flatMap(log -> decode(log).stream())
-                    .toList();
-            if (!added.isEmpty()) {
-                events = Stream.concat(events.stream(), added.stream()).toList();
-            }
-            nextBlock = last + 1;
+            append(fetch(nextBlock, last), last + 1);
         }
-        return events;
+    }
+
+    private List<Log> fetch(long fromBlock, long toBlock) {
+        return chain.logs(EvmWords.hex(contracts.anchor()), fromBlock, toBlock);
+    }
+
+    private void append(List<Log> added, long next) {
+        events.addAll(added.stream().flatMap(log -> decode(log).stream()).toList());
+        added.forEach(log -> logs.add(SavedLog.of(log)));
+        nextBlock = next;
+    }
+
+    /** BRIDGE-17: some nodes answer for pruned blocks with an empty list instead of an error. */
+    private void requireComplete(AnchorCounters counters, List<ChainEvent> all) {
+        Optional<String> missing = counters.missingFrom(all, parents);
+        if (missing.isPresent()) {
+            restore();
+            throw new ChainException(
+                    ChainException.Reason.HISTORY_INCOMPLETE,
+                    "the contract has " + missing.get() + ", but the endpoint does not serve its event",
+                    "use a synced RPC endpoint that keeps all logs from block " + nextBlock
+                            + archive.filter(any -> savedLogs > 0)
+                                    .map(kept -> ", and if that fails too, move " + kept.file() + " away")
+                                    .orElse(""));
+        }
+    }
+
+    /** Forgets all but the archive, which has only histories that were found complete. */
+    private void restore() {
+        AnchorArchive.Content saved = archive.flatMap(AnchorArchive::load)
+                .orElseGet(() -> new AnchorArchive.Content(contracts.firstBlock(), List.of()));
+        logs.clear();
+        events.clear();
+        append(saved.logs().stream().map(SavedLog::toLog).toList(), saved.nextBlock());
+        savedBlock = nextBlock;
+        savedLogs = logs.size();
+    }
+
+    private void save() {
+        if (archive.isPresent() && (logs.size() > savedLogs || nextBlock - savedBlock >= SAVE_EVERY_BLOCKS)) {
+            archive.get().save(new AnchorArchive.Content(nextBlock, logs));
+            savedBlock = nextBlock;
+            savedLogs = logs.size();
+        }
     }
 
     Optional<AnchorRoots> roots(Hash checkpoint) {
         return Optional.ofNullable(roots.get(checkpoint));
     }
 
-    /** Empty for events that the process does not follow, such as the finality of epoch 0. */
+    /** Empty for a log that is no {@link ChainEvent}. */
     private Optional<ChainEvent> decode(Log log) {
         String signature = log.getTopics().get(0);
         if (signature.equals(EventEncoder.encode(AnchorBridge.CHECKPOINTROOTS_EVENT))) {
@@ -101,9 +193,7 @@ final class AnchorEvents {
                             Hash.of(event.withdrawalRoot),
                             Hash.of(event.batchHash)));
         }
-        return Optional.ofNullable(decoders.get(signature))
-                .map(decoder -> decoder.apply(log))
-                .filter(ChainEvent::isWellFormed);
+        return Optional.ofNullable(decoders.get(signature)).map(decoder -> decoder.apply(log));
     }
 
     /** A deposit of another token uses up its number, and credits nothing. */

@@ -124,6 +124,10 @@ public final class BridgeConnection implements AutoCloseable {
         }
     }
 
+    boolean isLocal() {
+        return contracts.chainId() == AnvilSettings.LOCAL_CHAIN;
+    }
+
     /** The wallet's address. */
     public Bytes address() {
         return BridgeAbi.address(pipeline.orElseThrow().address());

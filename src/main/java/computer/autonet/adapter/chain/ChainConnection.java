@@ -161,8 +161,16 @@ public final class ChainConnection implements EvmChain {
 
     /** The time of the newest block. */
     public long timestampSeconds() {
+        return head().timestampSeconds();
+    }
+
+    record Head(long number, long timestampSeconds) {}
+
+    Head head() {
         return block(
-                DefaultBlockParameterName.LATEST, block -> block.getTimestamp().longValueExact());
+                DefaultBlockParameterName.LATEST,
+                block -> new Head(
+                        block.getNumber().longValueExact(), block.getTimestamp().longValueExact()));
     }
 
     /** The events of a contract in a range of blocks, both ends included, in the chain's order. */

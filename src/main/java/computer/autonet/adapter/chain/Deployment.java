@@ -32,7 +32,7 @@ import org.web3j.tx.gas.StaticGasProvider;
  */
 public final class Deployment {
     private static final Duration DAY = Duration.ofDays(1);
-    private static final Duration CHALLENGE_WINDOW = Duration.ofDays(7);
+    static final Duration CHALLENGE_WINDOW = Duration.ofDays(7);
     /** Longer than the challenge window plus two checkpoints a day apart, so that users can leave before a decision acts. */
     private static final Duration TIMELOCK = Duration.ofDays(10);
 

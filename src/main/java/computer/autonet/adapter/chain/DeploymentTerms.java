@@ -37,6 +37,9 @@ public record DeploymentTerms(
     /** The fewest referees of whom one can neither rule nor block a ruling. */
     private static final int MIN_REFEREES = 3;
 
+    /** Time for a watcher to see a checkpoint, replay the logs and have its challenge mined, also after an alert. */
+    private static final Duration MIN_WINDOW = Duration.ofHours(6);
+
     private static final BigInteger WEI = BigInteger.TEN.pow(18);
 
     public DeploymentTerms {
@@ -125,6 +128,18 @@ public record DeploymentTerms(
         if (committee.seats().size() < MIN_SIGNERS || referees.seats().size() < MIN_REFEREES) {
             throw notIndependent("too few keys (signers: " + committee.seats().size() + ", referees: "
                     + referees.seats().size() + ")");
+        }
+    }
+
+    /** CHAIN-15. */
+    void requireWatchableWindow(long chainId) {
+        long maxScale = Deployment.CHALLENGE_WINDOW.dividedBy(MIN_WINDOW);
+        if (chainId != AnvilSettings.LOCAL_CHAIN && timeScale > maxScale) {
+            throw new ChainException(
+                    Reason.WINDOW_TOO_SHORT,
+                    "a time scale of " + timeScale + " leaves " + scaled(Deployment.CHALLENGE_WINDOW)
+                            + " s to challenge a checkpoint, and watchers need " + MIN_WINDOW.toHours() + " hours",
+                    "give --time-scale " + maxScale + " or less, or use the local chain");
         }
     }
 

@@ -76,6 +76,7 @@ public final class RemoteDeployment {
                     return new Done(known, false, key.getAddress(), file);
                 }
             }
+            terms.requireWatchableWindow(chain.chainId());
             requireFunds(chain, settings.transactions().gas(), key.getAddress());
             create(folder);
             progress.accept("deploying on chain " + chain.chainId() + ", one contract after the other");

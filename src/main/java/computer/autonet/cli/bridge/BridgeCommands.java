@@ -73,9 +73,16 @@ public final class BridgeCommands implements Runnable {
         return line;
     }
 
-    /** Opens a read-only client that sees the newest block. */
+    /** Opens a read-only client that sees the newest block, which must be recent. */
     public static BridgeChain readChain(URI rpc, BridgeContracts contracts) {
-        return new AnchorClient(BridgeConnection.open(rpc, contracts, Optional.empty()), 1);
+        var chain = new AnchorClient(BridgeConnection.open(rpc, contracts, Optional.empty()), 1);
+        try {
+            chain.requireRecentBlock();
+            return chain;
+        } catch (RuntimeException e) {
+            chain.close();
+            throw e;
+        }
     }
 
     @Override

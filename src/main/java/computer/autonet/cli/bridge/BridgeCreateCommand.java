@@ -106,7 +106,7 @@ final class BridgeCreateCommand implements Runnable {
             names = "--time-scale",
             paramLabel = "N",
             description =
-                    "Divides the contracts' durations and the 3 hours between checkpoints (default: 1; local chain: 3600).")
+                    "Divides the contracts' durations and the 3 hours between checkpoints; at most 28 on a public chain (default: 1; local chain: 3600).")
     @Nullable
     Long timeScale;
 

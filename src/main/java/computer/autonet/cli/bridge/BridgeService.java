@@ -13,6 +13,7 @@ import computer.autonet.engine.bridge.BridgeLoop;
 import computer.autonet.engine.bridge.BridgeRelayer;
 import computer.autonet.engine.bridge.BridgeSigner;
 import computer.autonet.engine.bridge.BridgeVoter;
+import computer.autonet.engine.bridge.ConfirmedEvents;
 import computer.autonet.port.training.WorkStore;
 import computer.autonet.protocol.bridge.BridgeState;
 import computer.autonet.protocol.bridge.EvmWords;
@@ -27,6 +28,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** A node's part in a bridge: metrics, and with a wallet a signer and a relayer. It runs on its own thread, so the node never waits for the chain. */
@@ -37,7 +39,7 @@ public final class BridgeService implements AutoCloseable {
     private static final int RELAY_STAGGER = 4;
 
     /** The node's settings, with the wallet opened. */
-    public record BridgeSettings(String bridge, URI rpc, Optional<ChainWallet> wallet) {
+    public record BridgeSettings(String bridge, URI rpc, Optional<ChainWallet> wallet, Path folder) {
         /** Empty if the node has no bridge. */
         public static Optional<BridgeSettings> of(Config config) {
             String bridge = config.getString("autonet.bridge");
@@ -54,6 +56,7 @@ public final class BridgeService implements AutoCloseable {
                         "give --bridge with the id that bridge create printed, and --chain-rpc URL");
             }
             String password = config.getString("autonet.chain.password-file");
+            Path folder = Path.of(config.getString("autonet.data-dir"), "bridge");
             return Optional.of(new BridgeSettings(
                     bridge,
                     Parse.rpc(rpc),
@@ -63,7 +66,8 @@ public final class BridgeService implements AutoCloseable {
                                     Path.of(file),
                                     password.isEmpty() ? null : Path.of(password),
                                     "--chain-password-file",
-                                    Path.of(config.getString("autonet.data-dir"), "bridge")))));
+                                    folder)),
+                    folder));
         }
     }
 
@@ -86,14 +90,19 @@ public final class BridgeService implements AutoCloseable {
         metrics.gauge(
                 "autonet.bridge.lag.seconds",
                 "How long the next checkpoint has been due on the chain",
-                () -> seen.terms().isEmpty() ? 0 : BridgeReport.lagSeconds(seen, System.currentTimeMillis()));
+                () -> seen.terms().isEmpty() ? Double.NaN : BridgeReport.lagSeconds(seen, System.currentTimeMillis()));
         metrics.gauge("autonet.bridge.open.challenges", "Challenged checkpoints without a ruling", () -> challenges);
         metrics.gauge("autonet.bridge.wallet.ether", "The wallet's gas money", () -> ether);
+        exportHealth(metrics, () -> link != null && loop.isHealthy());
+        loop.repeat(Duration.ofSeconds(2), this::connect);
+    }
+
+    /** Nodes and watchers have the same series, so that one alert covers both. */
+    static void exportHealth(Metrics metrics, BooleanSupplier healthy) {
         metrics.gauge(
                 "autonet.bridge.healthy",
-                "1 while the node's bridge duties succeed",
-                () -> link != null && loop.isHealthy() ? 1 : 0);
-        loop.repeat(Duration.ofSeconds(2), this::connect);
+                "1 while the chain is seen whole and current, and all bridge duties succeed",
+                () -> healthy.getAsBoolean() ? 1 : 0);
     }
 
     /** The time between turns: about a block. */
@@ -112,7 +121,7 @@ public final class BridgeService implements AutoCloseable {
                 settings.wallet().map(wallet -> new WorkFolder(wallet.folder().resolve("signed")));
         BridgeConnection open = BridgeConnection.open(settings.rpc(), seen.contracts(), settings.wallet());
         link = open;
-        var chain = new AnchorClient(open, seen.terms().orElseThrow().confirmations());
+        var chain = AnchorClient.forSigner(open, seen.terms().orElseThrow().confirmations(), settings.folder());
         loop.repeat(pause(seen), () -> observe(log, chain, open));
         settings.wallet().ifPresent(wallet -> {
             var voter = new BridgeVoter(
@@ -135,13 +144,25 @@ public final class BridgeService implements AutoCloseable {
     }
 
     private void observe(BridgeLog log, AnchorClient chain, BridgeConnection open) {
-        long before = seen.lastEpoch();
-        seen = log.read();
-        if (seen.lastEpoch() != before) {
-            news.accept("bridge", "the chain is at checkpoint " + seen.lastEpoch());
+        try {
+            long before = seen.lastEpoch();
+            seen = log.read();
+            if (seen.lastEpoch() != before) {
+                news.accept("bridge", "the chain is at checkpoint " + seen.lastEpoch());
+            }
+            long count = chain.openChallenges();
+            if (count > 0) {
+                challenges = (double) count;
+            }
+            ether = settings.wallet().isPresent() ? open.etherWei().doubleValue() / WEI_PER_ETHER : Double.NaN;
+            chain.requireRecentBlock();
+            var unused = ConfirmedEvents.require(seen, chain);
+            challenges = (double) count;
+        } catch (RuntimeException e) {
+            // A known challenge keeps its alert, but "none" is no longer known.
+            challenges = challenges > 0 ? challenges : Double.NaN;
+            throw e;
         }
-        challenges = (double) chain.openChallenges();
-        ether = settings.wallet().isPresent() ? open.etherWei().doubleValue() / WEI_PER_ETHER : Double.NaN;
     }
 
     @Override

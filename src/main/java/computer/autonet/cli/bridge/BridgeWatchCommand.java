@@ -11,6 +11,7 @@ import computer.autonet.engine.bridge.BridgeLoop;
 import computer.autonet.engine.bridge.BridgeReferee;
 import computer.autonet.engine.bridge.BridgeVoter;
 import computer.autonet.engine.bridge.BridgeWatcher;
+import computer.autonet.engine.bridge.ConfirmedEvents;
 import computer.autonet.protocol.bridge.EvmWords;
 import computer.autonet.protocol.bridge.RefereeVerdict;
 import computer.autonet.protocol.crypto.Secp256k1Key;
@@ -19,13 +20,16 @@ import computer.autonet.terminal.CliException;
 import computer.autonet.terminal.GivenFlags;
 import computer.autonet.terminal.Report;
 import computer.autonet.terminal.Session;
+import computer.autonet.terminal.TimeConverters;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
-import java.util.function.BooleanSupplier;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -61,8 +65,31 @@ final class BridgeWatchCommand implements Callable<Integer> {
     @Nullable
     Path export;
 
-    @Option(names = "--once", description = "Check once; exit 1 unless all pending checkpoints are true.")
+    @Option(
+            names = "--once",
+            description = "Check once; exit 1 unless the chain is seen whole and all pending checkpoints are true.")
     boolean once;
+
+    @Option(
+            names = "--max-block-age",
+            paramLabel = "SECONDS",
+            converter = TimeConverters.Seconds.class,
+            description = "Fail while the newest block is older (default: 600; local chain: no limit).")
+    @Nullable
+    Long maxBlockAge;
+
+    @Option(
+            names = "--metrics-port",
+            paramLabel = "PORT",
+            description = "Serve autonet_bridge_healthy to Prometheus at /metrics (default: off).")
+    @Nullable
+    Integer metricsPort;
+
+    @Option(
+            names = "--metrics-host",
+            paramLabel = "HOST",
+            description = "Address on which the metrics are served (default: 127.0.0.1).")
+    String metricsHost = "127.0.0.1";
 
     BridgeWatchCommand(CliContext context) {
         this.context = context;
@@ -70,7 +97,16 @@ final class BridgeWatchCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        new GivenFlags(common.output.command).onlyWith("--referee", "--ruling").onlyWith("--once", "--export");
+        new GivenFlags(common.output.command)
+                .onlyWith("--referee", "--ruling")
+                .onlyWith("--once", "--export")
+                .onlyWith("--metrics-port", "--metrics-host");
+        if (once && metricsPort != null) {
+            throw CliException.users("FLAG_INVALID", "--once ends before a scrape", "leave out --metrics-port");
+        }
+        if (maxBlockAge != null && maxBlockAge < 1) {
+            throw CliException.users("FLAG_INVALID", "--max-block-age is " + maxBlockAge, "give 1 or more");
+        }
         if (!rulings.stream().allMatch(text -> text.matches("[0-9a-f]{130}"))) {
             throw CliException.users(
                     "FLAG_INVALID",
@@ -89,31 +125,51 @@ final class BridgeWatchCommand implements Callable<Integer> {
         boolean challenges = chain.wallet != null && !referee;
         try (BridgeConnection link = challenges || referee ? chain.connect(log) : chain.read(log);
                 var loop = new BridgeLoop(common.output::progress)) {
-            var contract =
-                    new AnchorClient(link, log.last().terms().orElseThrow().confirmations());
+            var contract = AnchorClient.forWatcher(
+                    link, log.last().terms().orElseThrow().confirmations(), chain.dataDir);
             if (challenges && !new BridgeFunds(link).balance(link.address()).covers(contract.challengeBond())) {
                 common.output.progress("FUNDS_TOO_LOW: the wallet cannot pay a challenge's bond of "
                         + contract.challengeBond() + " ATN; send it ATN");
             }
             var watcher = new BridgeWatcher(contract, new CheckpointAuditor(log, contract), challenges, this::say);
             Optional<BridgeReferee> judge = referee ? Optional.of(referee(log, contract, network)) : Optional.empty();
-            BooleanSupplier turn = () -> {
+            Supplier<List<BridgeWatcher.Assessment>> turn = () -> {
                 link.finishPending();
                 List<BridgeWatcher.Assessment> results = watcher.turn();
                 judge.ifPresent(seat -> seat.turn(results));
-                return results.stream().allMatch(result -> result.verdict() == RefereeVerdict.TRUE);
+                // Last, so that neither a wrong clock nor signers that report false events can prevent a challenge.
+                requireCurrent(log, contract);
+                return results;
             };
             common.output.progress("watching " + log.id()
                     + (referee ? " as a referee" : challenges ? "" : " without a wallet, so nothing is challenged"));
             if (once) {
-                return turn.getAsBoolean() ? 0 : CliException.OURS;
+                List<BridgeWatcher.Assessment> results = turn.get();
+                common.output.progress("pending checkpoints checked: " + results.size());
+                return allTrue(results) ? 0 : CliException.OURS;
             }
-            loop.repeat(BridgeService.pause(log.last()), () -> {
-                var unused = turn.getAsBoolean();
-            });
-            new CountDownLatch(1).await();
-            return 0;
+            var sound = new AtomicBoolean();
+            try (WatcherMetrics unused = metricsPort == null
+                    ? null
+                    : WatcherMetrics.serve(metricsHost, metricsPort, () -> sound.get() && loop.isHealthy())) {
+                loop.repeat(BridgeService.pause(log.last()), () -> sound.set(allTrue(turn.get())));
+                new CountDownLatch(1).await();
+                return 0;
+            }
         }
+    }
+
+    private static boolean allTrue(List<BridgeWatcher.Assessment> results) {
+        return results.stream().allMatch(result -> result.verdict() == RefereeVerdict.TRUE);
+    }
+
+    private void requireCurrent(BridgeLog log, AnchorClient contract) {
+        if (maxBlockAge == null) {
+            contract.requireRecentBlock();
+        } else {
+            contract.requireRecentBlock(Duration.ofSeconds(maxBlockAge));
+        }
+        var unused = ConfirmedEvents.require(log.read(), contract);
     }
 
     private BridgeReferee referee(BridgeLog log, AnchorClient contract, Optional<NetworkClient> network) {

@@ -52,7 +52,7 @@ public final class ChainOptions {
             names = "--data-dir",
             paramLabel = "DIR",
             defaultValue = ".autonet/bridge",
-            description = "Folder for pending transactions and deployed addresses (default: ${DEFAULT-VALUE}).")
+            description = "Folder for pending transactions, deployed addresses and events (default: ${DEFAULT-VALUE}).")
     Path dataDir = Path.of("");
 
     private @Nullable ChainWallet opened;

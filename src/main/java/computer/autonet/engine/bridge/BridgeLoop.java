@@ -15,7 +15,10 @@ import java.util.function.Consumer;
 public final class BridgeLoop implements AutoCloseable {
     private final ScheduledExecutorService thread =
             Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("autonet-bridge"));
+
+    /** The duties whose last turn failed, with the reason, which is empty before the first turn has ended. */
     private final Map<Runnable, String> failures = new ConcurrentHashMap<>();
+
     private final Consumer<String> trouble;
 
     public BridgeLoop(Consumer<String> trouble) {
@@ -23,10 +26,11 @@ public final class BridgeLoop implements AutoCloseable {
     }
 
     public void repeat(Duration pause, Runnable duty) {
+        failures.put(duty, "");
         var unused = thread.scheduleWithFixedDelay(() -> run(duty), 0, pause.toMillis(), TimeUnit.MILLISECONDS);
     }
 
-    /** Whether the last turn of every duty succeeded. */
+    /** Whether every duty has had a turn, and its last one succeeded. */
     public boolean isHealthy() {
         return failures.isEmpty();
     }
@@ -35,8 +39,11 @@ public final class BridgeLoop implements AutoCloseable {
         try {
             duty.run();
             failures.remove(duty);
-        } catch (RuntimeException e) {
-            String message = Objects.requireNonNullElse(Causes.of(e).getMessage(), "the network did not answer");
+        } catch (RuntimeException | Error e) {
+            // The executor would drop the duty silently after an Error, such as a replay that runs out of memory.
+            String message = e instanceof Error
+                    ? e.toString()
+                    : Objects.requireNonNullElse(Causes.of(e).getMessage(), "the network did not answer");
             if (!message.equals(failures.put(duty, message)) && !thread.isShutdown()) {
                 trouble.accept(message);
             }

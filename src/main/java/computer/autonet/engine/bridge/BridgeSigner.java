@@ -40,7 +40,7 @@ public final class BridgeSigner {
         if (!state.signers().addresses().contains(voter.address())) {
             return;
         }
-        List<ChainEvent> unreported = chain.events().stream()
+        List<ChainEvent> unreported = ConfirmedEvents.require(state, chain).stream()
                 .skip(state.nextEvent())
                 .limit(Attestation.MAX_ITEMS)
                 .toList();

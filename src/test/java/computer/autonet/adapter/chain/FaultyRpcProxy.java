@@ -2,6 +2,7 @@ package computer.autonet.adapter.chain;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
@@ -46,6 +47,17 @@ final class FaultyRpcProxy implements AutoCloseable {
 
         JsonNode parameter() {
             return request.path("params").path(0);
+        }
+
+        /** Asks for this block wherever the request names the tag. */
+        Call replacing(String tag, long block) {
+            JsonNode parameters = request.path("params");
+            for (int i = 0; i < parameters.size(); i++) {
+                if (parameters.get(i).asText().equals(tag)) {
+                    ((ArrayNode) parameters).set(i, "0x" + Long.toHexString(block));
+                }
+            }
+            return this;
         }
 
         /** The chain's true answer. */

@@ -2,6 +2,7 @@ package computer.autonet.cli.bridge;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import computer.autonet.adapter.chain.BlindEndpoint;
 import computer.autonet.adapter.chain.BridgeDeployment;
 import computer.autonet.app.demo.LocalBridge;
 import computer.autonet.audit.bridge.BridgeLog;
@@ -44,6 +45,7 @@ class BridgeNodeTest {
     private BridgeHost host;
     private ProcessId bridge;
     private Path signerWallet;
+    private BlindEndpoint endpoint;
     private Forked relayer;
     private int relayerStarts;
 
@@ -51,7 +53,7 @@ class BridgeNodeTest {
         host.restart(
                 List.of(),
                 "--bridge=" + bridge.brief(),
-                "--chain-rpc=" + terminal.local.anvil().rpc(),
+                "--chain-rpc=" + endpoint.url(),
                 "--chain-wallet=" + signerWallet,
                 "--keystore-file=" + folder.resolve("keys.p12"),
                 "--keystore-password-file=" + folder.resolve("password"),
@@ -90,6 +92,7 @@ class BridgeNodeTest {
                 folder,
                 Files.writeString(folder.resolve("genesis.json"), GenesisCodec.toJson(BridgeTerminal.genesis())));
         terminal = new BridgeTerminal(folder, (place, timeout) -> host.connect());
+        endpoint = new BlindEndpoint(terminal.local.anvil().rpc());
         host.restart(List.of());
         bridge = create();
         signerWallet = terminal.walletFile(SIGNER);
@@ -102,6 +105,7 @@ class BridgeNodeTest {
     @AfterEach
     void close() throws Exception {
         try (BridgeTerminal chain = terminal;
+                BlindEndpoint proxy = endpoint;
                 BridgeHost node = host;
                 Forked last = relayer) {
             // Each is null if its start was skipped.
@@ -149,6 +153,7 @@ class BridgeNodeTest {
                 .matcher(Files.readString(Path.of("deploy/monitoring/alerts.yaml")))
                 .results()
                 .map(MatchResult::group)
+                .distinct()
                 .toList();
         assertThat(alerted).hasSize(4);
         // A restarted node reports NaN until it has read the chain.
@@ -159,6 +164,18 @@ class BridgeNodeTest {
                     .find()) {
                 Patience.pauseBefore(deadline, series + " has no value");
             }
+        }
+        awaitMetric("autonet_bridge_healthy 1.0");
+        endpoint.dateBlocks(1);
+        awaitMetric("autonet_bridge_healthy 0.0");
+        awaitMetric("autonet_bridge_open_challenges NaN");
+        host.node().awaitWords("CHAIN_STALE", 30);
+    }
+
+    private void awaitMetric(String sample) throws Exception {
+        long deadline = Patience.until(30);
+        while (!scrapeMetrics().contains("\n" + sample)) {
+            Patience.pauseBefore(deadline, sample);
         }
     }
 
