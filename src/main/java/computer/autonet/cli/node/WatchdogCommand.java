@@ -17,10 +17,14 @@ import computer.autonet.protocol.project.ContestedWork;
 import computer.autonet.protocol.project.ProjectState;
 import computer.autonet.service.settings.UserError;
 import computer.autonet.service.work.Console;
+import computer.autonet.terminal.CliException;
 import computer.autonet.terminal.GatewayAddress;
 import computer.autonet.terminal.OutputOptions;
 import computer.autonet.terminal.PercentConverter;
 import computer.autonet.terminal.SignerOptions;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletionException;
 import picocli.CommandLine.Command;
@@ -33,7 +37,8 @@ import picocli.CommandLine.Option;
         mixinStandardHelpOptions = true,
         description = {
             "Replay a share of a project's accepted work, and challenge what fails.",
-            "Checks every average. Ends when the project is complete and all its rounds are settled."
+            "Checks every average. Ends when the project is complete and all its rounds are settled.",
+            "Exit 1 if a round became final before it could be checked."
         },
         footer = "Example: autonet watchdog --project HEX --as carol --share 100%%")
 public final class WatchdogCommand implements Callable<Integer> {
@@ -57,6 +62,8 @@ public final class WatchdogCommand implements Callable<Integer> {
             converter = PercentConverter.class,
             description = "Share of the accepted updates to replay in full; default: 25%%.")
     long share = Law.WHOLE / 4;
+
+    private final Set<ContestedWork> checked = new HashSet<>();
 
     @Override
     public Integer call() throws InterruptedException {
@@ -82,20 +89,36 @@ public final class WatchdogCommand implements Callable<Integer> {
             while (turn(watchdog)) {
                 Thread.sleep(POLL_MILLIS);
             }
+            output.progress("results checked: " + checked.size());
+            if (!watchdog.missedRounds().isEmpty()) {
+                throw CliException.ours(
+                        "ROUNDS_UNCHECKED",
+                        "rounds " + watchdog.missedRounds() + " became final before they were checked",
+                        "remove the cause in the lines above, or lower --share; task repeat still checks an update");
+            }
         }
         return 0;
     }
 
     private boolean turn(Watchdog watchdog) {
+        List<Integer> known = watchdog.missedRounds();
         try {
             return watchdog.turn();
         } catch (CompletionException e) {
             output.progress("the gateway does not answer: " + Causes.of(e).getMessage());
             return true;
+        } finally {
+            watchdog.missedRounds().stream()
+                    .filter(round -> !known.contains(round))
+                    .forEach(round -> new Console(output)
+                            .say("missed", "round " + round + " became final unchecked", fields -> fields.with("round", round)));
         }
     }
 
     private void print(String event, ContestedWork work, String detail) {
+        if (event.equals("checked") || event.equals("challenged")) {
+            checked.add(work);
+        }
         new Console(output)
                 .say(
                         event,

@@ -6,8 +6,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -23,6 +26,9 @@ public final class Survival implements AutoCloseable {
     public static final long LEAST_FREE_BYTES = 64L << 20;
 
     private static final long ANSWER_SECONDS = 10;
+
+    /** A look lists every blob, which is slow on a large disk; a lost network mount never answers. */
+    private static final Duration DISK_PATIENCE = Duration.ofMinutes(5);
 
     /** From bytes, as a shift. */
     private static final int MIB = 20;
@@ -75,9 +81,13 @@ public final class Survival implements AutoCloseable {
     private final Supplier<CompletionStage<?>> processes;
     private final Callable<Disk> disk;
     private final Duration every;
+    private final Duration diskPatience;
     private final ScheduledExecutorService pace;
     /** Why the journal or the processes did not answer; touched by looks only. */
     private String trouble = "";
+
+    /** The last question to the disk; touched by looks only. */
+    private Future<Disk> diskAnswer = CompletableFuture.completedFuture(ASSUMED.disk());
 
     private volatile Health last = ASSUMED;
 
@@ -94,6 +104,16 @@ public final class Survival implements AutoCloseable {
             Supplier<CompletionStage<?>> processes,
             Callable<Disk> disk,
             Duration every) {
+        this(journal, processes, disk, every, DISK_PATIENCE);
+    }
+
+    Survival(
+            Supplier<CompletionStage<?>> journal,
+            Supplier<CompletionStage<?>> processes,
+            Callable<Disk> disk,
+            Duration every,
+            Duration diskPatience) {
+        this.diskPatience = diskPatience;
         this.journal = journal;
         this.processes = processes;
         this.disk = disk;
@@ -137,7 +157,7 @@ public final class Survival implements AutoCloseable {
         boolean processesAnswer = journalAnswers && answers(processes);
         Health now;
         try {
-            now = new Health(journalAnswers, processesAnswer, true, disk.call());
+            now = new Health(journalAnswers, processesAnswer, true, askDisk());
         } catch (Exception e) {
             LOG.debug("the blob disk does not answer", e);
             now = new Health(journalAnswers, processesAnswer, false, before.disk());
@@ -150,6 +170,16 @@ public final class Survival implements AutoCloseable {
         if (before.good() != now.good()) {
             LOG.warn("{}{}", now.sentence(), processesAnswer ? "" : " (" + trouble + ")");
         }
+    }
+
+    /** On its own thread, so that a disk that hangs cannot freeze the last result. It is not asked again until it has answered. */
+    private Disk askDisk() throws Exception {
+        if (diskAnswer.isDone()) {
+            var question = new FutureTask<>(disk);
+            diskAnswer = question;
+            DaemonThreads.start("autonet-disk-check", question);
+        }
+        return diskAnswer.get(diskPatience.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     private boolean answers(Supplier<CompletionStage<?>> question) {

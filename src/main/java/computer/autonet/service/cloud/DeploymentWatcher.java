@@ -37,6 +37,10 @@ public final class DeploymentWatcher {
 
     private long windowStartMillis;
     private double windowRequests;
+
+    /** Whether a turn in this window counted no replica, or not all: the load is then only a lower bound. */
+    private boolean windowHasGaps;
+
     private String lastSummary = "";
 
     /** @param ratePerReplica the requests per second that one replica should serve; 0 for no scaling */
@@ -76,6 +80,7 @@ public final class DeploymentWatcher {
                 missed(provider, lease);
             }
         });
+        windowHasGaps |= up.isEmpty() || up.size() < probes.size();
         List<Long> current =
                 state.leases().values().stream().map(ReplicaLease::number).toList();
         misses.keySet().retainAll(current);
@@ -109,7 +114,7 @@ public final class DeploymentWatcher {
         }
     }
 
-    /** Once a period: up at once, and down by one replica, because a start takes time. */
+    /** Once a period: up at once, and down by one replica, because a start takes time. Unmeasured load is not low load. */
     private void scale(ActiveVersion active) {
         long elapsed = cloud.nowMillis() - windowStartMillis;
         ApprovedTerms terms = active.terms();
@@ -117,10 +122,11 @@ public final class DeploymentWatcher {
             return;
         }
         int needed = (int) Math.ceil(windowRequests * 1_000 / elapsed / ratePerReplica);
-        int target =
-                Math.min(terms.maxReplicas(), Math.max(terms.minReplicas(), Math.max(needed, active.target() - 1)));
+        int fewest = windowHasGaps ? active.target() : active.target() - 1;
+        int target = Math.min(terms.maxReplicas(), Math.max(terms.minReplicas(), Math.max(needed, fewest)));
         windowStartMillis += elapsed;
         windowRequests = 0;
+        windowHasGaps = false;
         if (target != active.target()) {
             cloud.submit(key, id, new DeploymentCommand.Scale(target));
             events.accept("scaled to " + target);

@@ -3,16 +3,20 @@ package computer.autonet.engine.governance;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import computer.autonet.base.Amount;
+import computer.autonet.base.BlobId;
 import computer.autonet.base.Hash;
 import computer.autonet.base.ProcessId;
+import computer.autonet.engine.governance.jury.MachineJudge;
 import computer.autonet.port.llm.Judge;
 import computer.autonet.port.llm.JudgeException;
 import computer.autonet.protocol.trial.TrialCommand;
 import computer.autonet.protocol.trial.TrialState.Stage;
 import computer.autonet.testkit.Injection;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -55,6 +59,29 @@ class LanguageModelsInCourtTest extends Courtroom {
         var judge = new Recovering("a", new AtomicInteger(1));
         assertThat(judged(judge, new Fixed("b", 1), new Fixed("c", 2))).isEqualTo(1);
         assertThat(judge.failures()).hasValue(-1);
+    }
+
+    @Test
+    void aJudgeWarnsItsOperatorWhenItJudgesWithoutAFileInEvidence() {
+        Runnable others = judges(new Fixed("a", 1), new Fixed("b", 1));
+        enlist(4, "c", 50);
+        List<String> lines = new ArrayList<>();
+        var judge = new MachineJudge(client, key(4), court, new Fixed("c", 1), new Folder(), lines::add);
+        ProcessId trial = claim();
+        act(1, trial, new TrialCommand.Submit("See the file.", Optional.of(BlobId.of(new byte[] {1}))));
+        run(
+                trial,
+                () -> {
+                    others.run();
+                    judge.turn();
+                    if (trial(trial).stage() == Stage.SEALING) {
+                        network.pass(Math.max(0, trial(trial).disclosedMillis() - now()));
+                        client.forgetClock();
+                        judge.turn();
+                    }
+                },
+                Stage.OPENING);
+        assertThat(lines).anyMatch(line -> line.contains("could not read 1 of the files in evidence"));
     }
 
     /** Whoever finds words that turn one model has not turned the others. */

@@ -2,6 +2,7 @@ package computer.autonet.engine.survival;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import computer.autonet.testkit.Patience;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -35,6 +36,32 @@ class SurvivalTest {
                     return new Survival.Disk(7, free.get());
                 },
                 Duration.ofDays(1));
+    }
+
+    @Test
+    void node04_aDiskThatHangsIsNotHealthyAndIsAskedOnlyOnce() {
+        var answer = new CompletableFuture<Survival.Disk>();
+        var questions = new AtomicLong();
+        try (var survival = new Survival(
+                () -> CompletableFuture.completedFuture(null),
+                () -> CompletableFuture.completedFuture(null),
+                () -> {
+                    questions.incrementAndGet();
+                    return answer.join();
+                },
+                Duration.ofDays(1),
+                Duration.ofMillis(20))) {
+            survival.look();
+            survival.look();
+            assertThat(survival.health().diskAnswers()).isFalse();
+            assertThat(questions).hasValueLessThan(2);
+
+            answer.complete(new Survival.Disk(7, Survival.LEAST_FREE_BYTES));
+            Patience.await("health", 10, () -> {
+                survival.look();
+                return survival.health().good();
+            });
+        }
     }
 
     @Test

@@ -142,6 +142,10 @@ public final class MachineJudge {
             backoffs.put(trial, new Backoff(pause, turns + pause));
             judgement = judge(trial, state, evidence);
             backoffs.remove(trial);
+            if (evidence.contains(UNREAD)) {
+                told.accept("trial " + trial.brief() + ": warning: the model could not read "
+                        + Collections.frequency(evidence, UNREAD) + " of the files in evidence");
+            }
         }
         await(client.submit(
                 key,

@@ -13,6 +13,8 @@ import computer.autonet.protocol.court.Docket;
 import computer.autonet.protocol.crypto.Salt;
 import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.law.Law;
+import computer.autonet.protocol.process.Code;
+import computer.autonet.protocol.process.Refusal;
 import computer.autonet.protocol.project.ContestedWork;
 import computer.autonet.protocol.project.PendingRound;
 import computer.autonet.protocol.project.ProjectCommand;
@@ -27,8 +29,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Recomputes every pending average and a secret share of the accepted updates, and challenges what fails (CHAL-08). */
@@ -51,6 +56,14 @@ public final class Watchdog {
     private final Map<ContestedWork, ProcessId> trials = new LinkedHashMap<>();
     private final Map<ContestedWork, String> lastReport = new HashMap<>();
 
+    /** The rounds of the chosen work that has not been checked yet. */
+    private final Map<ContestedWork, Integer> unchecked = new HashMap<>();
+
+    private final Set<Integer> missedRounds = new TreeSet<>();
+
+    /** Rounds up to this one were published before the last turn. Those that were final before the first are not owed a check. */
+    private int seenRounds = Integer.MAX_VALUE;
+
     /** Replays {@code share} millionths of the updates. */
     public Watchdog(
             NetworkClient client, Trainer trainer, SigningKey key, ProcessId project, long share, Listener listener) {
@@ -67,25 +80,59 @@ public final class Watchdog {
         ProjectState.Founded state =
                 await(client.state(project, ProjectState.Founded.class)).orElseThrow();
         new LinkedHashMap<>(trials).forEach(this::follow);
-        List<ContestedWork> chosen =
-                state.nonFinal().pending().stream().flatMap(this::choose).toList();
-        nextCheckMillis.keySet().retainAll(chosen);
-        lastReport.keySet().retainAll(chosen);
-        for (ContestedWork work : chosen) {
-            if (client.timer().millis() >= nextCheckMillis.getOrDefault(work, Long.MIN_VALUE)
-                    && RoundChallenges.unfit(
-                                    state, work, await(client.network()).nowMillis())
-                            .isEmpty()) {
-                try {
-                    check(RoundPolicies.settlement(state.terms()).court().orElseThrow(), work);
-                    nextCheckMillis.put(work, Long.MAX_VALUE);
-                } catch (CompletionException | RefusedException | TrainingException e) {
-                    nextCheckMillis.put(work, client.timer().millis() + RETRY_MILLIS);
-                    report("unchecked", work, String.valueOf(Causes.of(e).getMessage()));
-                }
+        noteMissed(state);
+        Map<ContestedWork, Integer> chosen = new LinkedHashMap<>();
+        state.nonFinal().pending().forEach(round -> choose(round).forEach(work -> chosen.put(work, round.round())));
+        nextCheckMillis.keySet().retainAll(chosen.keySet());
+        lastReport.keySet().retainAll(chosen.keySet());
+        unchecked.keySet().retainAll(chosen.keySet());
+        chosen.forEach((work, round) -> {
+            if (nextCheckMillis.putIfAbsent(work, Long.MIN_VALUE) == null) {
+                unchecked.put(work, round);
+            }
+        });
+        for (ContestedWork work : chosen.keySet()) {
+            if (client.timer().millis() >= nextCheckMillis.getOrDefault(work, Long.MIN_VALUE)) {
+                attempt(state, work);
             }
         }
         return !(state.stage() instanceof Stage.Complete) || !chosen.isEmpty();
+    }
+
+    /** The rounds that became final during this run although chosen work in them was not checked. */
+    public List<Integer> missedRounds() {
+        return List.copyOf(missedRounds);
+    }
+
+    /** A whole window can pass between two turns, during a long replay or while the gateway is down. */
+    private void noteMissed(ProjectState.Founded state) {
+        unchecked.values().stream().filter(state::isFinal).forEach(missedRounds::add);
+        int published = state.models().size();
+        IntStream.rangeClosed(Math.min(seenRounds, published) + 1, published)
+                .filter(state::isFinal)
+                .forEach(missedRounds::add);
+        seenRounds = published;
+    }
+
+    private void attempt(ProjectState.Founded state, ContestedWork work) {
+        Optional<Refusal> unfit =
+                RoundChallenges.unfit(state, work, await(client.network()).nowMillis());
+        if (unfit.isPresent()) {
+            // A closed window may be extended, but work that the terms exempt can be challenged by nobody.
+            if (unfit.get().code() != Code.WRONG_PHASE) {
+                unchecked.remove(work);
+                report("skipped", work, "the project's terms allow no challenge of it");
+            }
+            return;
+        }
+        try {
+            check(RoundPolicies.settlement(state.terms()).court().orElseThrow(), work);
+            nextCheckMillis.put(work, Long.MAX_VALUE);
+            unchecked.remove(work);
+        } catch (CompletionException | RefusedException | TrainingException e) {
+            nextCheckMillis.put(work, client.timer().millis() + RETRY_MILLIS);
+            report("unchecked", work, String.valueOf(Causes.of(e).getMessage()));
+        }
     }
 
     /** The coins follow from the key, so a forger cannot predict them and a restart repeats them. */
