@@ -95,6 +95,26 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, instance: a, flow: charged}
             exp_annotations: {summary: "participants of a lost 10 ATN within the hour"}
+  - name: blobs on one disk, a check that never finishes, a sound node and a lone one
+    interval: 4m
+    input_series:
+      - {series: 'autonet_blobs_at_risk{instance="a"}', values: "3x5"}
+      - {series: 'autonet_blobs_at_risk{instance="b"}', values: "NaN NaN NaN NaN NaN NaN"}
+      - {series: 'autonet_blobs_at_risk{instance="c"}', values: "3 0x4"}
+      - {series: 'autonet_blobs_at_risk{instance="lone"}', values: "3x5"}
+      - {series: 'autonet_cluster_members{instance="a"}', values: "3x5"}
+      - {series: 'autonet_cluster_members{instance="b"}', values: "3x5"}
+      - {series: 'autonet_cluster_members{instance="c"}', values: "3x5"}
+      - {series: 'autonet_cluster_members{instance="lone"}', values: "1x5"}
+    alert_rule_test:
+      - {eval_time: 10m, alertname: AutonetBlobsAtRisk}
+      - eval_time: 16m
+        alertname: AutonetBlobsAtRisk
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: a}
+            exp_annotations: {summary: "some blobs may be lost with the disk of a"}
+          - exp_labels: {severity: warning, instance: b}
+            exp_annotations: {summary: "some blobs may be lost with the disk of b"}
   - name: a certificate that ends
     interval: 1h
     input_series:

@@ -50,6 +50,13 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "blobs take over nine tenths of the room that {{ $labels.instance }} has for them"
+      # NaN != 0 is true, so a check that never finishes also fires.
+      - alert: AutonetBlobsAtRisk
+        expr: autonet_blobs_at_risk != 0 and autonet_cluster_members > 1
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "some blobs may be lost with the disk of {{ $labels.instance }}"
       - alert: AutonetCertificateEnds
         expr: autonet_tls_end_timestamp_seconds - time() < 14 * 86400
         labels: {severity: warning}
