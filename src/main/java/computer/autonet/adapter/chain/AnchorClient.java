@@ -16,7 +16,6 @@ import computer.autonet.protocol.bridge.SignerSet;
 import java.math.BigInteger;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -33,7 +32,7 @@ public final class AnchorClient implements BridgeChain {
     private static final int MAX_WATCH_DEPTH = 12;
 
     /** Fifty of Ethereum's slots. */
-    private static final Duration MAX_BLOCK_AGE = Duration.ofMinutes(10);
+    static final Duration MAX_BLOCK_AGE = Duration.ofMinutes(10);
 
     private final BridgeConnection link;
     private final AnchorBridge anchor;
@@ -70,7 +69,7 @@ public final class AnchorClient implements BridgeChain {
     /** BRIDGE-18: throws if the newest block is older than this by the machine's clock. */
     public void requireRecentBlock(Duration maxAge) {
         ChainConnection.Head head = link.chain.head();
-        if (Instant.now().getEpochSecond() - head.timestampSeconds() > maxAge.toSeconds()) {
+        if (head.isOlderThan(maxAge)) {
             throw AnchorEvents.stale(head, "over " + maxAge.toSeconds() + " s ago by this machine's clock");
         }
     }

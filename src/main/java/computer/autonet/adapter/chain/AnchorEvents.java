@@ -90,7 +90,8 @@ final class AnchorEvents {
         long finalized = chain.finalizedHeight(confirmations);
         AnchorCounters counters = AnchorCounters.read(link);
         ChainConnection.Head head = chain.head();
-        if (head.timestampSeconds() < counters.activeSeconds()) {
+        // A recent block may predate the state: a restart of the local chain forgets the time that it has skipped.
+        if (head.timestampSeconds() < counters.activeSeconds() && head.isOlderThan(AnchorClient.MAX_BLOCK_AGE)) {
             throw stale(head, "before the contract's last activity");
         }
         scanTo(finalized);

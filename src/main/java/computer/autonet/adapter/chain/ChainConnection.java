@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.math.BigInteger;
 import java.net.URI;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
@@ -164,7 +165,12 @@ public final class ChainConnection implements EvmChain {
         return head().timestampSeconds();
     }
 
-    record Head(long number, long timestampSeconds) {}
+    record Head(long number, long timestampSeconds) {
+        /** By this machine's clock. */
+        boolean isOlderThan(Duration age) {
+            return Instant.now().getEpochSecond() - timestampSeconds > age.toSeconds();
+        }
+    }
 
     Head head() {
         return block(

@@ -32,12 +32,16 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A bridge with one true pending checkpoint, seen through a chain node that is pruned or behind. */
 @Tag("integration")
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class BlindEndpointTest {
     private static final long PUBLIC_CHAIN = 424_242;
 
@@ -106,7 +110,21 @@ class BlindEndpointTest {
     @Test
     void bridge18AHeadThatIsOlderThanTheContractsStateIsRefused() {
         endpoint.serveHead(beforeCheckpoint);
+        assertWatcherAndSignerFail("HISTORY_INCOMPLETE");
+        endpoint.heal();
+        endpoint.dateBlocks(Instant.now().getEpochSecond() - 3_600);
         assertWatcherAndSignerFail("CHAIN_STALE");
+    }
+
+    /** Last, because anvil then has no older states. */
+    @Test
+    @Order(Integer.MAX_VALUE)
+    void aLocalChainWhoseClockWentBackAtARestartIsNotStale() {
+        network.restart();
+        network.terminal.local.anvil().passTime(1);
+        assertThat(network.chain.nowSeconds()).isLessThan(Instant.now().getEpochSecond() + 3_600);
+        Shell.Ran ran = watch("--once");
+        assertThat(ran.exit()).as("%s", ran).isZero();
     }
 
     @Test
