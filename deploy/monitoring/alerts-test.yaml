@@ -95,6 +95,26 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, instance: a, flow: charged}
             exp_annotations: {summary: "participants of a lost 10 ATN within the hour"}
+  - name: blobs on one disk, a check that never finishes, a sound node and a lone one
+    interval: 4m
+    input_series:
+      - {series: 'autonet_blobs_at_risk{instance="a"}', values: "3x5"}
+      - {series: 'autonet_blobs_at_risk{instance="b"}', values: "NaN NaN NaN NaN NaN NaN"}
+      - {series: 'autonet_blobs_at_risk{instance="c"}', values: "3 0x4"}
+      - {series: 'autonet_blobs_at_risk{instance="lone"}', values: "3x5"}
+      - {series: 'autonet_cluster_members{instance="a"}', values: "3x5"}
+      - {series: 'autonet_cluster_members{instance="b"}', values: "3x5"}
+      - {series: 'autonet_cluster_members{instance="c"}', values: "3x5"}
+      - {series: 'autonet_cluster_members{instance="lone"}', values: "1x5"}
+    alert_rule_test:
+      - {eval_time: 10m, alertname: AutonetBlobsAtRisk}
+      - eval_time: 16m
+        alertname: AutonetBlobsAtRisk
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: a}
+            exp_annotations: {summary: "some blobs may be lost with the disk of a"}
+          - exp_labels: {severity: warning, instance: b}
+            exp_annotations: {summary: "some blobs may be lost with the disk of b"}
   - name: a certificate that ends
     interval: 1h
     input_series:
@@ -161,5 +181,35 @@ tests:
       - eval_time: 15m
         alertname: AutonetBridgeFails
         exp_alerts:
-          - exp_labels: {severity: warning, instance: a}
-            exp_annotations: {summary: "a cannot sign or relay for its bridge"}
+          - exp_labels: {severity: critical, instance: a}
+            exp_annotations: {summary: "a cannot see the chain or do its bridge duties"}
+  - name: a watcher that dies beside a signing node that dies
+    interval: 1m
+    input_series:
+      - {series: 'up{job="j", instance="w"}', values: "1 1 0x15"}
+      - {series: 'autonet_bridge_healthy{job="j", instance="w"}', values: "1 1 stale"}
+      - {series: 'up{job="j", instance="a"}', values: "1 1 0x15"}
+      - {series: 'autonet_bridge_healthy{job="j", instance="a"}', values: "1 1 stale"}
+      - {series: 'autonet_serving{job="j", instance="a"}', values: "1 1 stale"}
+    alert_rule_test:
+      - {eval_time: 5m, alertname: AutonetBridgeWatcherDown}
+      - eval_time: 15m
+        alertname: AutonetBridgeWatcherDown
+        exp_alerts:
+          - exp_labels: {severity: critical, job: j, instance: w}
+            exp_annotations: {summary: "the watcher w has not answered Prometheus for ten minutes"}
+  - name: checks without a result
+    interval: 1m
+    input_series:
+      - {series: 'autonet_journal_durable{instance="a"}', values: "NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN"}
+      - {series: 'autonet_law_ready{instance="a"}', values: "NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN"}
+      - {series: 'autonet_journal_durable{instance="b"}', values: "NaN 1x15"}
+    alert_rule_test:
+      - {eval_time: 5m, alertname: AutonetCheckUnknown}
+      - eval_time: 16m
+        alertname: AutonetCheckUnknown
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: a, check: durability}
+            exp_annotations: {summary: "a has had no result of its durability check for 15 minutes"}
+          - exp_labels: {severity: warning, instance: a, check: law}
+            exp_annotations: {summary: "a has had no result of its law check for 15 minutes"}

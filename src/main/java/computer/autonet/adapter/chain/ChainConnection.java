@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.math.BigInteger;
 import java.net.URI;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
@@ -161,8 +162,21 @@ public final class ChainConnection implements EvmChain {
 
     /** The time of the newest block. */
     public long timestampSeconds() {
+        return head().timestampSeconds();
+    }
+
+    record Head(long number, long timestampSeconds) {
+        /** By this machine's clock. */
+        boolean isOlderThan(Duration age) {
+            return Instant.now().getEpochSecond() - timestampSeconds > age.toSeconds();
+        }
+    }
+
+    Head head() {
         return block(
-                DefaultBlockParameterName.LATEST, block -> block.getTimestamp().longValueExact());
+                DefaultBlockParameterName.LATEST,
+                block -> new Head(
+                        block.getNumber().longValueExact(), block.getTimestamp().longValueExact()));
     }
 
     /** The events of a contract in a range of blocks, both ends included, in the chain's order. */
