@@ -27,7 +27,8 @@ final class AppArmor {
             // AppArmor attaches a profile to the path after links are resolved.
             return Optional.of("as root, write 'abi <abi/4.0>, profile bwrap \"" + bwrap.toRealPath()
                     + "\" flags=(unconfined) { userns, }' to /etc/apparmor.d/bwrap and run"
-                    + " apparmor_parser -r /etc/apparmor.d/bwrap (see docs/cloud.md)");
+                    + " apparmor_parser -r /etc/apparmor.d/bwrap; a container must also allow user namespaces"
+                    + " (see docs/cloud.md)");
         } catch (IOException noSuchSetting) {
             return Optional.empty();
         }

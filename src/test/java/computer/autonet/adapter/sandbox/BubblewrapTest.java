@@ -41,6 +41,17 @@ class BubblewrapTest {
         return run("python3", "main.py");
     }
 
+    /** The other tests are skipped if the sandbox does not start, even if its own filter or arguments are the cause. */
+    @Test
+    void theSandboxStartsWhereverPlainBubblewrapDoes() throws Exception {
+        assumeTrue(SeccompFilter.of(System.getProperty("os.arch")).isPresent(), "this CPU has no filter");
+        String plain = "bwrap --unshare-all --unshare-user --disable-userns --ro-bind / / --proc /proc --dev /dev"
+                + " prlimit --core=0 true >/dev/null 2>&1; echo $?";
+        assumeTrue(Subprocess.output(List.of("sh", "-c", plain)).equals("0\n"), "bubblewrap does not work here");
+        assertThat(Bubblewrap.withPrlimit(System.getenv().getOrDefault("PATH", "")).hasCgroups())
+                .isFalse();
+    }
+
     @Test
     void pythonRunsProcessPools() throws Exception {
         assertThat(python("""

@@ -117,6 +117,20 @@ class SeccompFilterTest {
         }
     }
 
+    /** Named here, so that the test fails if a call that docs/cloud.md lists is dropped from {@link SystemCall}. */
+    @ParameterizedTest
+    @EnumSource(
+            value = SystemCall.class,
+            names = {
+                "ADD_KEY", "KEYCTL", "REQUEST_KEY", "BPF", "PERF_EVENT_OPEN", "USERFAULTFD", "IO_URING_SETUP",
+                "IO_URING_ENTER", "IO_URING_REGISTER", "MOUNT", "FSOPEN", "MOVE_MOUNT", "SETNS", "UNSHARE"
+            })
+    void theDocumentedCallsAreRefused(SystemCall call) {
+        for (SeccompFilter filter : SeccompFilter.values()) {
+            assertThat(run(filter, architecture(filter), filter.number(call), 0)).isEqualTo(EPERM);
+        }
+    }
+
     @Test
     void foreignAbisAreRefused() {
         int i386 = 0x4000_0003;
