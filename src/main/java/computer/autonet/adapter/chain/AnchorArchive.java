@@ -39,8 +39,8 @@ record AnchorArchive(Path file) {
         }
     }
 
-    /** All logs of the blocks before {@code nextBlock}. */
-    record Content(long nextBlock, List<SavedLog> logs) {
+    /** All logs of the blocks before {@code nextBlock}, of the contract that was deployed at that time. */
+    record Content(long deployedSeconds, long nextBlock, List<SavedLog> logs) {
         Content {
             logs = List.copyOf(logs);
         }

@@ -17,7 +17,9 @@ import java.util.stream.LongStream;
  * true of every later history, so they need not be read in one block, only before the events.
  *
  * @param lastCheckpoint zero if it was rejected between two reads
+ * @param discredited whether a checkpoint was rejected since the last seating; read after {@code signerSet}
  * @param activeSeconds the time of a block that the chain is known to have
+ * @param deployedSeconds tells this contract from one at the same address of a chain that was reset
  */
 record AnchorCounters(
         long deposits,
@@ -26,12 +28,15 @@ record AnchorCounters(
         long lastEpoch,
         Hash lastCheckpoint,
         boolean closed,
-        long activeSeconds) {
+        boolean discredited,
+        long activeSeconds,
+        long deployedSeconds) {
     private static final Hash NO_CHECKPOINT = Hash.of(new byte[Hash.SIZE]);
 
     static AnchorCounters read(BridgeConnection link) {
         AnchorBridge anchor = link.anchor;
         long lastEpoch = link.number(anchor.lastEpoch());
+        byte[] genesis = link.call(anchor.checkpointAt(BigInteger.ZERO));
         return new AnchorCounters(
                 link.number(anchor.nextDeposit()),
                 link.number(anchor.committeeNumber()),
@@ -39,7 +44,9 @@ record AnchorCounters(
                 lastEpoch,
                 Hash.of(link.call(anchor.checkpointAt(BigInteger.valueOf(lastEpoch)))),
                 link.call(anchor.closed()),
-                link.number(anchor.lastSignOfLife()));
+                link.call(anchor.committeeDiscredited()),
+                link.number(anchor.lastSignOfLife()),
+                link.call(anchor.recordOf(genesis)).acceptedAt.longValueExact());
     }
 
     /** Names an event that the history lacks. {@code parents} has the parent of every checkpoint in it. */
@@ -62,6 +69,7 @@ record AnchorCounters(
         return gap("deposit ", LongStream.range(0, deposits), deposited)
                 .or(() -> gap("signer set ", LongStream.rangeClosed(0, signerSet), seated))
                 .or(() -> missingCheckpoint(accepted, parents))
+                .or(() -> missingRejection(history))
                 .or(() -> gap("the finality of checkpoint ", LongStream.rangeClosed(1, lastFinalEpoch), finalized))
                 .or(() -> Optional.of("the bridge's closing")
                         .filter(any -> closed && !history.contains(new ChainEvent.Closed())));
@@ -71,6 +79,27 @@ record AnchorCounters(
         return expected.filter(number -> !found.contains(number))
                 .mapToObj(number -> name + number)
                 .findFirst();
+    }
+
+    /** Only a rejection discredits the signers, or lets an epoch be accepted again. */
+    private Optional<String> missingRejection(List<ChainEvent> history) {
+        long newestEpoch = 0;
+        long seated = -1;
+        boolean explained = !discredited;
+        for (ChainEvent event : history) {
+            if (event instanceof ChainEvent.Seated seating) {
+                seated = seating.signers().number();
+            } else if (event instanceof ChainEvent.Anchored anchored) {
+                if (anchored.epoch() <= newestEpoch) {
+                    return Optional.of("a rejected checkpoint");
+                }
+                newestEpoch = anchored.epoch();
+            } else if (event instanceof ChainEvent.StatusChanged changed && changed.status() == AnchorStatus.REJECTED) {
+                newestEpoch = Math.min(newestEpoch, changed.epoch() - 1);
+                explained |= seated >= signerSet;
+            }
+        }
+        return explained ? Optional.empty() : Optional.of("a rejected checkpoint");
     }
 
     private Optional<String> missingCheckpoint(Set<Hash> accepted, Map<Hash, Hash> parents) {

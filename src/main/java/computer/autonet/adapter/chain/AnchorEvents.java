@@ -49,6 +49,9 @@ final class AnchorEvents {
     private final List<ChainEvent> events = new ArrayList<>();
     private long nextBlock;
 
+    /** Negative before the first read. */
+    private long deployedSeconds = -1;
+
     private long savedBlock;
     private int savedLogs;
 
@@ -79,7 +82,6 @@ final class AnchorEvents {
                         AnchorBridge.CHECKPOINTREJECTED_EVENT,
                         AnchorStatus.REJECTED)
                 .forEach((event, status) -> on(event, log -> new ChainEvent.StatusChanged(topic(log, 2), status)));
-        restore();
     }
 
     private void on(Event event, Function<Log, ChainEvent> decoder) {
@@ -93,6 +95,10 @@ final class AnchorEvents {
         // A recent block may predate the state: a restart of the local chain forgets the time that it has skipped.
         if (head.timestampSeconds() < counters.activeSeconds() && head.isOlderThan(AnchorClient.MAX_BLOCK_AGE)) {
             throw stale(head, "before the contract's last activity");
+        }
+        if (counters.deployedSeconds() != deployedSeconds) {
+            deployedSeconds = counters.deployedSeconds();
+            restore();
         }
         scanTo(finalized);
         long visible = depth.isPresent() ? head.number() - depth.getAsInt() + 1 : finalized;
@@ -158,7 +164,8 @@ final class AnchorEvents {
     /** Forgets all but the archive, which has only histories that were found complete. */
     private void restore() {
         AnchorArchive.Content saved = archive.flatMap(AnchorArchive::load)
-                .orElseGet(() -> new AnchorArchive.Content(contracts.firstBlock(), List.of()));
+                .filter(content -> content.deployedSeconds() == deployedSeconds)
+                .orElseGet(() -> new AnchorArchive.Content(deployedSeconds, contracts.firstBlock(), List.of()));
         logs.clear();
         events.clear();
         append(saved.logs().stream().map(SavedLog::toLog).toList(), saved.nextBlock());
@@ -168,7 +175,7 @@ final class AnchorEvents {
 
     private void save() {
         if (archive.isPresent() && (logs.size() > savedLogs || nextBlock - savedBlock >= SAVE_EVERY_BLOCKS)) {
-            archive.get().save(new AnchorArchive.Content(nextBlock, logs));
+            archive.get().save(new AnchorArchive.Content(deployedSeconds, nextBlock, logs));
             savedBlock = nextBlock;
             savedLogs = logs.size();
         }

@@ -18,7 +18,8 @@ public final class ConfirmedEvents {
                     ChainException.Reason.CHAIN_STALE,
                     "the signers have confirmed " + state.nextEvent() + " events, but the endpoint has "
                             + events.size(),
-                    "compare with another RPC endpoint: this one is behind, or the signers reported a false event");
+                    "compare with another RPC endpoint: this one is behind, or the signers reported a false event;"
+                            + " if it has all logs, move events-*.json out of the bridge folder and restart");
         }
         return events;
     }

@@ -206,6 +206,24 @@ class BlindEndpointTest {
         }
     }
 
+    @Test
+    void bridge17EventsThatWereSavedBeforeAChainWasResetAreNotBelieved(@TempDir Path folder) throws IOException {
+        long finalized = height();
+        network.terminal.local.anvil().passTime(1);
+        endpoint.asPublicChain(PUBLIC_CHAIN, finalized);
+        try (AnchorClient first = AnchorClient.forSigner(publicLink(), 2, folder)) {
+            assertThat(first.events()).isNotEmpty();
+        }
+        try (Stream<Path> files = Files.list(folder)) {
+            Path file = files.findFirst().orElseThrow();
+            Files.writeString(file, Files.readString(file).replaceFirst("(deployedSeconds\\D+)\\d+", "$1 7"));
+        }
+        endpoint.pruneUpTo(finalized);
+        try (AnchorClient restarted = AnchorClient.forSigner(publicLink(), 2, folder)) {
+            assertThatThrownBy(restarted::events).hasMessageStartingWith("HISTORY_INCOMPLETE");
+        }
+    }
+
     private BridgeConnection publicLink() {
         BridgeContracts at = network.log.last().contracts();
         return BridgeConnection.open(

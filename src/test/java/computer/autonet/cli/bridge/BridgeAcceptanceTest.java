@@ -6,7 +6,9 @@ import static computer.autonet.cli.bridge.BridgeTerminal.address;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import computer.autonet.adapter.chain.BlindEndpoint;
 import computer.autonet.adapter.chain.BridgeChainTools;
+import computer.autonet.adapter.chain.contract.AnchorBridge;
 import computer.autonet.adapter.work.WorkFolder;
 import computer.autonet.app.demo.LocalBridge;
 import computer.autonet.audit.ExportFolder;
@@ -156,8 +158,19 @@ class BridgeAcceptanceTest {
                 .hasMessage("deposit 1 was credited, but is not on the chain");
     }
 
+    private void assertAnOmittedRejectionIsNoticed() throws Exception {
+        try (var endpoint = new BlindEndpoint(terminal.local.anvil().rpc());
+                BridgeChain blind = BridgeCommands.readChain(
+                        endpoint.url(), network.log.last().contracts())) {
+            endpoint.drop(AnchorBridge.CHECKPOINTREJECTED_EVENT);
+            assertThatThrownBy(blind::events)
+                    .hasMessageStartingWith("HISTORY_INCOMPLETE")
+                    .hasMessageContaining("a rejected checkpoint");
+        }
+    }
+
     @Test
-    void bridge13AFalseCheckpointFallsWithItsChildAndNewSignersContinue() {
+    void bridge13AFalseCheckpointFallsWithItsChildAndNewSignersContinue() throws Exception {
         withdraw(40);
         Amount held = network.funds.held();
         AnchorRoots truth = new CheckpointAuditor(network.log, network.chain)
@@ -176,6 +189,7 @@ class BridgeAcceptanceTest {
                 .doesNotContain("rejected");
         assertThat(watch("referee-2", " --referee")).contains("rejected checkpoint 1");
         assertThat(watch("watcher", "")).contains("collected 200 ATN");
+        assertAnOmittedRejectionIsNoticed();
 
         assertThat(Stream.of(parent, child).map(network.chain::status))
                 .containsOnly(Optional.of(AnchorStatus.REJECTED));
@@ -192,6 +206,7 @@ class BridgeAcceptanceTest {
                 SignerSet.of(1, LocalBridge.addresses(Stream.of("signer-4", LocalBridge.STANDBY)), BridgeSetup.BOND));
         terminal.ok("bridge reseat --as alice");
         network.until(state -> state.lastCheckpoint().equals(truth.id(state.contracts())));
+        assertAnOmittedRejectionIsNoticed();
         network.passChallengeWindow();
         assertThat(terminal.ok("bridge claim 0").get("paid").asText()).isEqualTo("40");
     }
