@@ -2,12 +2,13 @@ package computer.autonet.base;
 
 import java.math.BigDecimal;
 import java.time.Duration;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Parses durations as users write them: {@code 90s}, {@code 1.5h}, {@code 1h30m}, {@code 2 weeks} or {@code PT1H} (CLI-12). */
+/** Prints durations for people, and parses them as users write them: {@code 90s}, {@code 1.5h}, {@code 1h30m}, {@code 2 weeks} or {@code PT1H} (CLI-12). */
 public final class Durations {
     /** Spellings to show in an error message. */
     public static final String EXAMPLES = "90s, 5m, 12h, 30d, 2w or 1y";
@@ -20,7 +21,40 @@ public final class Durations {
     private static final Pattern TERM = Pattern.compile("([0-9]{1,15}(?:\\.[0-9]{1,9})?)[ -]?([a-zA-Z]+) *");
     private static final Pattern ISO = Pattern.compile("P([0-9.YWD]*)(?:T([0-9.HMS]+))?");
 
+    private record NamedUnit(String name, long millis) {
+        String count(long number) {
+            return number + " " + name + (number == 1 ? "" : "s");
+        }
+    }
+
+    private static final List<NamedUnit> UNITS = List.of(
+            new NamedUnit("day", DAY),
+            new NamedUnit("hour", 3_600_000),
+            new NamedUnit("minute", 60_000),
+            new NamedUnit("second", 1_000));
+
     private Durations() {}
+
+    /**
+     * Returns text such as {@code 500 ms}, {@code 1.5 seconds} or {@code 2 days 3 hours}, which {@link #parse} accepts. From a minute
+     * on it keeps two units and rounds up, so that a wait or a minimum is never understated.
+     */
+    public static String format(long millis) {
+        if (millis < 1_000) {
+            return millis + " ms";
+        }
+        for (int i = 0; i + 1 < UNITS.size(); i++) {
+            NamedUnit large = UNITS.get(i);
+            NamedUnit small = UNITS.get(i + 1);
+            if (millis >= large.millis()) {
+                long parts = (millis - 1) / small.millis() + 1;
+                long perLarge = large.millis() / small.millis();
+                return large.count(parts / perLarge) + (parts % perLarge == 0 ? "" : " " + small.count(parts % perLarge));
+            }
+        }
+        return BigDecimal.valueOf(millis, 3).stripTrailingZeros().toPlainString()
+                + (millis == 1_000 ? " second" : " seconds");
+    }
 
     /** Empty unless the text is a whole number of milliseconds with units. A year has 365 days; months are not accepted. */
     public static Optional<Duration> parse(String text) {

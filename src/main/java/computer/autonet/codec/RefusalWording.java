@@ -1,6 +1,8 @@
 package computer.autonet.codec;
 
+import computer.autonet.base.Durations;
 import computer.autonet.protocol.process.Refusal;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -310,6 +312,11 @@ public final class RefusalWording {
             .map(pair -> new Rewording(pair.get(0), pair.get(1)))
             .toList();
 
+    private static final Pattern MILLIS = Pattern.compile("(?<![\\w.'-])([0-9]{4,18}) ms\\b");
+
+    /** Thirteen digits are the years 2001 to 2286. */
+    private static final Pattern TIMESTAMP = Pattern.compile("\\b(at|earliest|from|now|until) ([0-9]{13})(?=$|[,;]| until| or )");
+
     private RefusalWording() {}
 
     /** Returns the rejection with the same code, and its detail and remedy reworded. */
@@ -317,8 +324,16 @@ public final class RefusalWording {
         return new Refusal(refusal.code(), plain(refusal.detail()), plain(refusal.remedy()));
     }
 
-    /** Returns the reworded text, or the text itself if the table has no entry for it. */
+    /** Returns the text as the table rewords it, with readable durations and dates in place of milliseconds (JOIN-10). */
     public static String plain(String text) {
+        String durations =
+                MILLIS.matcher(reworded(text)).replaceAll(found -> Durations.format(Long.parseLong(found.group(1))));
+        return TIMESTAMP
+                .matcher(durations)
+                .replaceAll(found -> found.group(1) + " " + Instant.ofEpochMilli(Long.parseLong(found.group(2))));
+    }
+
+    private static String reworded(String text) {
         for (Rewording rewording : REWORDINGS) {
             Optional<String> shown = rewording.apply(text);
             if (shown.isPresent()) {

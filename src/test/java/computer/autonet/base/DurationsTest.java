@@ -10,6 +10,25 @@ import org.junit.jupiter.params.provider.ValueSource;
 class DurationsTest {
     @ParameterizedTest
     @CsvSource({
+        "0,0 ms",
+        "999,999 ms",
+        "1000,1 second",
+        "59999,59.999 seconds",
+        "60000,1 minute",
+        "61234,1 minute 2 seconds",
+        "3599999,60 minutes",
+        "5400000,1 hour 30 minutes",
+        "259200000,3 days",
+        "259200001,3 days 1 hour",
+        "31535088955,365 days"
+    })
+    void join10ADurationIsReadableAndNeverUnderstated(long millis, String text) {
+        assertThat(Durations.format(millis)).isEqualTo(text);
+        assertThat(Durations.parse(text).orElseThrow().toMillis()).isGreaterThanOrEqualTo(millis);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
         "500ms,PT0.5S",
         "90s,PT90S",
         "5m,PT5M",

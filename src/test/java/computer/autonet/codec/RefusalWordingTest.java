@@ -37,6 +37,18 @@ class RefusalWordingTest {
     }
 
     @Test
+    void join10MillisecondsAreShownAsDurationsAndDates() {
+        assertThat(Problem.of(new Refusal(Code.STILL_LOCKED, "lock 1 ends in 31535088955 ms", "retry then")))
+                .hasMessage("STILL_LOCKED: lock 1 ends in 365 days; retry then");
+        assertThat(RefusalWording.plain("nobody trains 7000 steps in 90000 ms"))
+                .isEqualTo("7000 steps cannot be trained in 1 minute 30 seconds");
+        assertThat(RefusalWording.plain("the stake is locked until 1800000000000, now 1800000000001"))
+                .isEqualTo("the stake is locked until 2027-01-15T08:00:00Z, now 2027-01-15T08:00:00.001Z");
+        assertThat(Stream.of("-5000 ms", "1.2345 ms", "99999999999999999999 ms", "from 1800000000000 bytes"))
+                .allMatch(text -> RefusalWording.plain(text).equals(text));
+    }
+
+    @Test
     void onlyAWholeTextIsReworded() {
         assertThat(RefusalWording.plain("nobody trains 7 steps in 2 ms"))
                 .isEqualTo("7 steps cannot be trained in 2 ms");

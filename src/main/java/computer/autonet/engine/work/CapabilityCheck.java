@@ -1,5 +1,6 @@
 package computer.autonet.engine.work;
 
+import computer.autonet.base.Durations;
 import computer.autonet.base.Hash;
 import computer.autonet.client.RefusedException;
 import computer.autonet.codec.RefusalWording;
@@ -118,7 +119,8 @@ record CapabilityCheck(
         long given = terms.phases().revealMillis();
         refuseUnless(
                 needed <= given,
-                "the project gives " + given + " ms to show sampled segments, and a solver needs " + needed + " ms");
+                "the project gives " + Durations.format(given) + " to show sampled segments, and a solver needs "
+                        + Durations.format(needed));
         return fastEnough(terms, recipe.steps(), size, given, "show sampled segments");
     }
 
@@ -133,9 +135,9 @@ record CapabilityCheck(
                     + size.forwardMillis(terms, context.role());
             refuseUnless(
                     2 * millis <= phaseMillis,
-                    "this machine needs " + millis + " ms for the " + steps
-                            + " steps of a round, which is more than half of the " + phaseMillis
-                            + " ms that the project gives to " + act);
+                    "this machine needs " + Durations.format(millis) + " for the " + steps
+                            + " steps of a round, which is more than half of the " + Durations.format(phaseMillis)
+                            + " that the project gives to " + act);
         });
     }
 

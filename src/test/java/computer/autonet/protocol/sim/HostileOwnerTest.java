@@ -136,7 +136,7 @@ class HostileOwnerTest {
         workshop.start().pass(30_000);
 
         assertThat(workshop.state().roster().keySet()).noneMatch(member -> member.role() == Role.SOLVER);
-        assertThat(workshop.troubles()).anyMatch(trouble -> trouble.contains("1000 ms to show sampled segments"));
+        assertThat(workshop.troubles()).anyMatch(trouble -> trouble.contains("1 second to show sampled segments"));
     }
 
     @Test
