@@ -9,7 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/** A snapshot as one file, in a folder that exists. */
+/** A snapshot as one file, in a folder that exists. Workers with the same identity may share it. */
 public record SnapshotFile(Path file) implements SnapshotStore {
     @Override
     public Optional<byte[]> load() {
@@ -23,7 +23,7 @@ public record SnapshotFile(Path file) implements SnapshotStore {
     @Override
     public void replace(byte[] snapshot) {
         try {
-            WholeFile.replace(file, ByteBuffer.wrap(snapshot));
+            WholeFile.replaceShared(file, ByteBuffer.wrap(snapshot));
         } catch (IOException e) {
             throw new UncheckedIOException(file + " cannot be written: is the disk full?", e);
         }

@@ -6,6 +6,7 @@ import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
@@ -53,7 +54,9 @@ public final class WorkFolder implements WorkStore {
     public synchronized Optional<byte[]> load(String key) {
         Path file = file(key);
         try {
-            return Files.exists(file) ? Optional.of(Files.readAllBytes(file)) : Optional.empty();
+            return Optional.of(Files.readAllBytes(file));
+        } catch (NoSuchFileException absent) {
+            return Optional.empty();
         } catch (IOException e) {
             throw new UncheckedIOException("the work file " + file + " cannot be read: check its permissions", e);
         }
@@ -120,6 +123,8 @@ public final class WorkFolder implements WorkStore {
     private static FileTime time(Path path) {
         try {
             return Files.getLastModifiedTime(path);
+        } catch (NoSuchFileException removedByAnotherWorker) {
+            return FileTime.fromMillis(0);
         } catch (IOException e) {
             throw new UncheckedIOException("the age of " + path + " cannot be read", e);
         }

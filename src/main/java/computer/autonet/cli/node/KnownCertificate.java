@@ -2,14 +2,16 @@ package computer.autonet.cli.node;
 
 import computer.autonet.base.Hash;
 import computer.autonet.port.file.IoFailure;
+import computer.autonet.port.file.WholeFile;
 import computer.autonet.service.settings.UserError;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.Optional;
 
-/** The last certificate that a worker saw, in a file of its folder: a node that shows another past later is found out. */
+/** The last certificate that a worker saw, in a file of its folder: a node that shows another past later is found out.
+ * Workers may share the file (JOIN-11). */
 record KnownCertificate(Path folder) {
     private static final String DIGITS = "[0-9a-f]{64}";
 
@@ -42,10 +44,8 @@ record KnownCertificate(Path folder) {
 
     void write(Hash certificate) {
         try {
-            Path next = folder.resolve("certificate.new");
             Files.createDirectories(folder);
-            Files.writeString(next, certificate + "\n");
-            Files.move(next, file(), StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+            WholeFile.replaceShared(file(), StandardCharsets.US_ASCII.encode(certificate + "\n"));
         } catch (IOException e) {
             throw new UserError("DIR_NOT_WRITABLE", IoFailure.of(e, folder) + ", or name another --work-dir", e);
         }

@@ -3,6 +3,7 @@ package computer.autonet.port.file;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.file.DirectoryStream;
 import java.nio.file.FileSystemLoopException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -10,11 +11,14 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
 import java.util.Set;
+import java.util.UUID;
+import java.util.regex.Pattern;
 
 /**
  * Replaces a file atomically: writes a temporary file beside it, syncs it, renames it, and syncs the directory. One writer of a
- * file at a time.
+ * file at a time, except with {@link #replaceShared}.
  */
 public final class WholeFile {
     private static final String DRAFT = ".new";
@@ -22,22 +26,47 @@ public final class WholeFile {
     /** As many as Linux follows. */
     private static final int MOST_LINKS = 40;
 
+    /** No write takes this long, so an older draft is left from a crash. */
+    private static final Duration ABANDONED = Duration.ofHours(1);
+
     private WholeFile() {}
 
     /** When this returns, a crash leaves the new content. An existing file keeps its mode. */
     public static void replace(Path file, ByteBuffer... content) throws IOException {
-        replace(file, new FileAttribute<?>[0], content);
+        replace(file, DRAFT, new FileAttribute<?>[0], content);
     }
 
     /** The same for a file that only its owner reads (0600), from its first byte on. */
     public static void replacePrivate(Path file, ByteBuffer... content) throws IOException {
-        replace(file, ownerOnly(file), content);
+        replace(file, DRAFT, ownerOnly(file), content);
     }
 
-    private static void replace(Path file, FileAttribute<?>[] attributes, ByteBuffer... content) throws IOException {
+    /** Like {@link #replace}, for a file that several programs may write at once: each has its own draft, and the last one wins. */
+    public static void replaceShared(Path file, ByteBuffer... content) throws IOException {
+        removeAbandonedDrafts(behindLinks(file));
+        replace(file, "." + UUID.randomUUID() + DRAFT, new FileAttribute<?>[0], content);
+    }
+
+    private static void removeAbandonedDrafts(Path file) throws IOException {
+        Pattern name = Pattern.compile(Pattern.quote(file.getFileName() + ".") + "[0-9a-f-]{36}" + Pattern.quote(DRAFT));
+        long before = System.currentTimeMillis() - ABANDONED.toMillis();
+        try (DirectoryStream<Path> drafts = Files.newDirectoryStream(
+                file.resolveSibling(""),
+                path -> name.matcher(String.valueOf(path.getFileName())).matches())) {
+            for (Path draft : drafts) {
+                // Zero if its writer has renamed it meanwhile.
+                if (draft.toFile().lastModified() < before) {
+                    Files.deleteIfExists(draft);
+                }
+            }
+        }
+    }
+
+    private static void replace(Path file, String suffix, FileAttribute<?>[] attributes, ByteBuffer... content)
+            throws IOException {
         Path absolute = behindLinks(file);
         Path folder = absolute.resolveSibling("");
-        Path draft = absolute.resolveSibling(absolute.getFileName() + DRAFT);
+        Path draft = absolute.resolveSibling(absolute.getFileName() + suffix);
         Files.deleteIfExists(draft);
         try {
             try (FileChannel out = FileChannel.open(
