@@ -11,12 +11,12 @@ import computer.autonet.protocol.challenge.ChallengeTerms;
 import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.law.Unit;
 import computer.autonet.protocol.project.OwnerData;
+import computer.autonet.protocol.project.ProjectStaffing;
 import computer.autonet.protocol.project.ProjectState;
 import computer.autonet.protocol.project.ProjectTerms;
 import computer.autonet.protocol.project.Recipe;
 import computer.autonet.protocol.project.RoundSummary;
 import computer.autonet.protocol.project.Stage;
-import computer.autonet.protocol.role.Role;
 import computer.autonet.protocol.task.VoidReason;
 import computer.autonet.terminal.Report;
 import java.util.ArrayList;
@@ -264,19 +264,7 @@ public final class ProjectReport {
 
     /** Whom an attempt needs and the project does not have. */
     private static String missing(ProjectState.Founded state, Law law) {
-        List<String> missing = new ArrayList<>();
-        for (Role role : Role.values()) {
-            int there = state.eligible(role, law).owners();
-            int wanted = switch (role) {
-                case SOLVER -> state.terms().solvers();
-                case COORDINATOR -> state.terms().coordinators();
-                case PROPOSER -> state.terms().truths();
-                case AGGREGATOR -> 1;
-            };
-            if (there < wanted) {
-                missing.add(role.label() + "s (" + there + " of " + wanted + ")");
-            }
-        }
+        List<String> missing = new ProjectStaffing(state).missing(law);
         return missing.isEmpty() ? "participants" : String.join(", ", missing);
     }
 }

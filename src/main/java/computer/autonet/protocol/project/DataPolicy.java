@@ -37,6 +37,11 @@ public abstract sealed class DataPolicy permits OwnerDataPolicy, SolverDataPolic
     /** The refusal for a participant that the terms exclude. */
     abstract Optional<Refusal> exclusion(MemberKey who);
 
+    /** JOIN-06: the roles whose owners this role's draw leaves out, where {@link ProjectStaffing} has to allow for that. */
+    List<Role> drawnBefore(Role role) {
+        return List.of();
+    }
+
     /** PROJ-24: the data set or encryption key that a joining member commits to. */
     Optional<Hash> pledge(Role role, ProjectCommand.Join command, Backing stake) {
         return Optional.empty();

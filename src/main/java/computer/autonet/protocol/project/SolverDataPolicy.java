@@ -31,9 +31,23 @@ abstract sealed class SolverDataPolicy extends DataPolicy permits PledgedDataPol
         return Role.PROPOSER;
     }
 
+    /** PROJ-07, PROJ-08. */
+    @Override
+    List<Role> drawnBefore(Role role) {
+        return switch (role) {
+            case SOLVER -> List.of(Role.PROPOSER);
+            case COORDINATOR -> List.of(Role.PROPOSER, Role.SOLVER);
+            case PROPOSER, AGGREGATOR -> List.of();
+        };
+    }
+
     @Override
     void openAttempt(ProjectTransition progress, int round, int attempt, boolean drawn) {
         Law law = progress.context().law();
+        if (new ProjectStaffing(progress.state()).lacksDrawableMembers(law)) {
+            progress.awaitMembers();
+            return;
+        }
         Roster proposers = progress.state().eligible(Role.PROPOSER, law);
         List<Identity> order = progress.state().turns().stream()
                 .filter(who -> proposers.places().containsKey(who))
