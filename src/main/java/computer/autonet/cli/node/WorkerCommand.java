@@ -4,11 +4,11 @@ import computer.autonet.adapter.keystore.Pkcs12KeyFiles;
 import computer.autonet.adapter.work.SnapshotFile;
 import computer.autonet.adapter.work.WorkFolder;
 import computer.autonet.base.Amount;
+import computer.autonet.base.Causes;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
-import computer.autonet.client.NetworkClient;
 import computer.autonet.client.Timer;
 import computer.autonet.engine.governance.CertifiedPast;
 import computer.autonet.engine.governance.Certifier;
@@ -17,7 +17,6 @@ import computer.autonet.engine.work.WorkEngine;
 import computer.autonet.port.keys.KeyFiles;
 import computer.autonet.protocol.crypto.NativeBulk;
 import computer.autonet.protocol.crypto.SigningKey;
-import computer.autonet.protocol.project.Earning;
 import computer.autonet.protocol.project.Member;
 import computer.autonet.protocol.project.MemberKey;
 import computer.autonet.protocol.project.ProjectState;
@@ -30,6 +29,7 @@ import computer.autonet.service.work.Console;
 import computer.autonet.service.work.JoinPolicy;
 import computer.autonet.service.work.ParticipantConfig;
 import computer.autonet.service.work.ProjectWork;
+import computer.autonet.service.work.StakeReturn;
 import computer.autonet.service.work.WorkReporter;
 import computer.autonet.support.DaemonThreads;
 import computer.autonet.terminal.GatewayAddress;
@@ -39,11 +39,13 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -67,6 +69,7 @@ import picocli.CommandLine.Spec;
 public final class WorkerCommand implements Callable<Integer> {
     private static final int SHOWN_DECIMALS = 4;
     private static final int MAX_THREADS = 64;
+    private static final long REPORT_SECONDS = 3;
 
     @Mixin
     OutputOptions output = new OutputOptions();
@@ -199,8 +202,10 @@ public final class WorkerCommand implements Callable<Integer> {
                     var work = new ProjectWork(client, engine, keys, List.of(job), threads, auto ? console : ending);
                     var joiner = auto ? new AutoJoiner(client, work, keys, List.of(job), policy, console) : null) {
                 var stopped = new AtomicBoolean();
+                var stakes = new StakeReturn(client, key, signer.name(), job.role(), console);
                 Runtime.getRuntime()
-                        .addShutdownHook(new Thread(() -> stop(work, stopped, ending.over(), console), "autonet-stop"));
+                        .addShutdownHook(
+                                new Thread(() -> stop(work, stakes, stopped, ending.over(), console), "autonet-stop"));
                 console.say(
                         "worker",
                         me + " at " + gateway.address(),
@@ -219,13 +224,19 @@ public final class WorkerCommand implements Callable<Integer> {
                 // A coordinator also sits on the network's committee, whose next beacon would wait for it and charge
                 // it.
                 RunningNode.leave(work, console);
+                // Read before it leaves, which removes its earnings from the roster.
+                var last = (ProjectState.Founded) client.project(target.orElseThrow())
+                        .toCompletableFuture()
+                        .join()
+                        .state();
+                returnStake(stakes, target.orElseThrow(), last, job.role(), console);
                 if (!ending.joined().get()) {
                     throw new UserError(
                             "PROJECT_COMPLETE",
                             target.orElseThrow() + " had published its last round before this worker started",
                             "name a project that is still running");
                 }
-                conclude(console, client, target.orElseThrow(), new MemberKey(job.role(), me), doings.rounds());
+                conclude(console, last.roster().get(new MemberKey(job.role(), me)), doings.rounds());
                 return 0;
             }
         } finally {
@@ -299,11 +310,23 @@ public final class WorkerCommand implements Callable<Integer> {
                 "give this worker a key of its own (key create), or let that node do the work (autonet.work)");
     }
 
+    /** JOIN-09. The work is done and paid, so a failure here only leaves the commands to the user. */
+    private void returnStake(StakeReturn stakes, ProcessId id, ProjectState.Founded last, Role held, Console console) {
+        try {
+            stakes.finish(id, last);
+        } catch (CompletionException e) {
+            String what = "its stake may still be locked (" + Causes.of(e).getMessage()
+                    + "); run: autonet project leave --as " + signer.name() + " --role " + held.label() + " " + id
+                    + ", then account withdraw";
+            console.say(
+                    "trouble",
+                    signer.name() + ": " + what,
+                    event -> event.with("who", signer.name()).with("what", what));
+        }
+    }
+
     /** What became of it, when the project is complete. */
-    private static void conclude(Console console, NetworkClient client, ProcessId project, MemberKey key, int rounds) {
-        var state = client.project(project).toCompletableFuture().join().state();
-        Member member =
-                state instanceof ProjectState.Founded founded ? founded.roster().get(key) : null;
+    private static void conclude(Console console, @Nullable Member member, int rounds) {
         String text;
         if (rounds > 0) {
             text = "worked in " + rounds + (rounds == 1 ? " round" : " rounds");
@@ -314,18 +337,6 @@ public final class WorkerCommand implements Callable<Integer> {
         }
         Amount earned = member == null ? Amount.ZERO : member.earned();
         Amount charged = member == null ? Amount.ZERO : member.charged();
-        if (state instanceof ProjectState.Founded founded
-                && !founded.nonFinal().pending().isEmpty()) {
-            Amount held = founded.nonFinal().pending().stream()
-                    .flatMap(round -> round.earnings().stream())
-                    .filter(earning -> earning.member().equals(key))
-                    .map(Earning::amount)
-                    .reduce(Amount.ZERO, Amount::plus);
-            console.say(
-                    "held",
-                    held.toTokens(SHOWN_DECIMALS) + " ATN will be paid when the challenge windows close",
-                    event -> event.with("held", held));
-        }
         console.say(
                 "done",
                 text + ", earned " + earned.toTokens(SHOWN_DECIMALS) + " ATN, charged "
@@ -336,12 +347,20 @@ public final class WorkerCommand implements Callable<Integer> {
                         .with("charged", charged));
     }
 
-    private static void stop(ProjectWork work, AtomicBoolean stopped, CompletableFuture<String> over, Console console) {
+    private static void stop(
+            ProjectWork work, StakeReturn stakes, AtomicBoolean stopped, CompletableFuture<String> over, Console console) {
         SecondSignal.ends();
         TerminalLog.silenceLibraries();
         // Also if its project has just ended: the program ends with this hook, whatever else is under way.
         if (!over.isCompletedExceptionally()) {
             RunningNode.leave(work, console);
+        }
+        if (!over.isDone()) {
+            // A node that does not answer must not hold up the stop.
+            CompletableFuture.runAsync(stakes::reportLocked)
+                    .orTimeout(REPORT_SECONDS, TimeUnit.SECONDS)
+                    .exceptionally(unanswered -> null)
+                    .join();
         }
         stopped.set(true);
         if (over.complete("")) {
@@ -382,6 +401,8 @@ public final class WorkerCommand implements Callable<Integer> {
     /** Prints events, and ends the worker with its project. */
     private record Ending(Console console, AtomicBoolean joined, CompletableFuture<String> over)
             implements ProjectWork.Listener {
+        private static final Set<String> SHOWN_AS_THEY_ARE = Set.of("DATA_MISSING", "CANNOT_BE_DRAWN");
+
         /** Waits for the end: empty if nothing is wrong. */
         String why() {
             try {
@@ -439,7 +460,7 @@ public final class WorkerCommand implements Callable<Integer> {
         @Override
         public void failed(ProcessId project, Throwable cause) {
             String why = String.valueOf(cause.getMessage());
-            if (cause instanceof UserError error && error.code().equals("DATA_MISSING")) {
+            if (cause instanceof UserError error && SHOWN_AS_THEY_ARE.contains(error.code())) {
                 over.completeExceptionally(cause);
             } else {
                 over.complete(why);

@@ -1,11 +1,17 @@
 package computer.autonet.engine.stake;
 
 import computer.autonet.base.Amount;
+import computer.autonet.client.NetworkInfo;
+import computer.autonet.protocol.account.AccountCommand;
+import computer.autonet.protocol.law.Law;
 import java.time.Instant;
 import java.util.function.Consumer;
 
 /** Receives what the owner of a stake should know about its renewal. Called on any thread. */
 public interface RenewalListener {
+    /** Called before the stake is locked again. */
+    default void locking(AccountCommand.Lock stake, NetworkInfo network, Law law) {}
+
     void renewed(Amount amount, long untilMillis);
 
     /** The renewal is tried again later. */

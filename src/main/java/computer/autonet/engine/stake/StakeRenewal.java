@@ -158,10 +158,13 @@ public final class StakeRenewal {
                 fail(next.holder() + " returned the new stake; it may be full");
                 return NOTHING;
             }
-            return account.submit(next).thenRun(() -> {
-                relocked = true;
-                pause(RELEASE_POLL_MILLIS);
-            });
+            return network.network()
+                    .thenAccept(info -> listener.locking(next, info, law))
+                    .thenCompose(told -> account.submit(next))
+                    .thenRun(() -> {
+                        relocked = true;
+                        pause(RELEASE_POLL_MILLIS);
+                    });
         });
     }
 

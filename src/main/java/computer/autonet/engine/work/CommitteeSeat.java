@@ -36,6 +36,7 @@ final class CommitteeSeat implements AutoCloseable {
     private final AtomicBoolean open = new AtomicBoolean(true);
     private final Routine routine;
     private final StakeRenewal renewal;
+    private final StakeNotice notice;
     private final FollowedLog committee;
     private final CompletableFuture<Void> settled = new CompletableFuture<>();
 
@@ -63,6 +64,7 @@ final class CommitteeSeat implements AutoCloseable {
                 this::step,
                 this::troubled);
         this.renewal = RenewalEvents.renewal(context, CommitteeCommand.Enrol.PURPOSE, routine::wake);
+        this.notice = new StakeNotice(context);
         this.committee = new FollowedLog(logs, routine::wake, routine::wakeLater);
     }
 
@@ -235,6 +237,7 @@ final class CommitteeSeat implements AutoCloseable {
                 .thenCompose(law -> {
                     var stake = CommitteeCommand.Enrol.stake(
                             committeeId, law.amount(Parameter.COMMITTEE_STAKE), info.nowMillis());
+                    notice.announce(stake, info, law);
                     return context.submit(own, stake).thenAccept(receipt -> entered = true);
                 });
     }

@@ -29,6 +29,7 @@ import computer.autonet.protocol.process.Code;
 import computer.autonet.protocol.project.Member;
 import computer.autonet.protocol.project.MemberKey;
 import computer.autonet.protocol.project.ProjectCommand;
+import computer.autonet.protocol.project.ProjectStaffing;
 import computer.autonet.protocol.project.ProjectState;
 import computer.autonet.protocol.project.ProjectTerms;
 import computer.autonet.protocol.project.Stage;
@@ -40,6 +41,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 
 /**
@@ -54,6 +56,8 @@ final class Enrolment {
     private final Declarations declarations;
     private final CapabilityCheck capability;
     private final Optional<CommitteeSeat> seat;
+    private final StakeNotice notice;
+    private final AtomicReference<String> toldIdle = new AtomicReference<>("");
     private volatile boolean declared;
 
     /** Whether it has staked, or was seen to have: the stake may be known to the account alone, or released already. */
@@ -81,6 +85,7 @@ final class Enrolment {
         this.stake = stake;
         this.data = data;
         this.declarations = declarations;
+        this.notice = new StakeNotice(context);
         this.capability = new CapabilityCheck(context, data, objection, testsSpeed);
     }
 
@@ -98,7 +103,7 @@ final class Enrolment {
                     if (member != null) {
                         entered = true;
                         if (!member.leaving()) {
-                            tellIfTooLow(situation.project().terms(), member.stake());
+                            tellStanding(situation.project(), member);
                         }
                         if (hasOtherData(member) || !certified) {
                             return member.away() ? Duty.NOTHING : attend(false);
@@ -140,14 +145,21 @@ final class Enrolment {
         return other;
     }
 
-    /** Once, and beside its work: an attempt under way goes on by its own law. */
-    private void tellIfTooLow(ProjectTerms terms, Amount staked) {
+    /** Reports a stake that is too low, and a new reason to be idle. Runs beside its work: an attempt under way keeps its own law. */
+    private void tellStanding(ProjectState.Founded project, Member member) {
         var unused = context.network().law().thenAccept(law -> {
-            Amount least = terms.minimumStake(context.role(), law);
-            if (!staked.covers(least) && toldTooLow.compareAndSet(false, true)) {
-                context.tell(new WorkEvent.StakeTooLow(staked, least));
+            Amount least = project.terms().minimumStake(context.role(), law);
+            if (!member.stake().covers(least) && toldTooLow.compareAndSet(false, true)) {
+                context.tell(new WorkEvent.StakeTooLow(member.stake(), least));
             }
+            IdleReason.of(project, new MemberKey(context.role(), context.me()), member, law)
+                    .filter(this::isNewReason)
+                    .ifPresent(why -> context.tell(new WorkEvent.Idle(context.project(), why)));
         });
+    }
+
+    private boolean isNewReason(String why) {
+        return !toldIdle.getAndSet(why).equals(why);
     }
 
     /** WORK-15: whether its stake is on its way to the project, which will count it as present. */
@@ -255,6 +267,18 @@ final class Enrolment {
             entered = true;
             return Duty.NOTHING;
         }
+        Hash owner = account.keys(KeyUse.OWNER)
+                .now()
+                .map(root -> Hash.of(root.toArray()))
+                .orElse(context.me().address());
+        Optional<String> obstacle = new ProjectStaffing(situation.project())
+                .obstacle(new MemberKey(context.role(), context.me()), owner);
+        if (obstacle.isPresent()) {
+            // JOIN-06: no retry is needed, because the project's log shows when its members change.
+            obstacle.filter(this::isNewReason)
+                    .ifPresent(why -> context.tell(new WorkEvent.Undrawable(context.project(), why)));
+            return Duty.NOTHING;
+        }
         return context.network()
                 .law()
                 .thenAccept(
@@ -334,10 +358,9 @@ final class Enrolment {
         if (amount.isEmpty()) {
             return Duty.NOTHING;
         }
-        return context.submit(
-                        info.owned(Kind.ACCOUNT, context.me().address()),
-                        ProjectCommand.Join.stake(
-                                context.project(), context.role(), pledge, amount.get(), info.nowMillis()))
+        var lock = ProjectCommand.Join.stake(context.project(), context.role(), pledge, amount.get(), info.nowMillis());
+        notice.announce(lock, info, law);
+        return context.submit(info.owned(Kind.ACCOUNT, context.me().address()), lock)
                 .thenAccept(receipt -> {
                     entered = true;
                     context.tell(new WorkEvent.Staked());

@@ -21,9 +21,8 @@ import computer.autonet.protocol.account.KeyUse;
 import computer.autonet.protocol.coordinator.CoordinatorCommand;
 import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.law.Law;
-import computer.autonet.protocol.project.Member;
+import computer.autonet.protocol.law.Parameter;
 import computer.autonet.protocol.project.MemberKey;
-import computer.autonet.protocol.project.ProjectCommand;
 import computer.autonet.protocol.project.ProjectState;
 import computer.autonet.protocol.project.Stage;
 import computer.autonet.protocol.role.Role;
@@ -86,6 +85,9 @@ public final class AutoJoiner implements AutoCloseable {
     private final JoinPolicy policy;
     private final Console console;
     private final Map<MemberKey, ParticipantConfig> candidates = new LinkedHashMap<>();
+    private final Map<MemberKey, StakeReturn> returns = new LinkedHashMap<>();
+    private final Set<MemberKey> introduced = new HashSet<>();
+    private final Map<MemberKey, String> idleReasons = new HashMap<>();
     private final Map<ProcessId, Engagement> engagements = new HashMap<>();
     private final Set<ProcessId> ignored = new HashSet<>();
     private final ScheduledExecutorService timer =
@@ -109,6 +111,8 @@ public final class AutoJoiner implements AutoCloseable {
         this.console = console;
         jobs.forEach(job -> candidates.put(
                 new MemberKey(job.role(), keys.signer(job.identity()).identity()), job));
+        candidates.forEach((member, job) -> returns.put(
+                member, new StakeReturn(client, keys.signer(job.identity()), job.identity(), job.role(), console)));
         work.delegateOwnerData(candidates.keySet());
     }
 
@@ -140,9 +144,11 @@ public final class AutoJoiner implements AutoCloseable {
             return;
         }
         StakeBudget stakes = prepared();
-        if (nowMillis >= nextWithdrawalMillis) {
+        boolean readsAccounts = nowMillis >= nextWithdrawalMillis;
+        if (readsAccounts) {
             nextWithdrawalMillis = nowMillis + WITHDRAWAL_MILLIS;
-            reporting(this::withdrawStakes);
+            reporting(this::introduceFunded);
+            reporting(() -> returns.values().forEach(StakeReturn::withdrawReleased));
         }
         long began = client.timer().millis();
         List<ProcessId> processes = await(client.processes());
@@ -153,26 +159,71 @@ public final class AutoJoiner implements AutoCloseable {
                 reporting(() -> review(process, stakes, nowMillis));
             }
         }
+        if (readsAccounts) {
+            reporting(() -> candidates.forEach(this::explainIdleness));
+        }
     }
 
-    /** At the first scan, registers encryption keys so that owners can name these identities with {@code --member}. */
+    /** JOIN-10: says why a participant is in no project, whenever the reason changes. */
+    private void explainIdleness(MemberKey member, ParticipantConfig job) {
+        if (engagements.values().stream().anyMatch(part -> part.started.containsKey(member))) {
+            idleReasons.remove(member);
+            return;
+        }
+        Amount balance = account(member.identity().address()).balance();
+        Law law = await(client.law());
+        boolean joinsValidators = member.role() == Role.COORDINATOR
+                && !await(client.committee()).state().members().containsKey(member.identity());
+        Amount needed = law.minimumStake(member.role())
+                .plus(joinsValidators ? law.amount(Parameter.COMMITTEE_STAKE) : Amount.ZERO);
+        String need = "a " + member.role().label() + " stakes at least " + needed + " ATN"
+                + (joinsValidators ? ", including its stake as a validator" : "");
+        String why;
+        if (!balance.covers(needed)) {
+            why = "its balance is " + balance.toTokens(4) + " ATN, and " + need + "; transfer ATN to "
+                    + member.identity().address().toHex();
+        } else if (!policy.allows(needed)) {
+            why = "--max-stake is too low: " + need;
+        } else if (engagements.isEmpty()) {
+            why = "no open project supplies its own data";
+        } else {
+            why = "no open project has work for it on its terms";
+        }
+        if (!why.equals(idleReasons.put(member, why))) {
+            console.say(
+                    "idle",
+                    job.identity() + ": " + why,
+                    event -> event.with("who", job.identity()).with("why", why));
+        }
+    }
+
+    /** Once an identity has ATN, registers its encryption key so that owners can name it with {@code --member}. */
+    private void introduceFunded() {
+        NetworkInfo network = await(client.network());
+        candidates.forEach((member, job) -> {
+            if (introduced.contains(member)) {
+                return;
+            }
+            AccountState account = account(member.identity().address());
+            if (account.balance().isZero()) {
+                return;
+            }
+            SigningKey key = keys.signer(job.identity());
+            if (account.keys(KeyUse.ENCRYPTION).changes().isEmpty()) {
+                await(client.submit(
+                        key,
+                        network.owned(Kind.ACCOUNT, member.identity().address()),
+                        AccountCommand.RegisterKey.derived(KeyUse.ENCRYPTION, key, network.id(), 0)));
+            }
+            announce(network, member, key);
+            introduced.add(member);
+        });
+    }
+
     private StakeBudget prepared() {
         if (budget == null) {
             NetworkInfo network = await(client.network());
-            candidates.forEach((member, job) -> {
-                AccountState account = account(member.identity().address());
-                if (account.keys(KeyUse.ENCRYPTION).changes().isEmpty()
-                        && !account.balance().isZero()) {
-                    SigningKey key = keys.signer(job.identity());
-                    await(client.submit(
-                            key,
-                            network.owned(Kind.ACCOUNT, member.identity().address()),
-                            AccountCommand.RegisterKey.derived(KeyUse.ENCRYPTION, key, network.id(), 0)));
-                }
-                if (!account.balance().isZero()) {
-                    announce(network, member, keys.signer(job.identity()));
-                }
-            });
+            introduceFunded();
             work.resumeValidators(candidates.values());
             budget = new StakeBudget(policy, ProcessId.committee(network.id()));
         }
@@ -200,7 +251,11 @@ public final class AutoJoiner implements AutoCloseable {
         }
         if (project.terms().ownerData().isEmpty() || project.stage() instanceof Stage.Complete) {
             if (project.terms().ownerData().isPresent()) {
-                leave(id, project);
+                returns.forEach((member, stake) -> {
+                    if (project.roster().containsKey(member)) {
+                        stake.leaveComplete(id, project);
+                    }
+                });
             }
             ignored.add(id);
             engagements.remove(id);
@@ -235,37 +290,11 @@ public final class AutoJoiner implements AutoCloseable {
             stakes.forget(id);
             say("left", id, part, "there was no work for " + IDLE.toMinutes() + " minutes");
         } else if (part.leaving) {
-            leave(id, project);
+            returns.values().forEach(stake -> stake.leave(id, project));
         } else if (part.leftAtSlot == 0
                 || project.roster().values().stream().anyMatch(member -> member.since() >= part.leftAtSlot)) {
             join(id, project, part, stakes);
         }
-    }
-
-    private void leave(ProcessId id, ProjectState.Founded project) {
-        candidates.forEach((key, job) -> {
-            Member member = project.roster().get(key);
-            if (member != null && !member.leaving()) {
-                await(client.submit(keys.signer(job.identity()), id, new ProjectCommand.Leave(key.role())));
-            }
-        });
-    }
-
-    /** Returns released stakes to the balance once their lock time has ended, so that they can be staked again. */
-    private void withdrawStakes() {
-        NetworkInfo network = await(client.network());
-        candidates.forEach((member, job) -> account(member.identity().address())
-                .locks()
-                .forEach((number, lock) -> {
-                    if (lock.holder().kind() == Kind.PROJECT
-                            && lock.released()
-                            && lock.untilMillis() < network.nowMillis()) {
-                        await(client.submit(
-                                keys.signer(job.identity()),
-                                network.owned(Kind.ACCOUNT, member.identity().address()),
-                                new AccountCommand.Withdraw(number)));
-                    }
-                }));
     }
 
     private void join(ProcessId id, ProjectState.Founded project, Engagement part, StakeBudget stakes) {

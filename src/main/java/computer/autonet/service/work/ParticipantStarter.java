@@ -12,8 +12,11 @@ import computer.autonet.port.training.Examples;
 import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.process.Refusal;
 import computer.autonet.protocol.project.MemberKey;
+import computer.autonet.protocol.project.ProjectStaffing;
+import computer.autonet.protocol.project.ProjectState;
 import computer.autonet.protocol.project.ProjectTerms;
 import computer.autonet.service.settings.UserError;
+import java.util.Optional;
 
 /** Starts one participant for one project, after checking its data and its consent to share them (JOIN-01, JOIN-02). */
 record ParticipantStarter(NetworkClient client, WorkEngine engine, Keys keys, ProjectWork.Listener listener) {
@@ -32,6 +35,19 @@ record ParticipantStarter(NetworkClient client, WorkEngine engine, Keys keys, Pr
             case COORDINATOR -> engine.coordinator(key, project, job.stake(), Duties.OWED);
             case AGGREGATOR -> engine.aggregator(key, project, job.stake(), Duties.OWED);
         };
+    }
+
+    /** JOIN-06: refuses a role that the terms rule out for good. A member is let through, and says why it is idle. */
+    void requireDrawable(ParticipantConfig job, ProjectState.Founded project) {
+        var who = new MemberKey(job.role(), keys.signer(job.identity()).identity());
+        Optional<String> obstacle = new ProjectStaffing(project)
+                .permanentObstacle(who, who.identity().address());
+        if (obstacle.isPresent() && !project.roster().containsKey(who)) {
+            throw new UserError(
+                    "CANNOT_BE_DRAWN",
+                    "'" + job.identity() + "' locks no stake, because " + obstacle.get(),
+                    "use a key of another owner for this role, or create the project with another --proposer");
+        }
     }
 
     private LocalData localData(ParticipantConfig job, ProcessId project, ProjectTerms terms) {

@@ -371,6 +371,7 @@ public final class ProjectWork implements AutoCloseable {
                     listener.failed(project, new IllegalStateException(objection.get()));
                     return;
                 }
+                starter.requireDrawable(job, founded);
                 var unused = starter.start(job, project, founded.terms());
             } catch (RuntimeException e) {
                 listener.failed(project, Causes.of(e));

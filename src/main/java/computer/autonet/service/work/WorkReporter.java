@@ -1,10 +1,15 @@
 package computer.autonet.service.work;
 
+import computer.autonet.base.Durations;
 import computer.autonet.base.Identity;
+import computer.autonet.base.Kind;
+import computer.autonet.base.ProcessId;
 import computer.autonet.engine.work.training.WorkEvent;
 import computer.autonet.engine.work.training.WorkListener;
+import computer.autonet.protocol.committee.CommitteeCommand;
 import computer.autonet.protocol.role.Role;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
@@ -46,6 +51,21 @@ public final class WorkReporter implements WorkListener {
                             + "; it resumes automatically when two thirds of the validators' stake sign again "
                             + "(committee show)",
                     report -> report.with("who", name).with("since", since.toString()));
+            return;
+        }
+        // These three say nothing about whether a trouble is over.
+        if (event instanceof WorkEvent.Locking locking) {
+            announce(name, role, locking);
+            return;
+        }
+        if (event instanceof WorkEvent.Undrawable e) {
+            idle(name, e.project(), "it locks no stake, because " + e.why());
+            return;
+        }
+        if (event instanceof WorkEvent.Idle e) {
+            if (acts) {
+                idle(name, e.project(), e.why());
+            }
             return;
         }
         if (troubles.remove(name) != null) {
@@ -97,6 +117,34 @@ public final class WorkReporter implements WorkListener {
         } else if (event instanceof WorkEvent.Averaged e) {
             act(e.round(), "averaged the updates");
         }
+    }
+
+    /** JOIN-08. */
+    private void announce(String who, Role role, WorkEvent.Locking lock) {
+        boolean validator = lock.holder().kind() == Kind.COMMITTEE;
+        String reason = validator
+                ? "as a validator, which every coordinator also is"
+                : "in project " + lock.holder().hash().brief();
+        Instant until = Instant.ofEpochMilli(lock.untilMillis()).truncatedTo(ChronoUnit.SECONDS);
+        console.say(
+                "locks",
+                who + " locks " + lock.stake() + " ATN " + reason
+                        + ", as security for missed deadlines and false work: for at least "
+                        + Durations.format(lock.lockMillis()) + ", and until " + until + " unless it leaves earlier ("
+                        + (validator ? "committee" : "project") + " leave)",
+                report -> report.with("who", who)
+                        .with("purpose", validator ? CommitteeCommand.Enrol.PURPOSE : role.label())
+                        .with("holder", lock.holder())
+                        .with("amount", lock.stake())
+                        .with("lock millis", lock.lockMillis())
+                        .with("until", until));
+    }
+
+    private void idle(String who, ProcessId project, String why) {
+        console.say(
+                "idle",
+                who + " in " + project.hash().brief() + ": " + why,
+                report -> report.with("who", who).with("project", project).with("why", why));
     }
 
     private void trouble(String who, String what) {

@@ -3,14 +3,11 @@ package computer.autonet.cli.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import computer.autonet.app.Main;
-import computer.autonet.base.Amount;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
-import computer.autonet.base.Tables;
 import computer.autonet.client.NetworkClient;
-import computer.autonet.protocol.project.Member;
 import computer.autonet.protocol.project.MemberKey;
 import computer.autonet.protocol.project.PhaseTimes;
 import computer.autonet.protocol.project.ProjectState;
@@ -75,11 +72,11 @@ class WorkerTest {
             assertThat(Stream.concat(round.accepted().stream(), round.rejected().stream()))
                     .as("those whose work was measured")
                     .contains(laptop);
-            Member member = Tables.at(state.roster(), new MemberKey(Role.SOLVER, laptop));
-            assertThat(member.earned().compareTo(Amount.ZERO) > 0)
+            assertThat(said.contains("worked in 1 round, earned 0 ATN"))
                     .as("paid what it is worth")
-                    .isEqualTo(round.accepted().contains(laptop));
-            assertThat(member.charged()).isEqualTo(Amount.ZERO);
+                    .isEqualTo(!round.accepted().contains(laptop));
+            assertThat(state.roster()).as("JOIN-09").doesNotContainKey(new MemberKey(Role.SOLVER, laptop));
+            assertThat(said).containsPattern("(?s)locks 100 ATN.*staked.*left .*(withdrew|account withdraw)");
 
             assertThat(said(2, worker(network, port, project, "solver-2")))
                     .as("a worker that comes too late")

@@ -3,11 +3,27 @@ package computer.autonet.engine.work.training;
 import computer.autonet.base.Amount;
 import computer.autonet.base.BlobId;
 import computer.autonet.base.Identity;
+import computer.autonet.base.ProcessId;
 import java.util.List;
 import java.util.SortedMap;
 
 /** A progress event of a participant, for display only. */
 public sealed interface WorkEvent {
+    /**
+     * It is about to lock a stake (JOIN-08).
+     *
+     * @param holder a project, or the validator set
+     * @param lockMillis for how long the stake stays locked even if it leaves at once
+     * @param untilMillis when the lock ends if it never leaves
+     */
+    record Locking(ProcessId holder, Amount stake, long lockMillis, long untilMillis) implements WorkEvent {}
+
+    /** It locks no stake, because no round could draw it (JOIN-06). */
+    record Undrawable(ProcessId project, String why) implements WorkEvent {}
+
+    /** It is a member with nothing to do; told when the reason changes (JOIN-10). */
+    record Idle(ProcessId project, String why) implements WorkEvent {}
+
     /** It locked its stake. */
     record Staked() implements WorkEvent {}
 

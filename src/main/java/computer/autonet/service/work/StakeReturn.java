@@ -1,0 +1,218 @@
+package computer.autonet.service.work;
+
+import computer.autonet.base.Amount;
+import computer.autonet.base.Causes;
+import computer.autonet.base.Durations;
+import computer.autonet.base.Kind;
+import computer.autonet.base.ProcessId;
+import computer.autonet.client.NetworkClient;
+import computer.autonet.client.NetworkInfo;
+import computer.autonet.client.RefusedException;
+import computer.autonet.protocol.account.AccountCommand;
+import computer.autonet.protocol.account.Lock;
+import computer.autonet.protocol.committee.CommitteeCommand;
+import computer.autonet.protocol.crypto.SigningKey;
+import computer.autonet.protocol.process.Code;
+import computer.autonet.protocol.project.Earning;
+import computer.autonet.protocol.project.Member;
+import computer.autonet.protocol.project.MemberKey;
+import computer.autonet.protocol.project.ProjectCommand;
+import computer.autonet.protocol.project.ProjectState;
+import computer.autonet.protocol.role.Role;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+
+/** Gets one participant's stakes back, and names the commands for those that are still locked (JOIN-09). Its methods block. */
+public final class StakeReturn {
+    private static final int SHOWN_DECIMALS = 4;
+
+    /** A project's release reaches the account a moment after the receipt. */
+    private static final int RELEASE_LOOKS = 25;
+
+    private static final long RELEASE_PAUSE_MILLIS = 200;
+
+    private final NetworkClient client;
+    private final SigningKey key;
+    private final String name;
+    private final Role role;
+    private final Console console;
+
+    /** The locks as they were last reported, by number. */
+    private final Map<Long, Lock> reported = new HashMap<>();
+
+    /** @param name the key's name in its keystore */
+    public StakeReturn(NetworkClient client, SigningKey key, String name, Role role, Console console) {
+        this.client = client;
+        this.key = key;
+        this.name = name;
+        this.role = role;
+        this.console = console;
+    }
+
+    /** Leaves a complete project, withdraws the stake if its lock time is over, and reports what stays locked. */
+    public void finish(ProcessId id, ProjectState.Founded project) {
+        Map<Long, Lock> returned = stakes();
+        leaveComplete(id, project);
+        boolean released = project.nonFinal().pending().isEmpty();
+        for (int look = 0; released && look < RELEASE_LOOKS && isHeldBy(id); look++) {
+            CompletableFuture.runAsync(
+                            () -> {}, CompletableFuture.delayedExecutor(RELEASE_PAUSE_MILLIS, TimeUnit.MILLISECONDS))
+                    .join();
+        }
+        // An account ends a lock by itself if the release comes after the lock time.
+        returned.keySet().removeAll(locks().keySet());
+        returned.values().forEach(this::reportReturned);
+        withdrawReleased();
+        reportLocked();
+    }
+
+    /** Leaves a complete project, and says so, with the pay that it still holds. */
+    void leaveComplete(ProcessId id, ProjectState.Founded project) {
+        if (!project.nonFinal().pending().isEmpty()) {
+            Amount held = project.nonFinal().pending().stream()
+                    .flatMap(round -> round.earnings().stream())
+                    .filter(earning -> earning.member().equals(member()))
+                    .map(Earning::amount)
+                    .reduce(Amount.ZERO, Amount::plus);
+            console.say(
+                    "held",
+                    held.toTokens(SHOWN_DECIMALS) + " ATN will be paid when the challenge windows close",
+                    event -> event.with("held", held));
+        }
+        if (leave(id, project)) {
+            String why = "the project is complete";
+            console.say(
+                    "left",
+                    id.hash().brief() + ": " + why,
+                    event -> event.with("project", id).with("why", why));
+        }
+    }
+
+    /** Returns false if it is no member, or is leaving already. */
+    boolean leave(ProcessId id, ProjectState.Founded project) {
+        Member member = project.roster().get(member());
+        if (member == null || member.leaving()) {
+            return false;
+        }
+        await(client.submit(key, id, new ProjectCommand.Leave(role)));
+        return true;
+    }
+
+    /** Returns the released project stakes whose lock time is over to the balance, and reports each of the others once. */
+    void withdrawReleased() {
+        NetworkInfo network = await(client.network());
+        locks().forEach((number, lock) -> {
+            if (lock.holder().kind() != Kind.PROJECT || !lock.released()) {
+                return;
+            }
+            if (lock.untilMillis() < network.nowMillis() && withdraw(number, network)) {
+                reportReturned(lock);
+            } else if (isStake(lock)) {
+                report(number, lock, network);
+            }
+        });
+    }
+
+    private void reportReturned(Lock lock) {
+        console.say(
+                "withdrew",
+                describe(lock) + " is back in the balance",
+                event -> event.with("who", name).with("holder", lock.holder()).with("amount", lock.amount()));
+    }
+
+    /** Returns false if the account's clock has not reached the end of the lock yet. */
+    private boolean withdraw(long number, NetworkInfo network) {
+        try {
+            await(client.submit(
+                    key, network.owned(Kind.ACCOUNT, key.identity().address()), new AccountCommand.Withdraw(number)));
+            return true;
+        } catch (CompletionException e) {
+            if (Causes.of(e) instanceof RefusedException refused && refused.is(Code.STILL_LOCKED)) {
+                return false;
+            }
+            throw e;
+        }
+    }
+
+    /** Reports each stake that is still locked and was not reported yet. It sends nothing. */
+    public void reportLocked() {
+        NetworkInfo network = await(client.network());
+        stakes().forEach((number, lock) -> report(number, lock, network));
+    }
+
+    private synchronized void report(long number, Lock lock, NetworkInfo network) {
+        if (lock.equals(reported.put(number, lock))) {
+            return;
+        }
+        // Rounded up, so that the command works at the time shown.
+        Instant until = Instant.ofEpochMilli(lock.untilMillis() + 999).truncatedTo(ChronoUnit.SECONDS);
+        String withdraw = "autonet account withdraw --as " + name + " " + number;
+        String leave = lock.holder().kind() == Kind.PROJECT
+                ? "autonet project leave --as " + name + " --role " + role.label() + " " + lock.holder()
+                : "autonet committee leave --as " + name;
+        long remaining = lock.untilMillis() - network.nowMillis();
+        String advice;
+        if (remaining <= 0) {
+            advice = " is free; run: " + withdraw;
+        } else if (lock.released()) {
+            advice = " is free at " + until + ", in " + Durations.format(remaining) + "; then run: " + withdraw;
+        } else {
+            advice = " stays locked until " + until + "; to get it back earlier, leave if you have not (" + leave
+                    + "), and after its lock time run: " + withdraw;
+        }
+        console.say(
+                "locked",
+                describe(lock) + advice,
+                event -> event.with("who", name)
+                        .with("holder", lock.holder())
+                        .with("lock", number)
+                        .with("amount", lock.amount())
+                        .with("released", lock.released())
+                        .with("until", until));
+    }
+
+    private String describe(Lock lock) {
+        return "the stake of " + lock.amount().toTokens(SHOWN_DECIMALS) + " ATN as "
+                + (lock.holder().kind() == Kind.PROJECT
+                        ? lock.purpose() + " in " + lock.holder().hash().brief()
+                        : "a validator");
+    }
+
+    private boolean isHeldBy(ProcessId project) {
+        return stakes().values().stream().anyMatch(lock -> lock.holder().equals(project) && !lock.released());
+    }
+
+    /** The account's locks for this role, by number, including a coordinator's stake as a validator. */
+    private Map<Long, Lock> stakes() {
+        var locks = new TreeMap<>(locks());
+        locks.values().removeIf(lock -> !isStake(lock));
+        return locks;
+    }
+
+    private Map<Long, Lock> locks() {
+        return await(client.account(key.identity().address())).state().locks();
+    }
+
+    private boolean isStake(Lock lock) {
+        return lock.holder().kind() == Kind.PROJECT
+                ? lock.purpose().equals(role.label())
+                : role == Role.COORDINATOR
+                        && lock.holder().kind() == Kind.COMMITTEE
+                        && lock.purpose().equals(CommitteeCommand.Enrol.PURPOSE);
+    }
+
+    private MemberKey member() {
+        return new MemberKey(role, key.identity());
+    }
+
+    private static <T> T await(CompletionStage<T> answer) {
+        return answer.toCompletableFuture().join();
+    }
+}
