@@ -176,6 +176,6 @@ class HostileOwnerTest {
         TinyEncoder.install(workshop);
         workshop.shards.add(TinyEncoder.texts(TinyEncoder.MAX_LENGTH));
         workshop.start();
-        assertNobodyWorks("more than half of the 300000 ms");
+        assertNobodyWorks("more than half of the 5 minutes");
     }
 }

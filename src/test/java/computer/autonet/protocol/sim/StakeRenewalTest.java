@@ -207,6 +207,10 @@ class StakeRenewalTest {
 
         assertThat(committee().electorate()).hasSize(4);
         assertThat(events).filteredOn(WorkEvent.StakeRenewed.class::isInstance).hasSize(3 * (7 + 4));
+        assertThat(events)
+                .as("JOIN-08: the first stakes and every renewal are announced")
+                .filteredOn(WorkEvent.Locking.class::isInstance)
+                .hasSize(4 * (7 + 4));
         assertThat(events).noneMatch(WorkEvent.Troubled.class::isInstance);
         assertThat(account(COORDINATORS.get(1)).total()).isEqualTo(FUNDS);
         assertThat(account(COORDINATORS.get(1)).locks()).hasSize(2);

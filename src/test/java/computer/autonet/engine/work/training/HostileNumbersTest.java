@@ -154,7 +154,7 @@ class HostileNumbersTest {
     void work25NoSolverStakesThatCannotTrainInHalfOfTheTimeToCommit() {
         try (var town = new Town(1, 2, 3)) {
             town.trainer.stepTime = Duration.ofMillis(501);
-            nobodyStakes(town, town.project, "needs 30060 ms for the 60 steps of a round");
+            nobodyStakes(town, town.project, "needs 30.06 seconds for the 60 steps of a round");
         }
     }
 
@@ -175,7 +175,7 @@ class HostileNumbersTest {
         try (var town = new Town(1, 2, 3)) {
             town.trainer.stepTime = Duration.ofMillis(251);
             town.staff(town.engine(), 2, 3);
-            town.awaitEvent("needs 30120 ms for the 120 steps of a round");
+            town.awaitEvent("needs 30.12 seconds for the 120 steps of a round");
             town.await(state -> state.roster().size() == 4);
             assertThat(town.state().roster().keySet()).noneMatch(member -> member.role() == Role.COORDINATOR);
         }
