@@ -136,7 +136,7 @@ class HostileOwnerTest {
         workshop.start().pass(30_000);
 
         assertThat(workshop.state().roster().keySet()).noneMatch(member -> member.role() == Role.SOLVER);
-        assertThat(workshop.troubles()).anyMatch(trouble -> trouble.contains("1000 ms to show sampled segments"));
+        assertThat(workshop.troubles()).anyMatch(trouble -> trouble.contains("1 second to show sampled segments"));
     }
 
     @Test
@@ -176,6 +176,6 @@ class HostileOwnerTest {
         TinyEncoder.install(workshop);
         workshop.shards.add(TinyEncoder.texts(TinyEncoder.MAX_LENGTH));
         workshop.start();
-        assertNobodyWorks("more than half of the 300000 ms");
+        assertNobodyWorks("more than half of the 5 minutes");
     }
 }
