@@ -118,7 +118,7 @@ final class ModelSearch {
             try {
                 boolean stuck = trials.stream().filter(SearchTrial::isTraining).allMatch(SearchTrial::isIdle)
                         && trials.stream().anyMatch(trial -> trial.rounds().size() == round);
-                trials.forEach(trial -> trial.poll(stuck));
+                trials.forEach(trial -> trial.poll(stuck, trials));
                 requireProgress();
                 List<SearchTrial> awaited = trials.stream().filter(isAwaited).toList();
                 if (awaited.isEmpty()) {

@@ -102,7 +102,7 @@ record NetworkTraining(
         Amount budget = network.budget != null
                 ? network.budget()
                 : Amount.ofTokens(
-                        (long) order.schedule().totalRounds() * order.first().solvers());
+                        (order.schedule().totalRounds() + 1L) * order.first().solvers());
         var quote = new TrainingQuote(
                 order,
                 new TrainingOffer(

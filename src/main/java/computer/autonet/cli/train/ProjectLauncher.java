@@ -139,6 +139,7 @@ record ProjectLauncher(Session session, SigningKey owner, Screen screen) {
         if (quote.offer().isLocal()) {
             return;
         }
+        quote.printReserve(screen);
         quote.printStake(screen);
         if (quote.isCapped()) {
             screen.line(

@@ -107,13 +107,20 @@ final class SearchTrial {
     /** Pays for the rounds up to {@code round} that are not yet paid. */
     void promote(int round) {
         if (!isFundedUntil(round)) {
-            session.submit(
-                    owner,
-                    new AccountCommand.Transfer(project.hash(), price(round).minus(funded)));
-            funded = price(round);
+            fund(price(round).plus(reserve().drawn(funded)).minus(funded));
         }
         targetRound = round;
         activeMillis = session.client().timer().millis();
+    }
+
+    private void fund(Amount amount) {
+        session.submit(owner, new AccountCommand.Transfer(project.hash(), amount));
+        funded = funded.plus(amount);
+        activeMillis = session.client().timer().millis();
+    }
+
+    private SearchReserve reserve() {
+        return new SearchReserve(price(1));
     }
 
     /** Whether the owner has ended the project. Leftover funds can also let it run past its rung and end by itself. */
@@ -152,22 +159,23 @@ final class SearchTrial {
      * Reads the project's new entries, and resumes or closes it as needed.
      *
      * @param holdsUpOthers whether all other trials are done with the rung or idle, and at least one has completed it
+     * @param all the trials that share the reserve
      */
-    void poll(boolean holdsUpOthers) {
+    void poll(boolean holdsUpOthers, List<SearchTrial> all) {
         if (!history.isSettled()) {
             readLog();
         }
         if (status == Status.RUNNING && hasDiverged()) {
             status = Status.DIVERGED;
         } else if (isTraining()) {
-            advance(holdsUpOthers);
+            advance(holdsUpOthers, all);
         }
         if (status != Status.RUNNING && !closing && isBetweenRounds()) {
             closing = send(new ProjectCommand.Close());
         }
     }
 
-    private void advance(boolean holdsUpOthers) {
+    private void advance(boolean holdsUpOthers, List<SearchTrial> all) {
         Stage stage = history.state().stage();
         if (history.isSettled()) {
             if (rounds().size() == job.rounds() || hasStoppedEarly()) {
@@ -181,7 +189,10 @@ final class SearchTrial {
             } else if (escrow().covers(price(1))) {
                 var unused = send(new ProjectCommand.Resume());
             } else if (isIdle()) {
-                fail("failed attempts used up its funds");
+                // Only now is it certain that no payment is on its way.
+                reserve()
+                        .topUp(escrow(), all.stream().map(trial -> trial.funded).toList())
+                        .ifPresentOrElse(this::fund, () -> fail("failed attempts used up its funds and the reserve"));
             }
         } else if (holdsUpOthers && isIdle()) {
             fail("too few workers joined");

@@ -260,7 +260,8 @@ record TrainWorkflow(Screen screen, DataImporter importer, Trainer trainer, Loca
                 project,
                 screen,
                 new TrainingProgress(screen, System::currentTimeMillis),
-                "continue with project resume, or get the rest of the budget back with project close");
+                "continue with project resume, after project fund if the escrow is short; or get the rest of the budget back"
+                        + " with project close");
         return deliver(
                 session,
                 follower.follow(announce(session, project), inputs.encoder()),

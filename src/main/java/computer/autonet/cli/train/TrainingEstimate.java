@@ -135,6 +135,7 @@ final class TrainingEstimate {
                 && job.bestRound().filter(best -> best.patience() > 0).isPresent()) {
             screen.line("note       these figures are for all %d rounds; training may stop sooner", job.rounds());
         }
+        quote.printReserve(screen);
         quote.printStake(screen);
         screen.line("upload     %,d bytes to a network", uploadBytes);
         screen.line("advice     %s", advice());
@@ -146,6 +147,7 @@ final class TrainingEstimate {
                 .with("network seconds", networkMillis() / 1_000)
                 .with("machines", machines())
                 .with("cost", quote.cost())
+                .with("reserve", quote.reserve())
                 .with("updates", updates)
                 .with("update pay", pay)
                 .with("solver stake", quote.solverStake())

@@ -47,6 +47,11 @@ record TrainingOffer(
         return stepTime.isEmpty();
     }
 
+    /** The rewards among which the budget is divided: one for each round, and the reserve. Local test tokens add it on top. */
+    int rewards(int rounds) {
+        return isLocal() ? rounds : rounds + 1;
+    }
+
     /** The end of a project's name, by which the same command finds the project again. */
     String tag(Hash work) {
         return Commitment.tagged("autonet/train-offer/1")
@@ -75,7 +80,7 @@ record TrainingOffer(
     /**
      * Forging must not pay, so a large budget raises the samples (OWNED-19). With checkers the reward is limited instead (CHECK-10).
      *
-     * @param paidRounds the rounds among which the budget is divided
+     * @param paidRounds the rewards among which the budget is divided
      * @param sharing how many projects compete for each machine
      */
     ProjectTerms terms(String name, TrainingJob job, OwnerData data, int paidRounds, int sharing, Law law) {

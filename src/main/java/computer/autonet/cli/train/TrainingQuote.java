@@ -8,6 +8,7 @@ import computer.autonet.protocol.law.Parameter;
 import computer.autonet.protocol.process.Code;
 import computer.autonet.protocol.process.RulesFeature;
 import computer.autonet.protocol.project.OwnerData;
+import computer.autonet.protocol.project.ProjectBudget;
 import computer.autonet.protocol.project.ProjectTerms;
 import computer.autonet.protocol.project.RoundPolicies;
 import computer.autonet.protocol.rewards.Payout;
@@ -22,7 +23,11 @@ import java.util.stream.IntStream;
 /** An order priced for one network. It is checked before any data or money leaves the owner. */
 record TrainingQuote(TrainingOrder order, TrainingOffer offer, KnownWorkers workers, Law law) {
     ProjectTerms terms(String name, TrainingJob job, OwnerData data) {
-        return offer.terms(name, job, data, order.schedule().totalRounds(), workers.sharing(order), law);
+        return offer.terms(name, job, data, rewards(), workers.sharing(order), law);
+    }
+
+    private int rewards() {
+        return offer.rewards(order.schedule().totalRounds());
     }
 
     /** A job's terms with placeholders for its name and data. */
@@ -30,20 +35,33 @@ record TrainingQuote(TrainingOrder order, TrainingOffer offer, KnownWorkers work
         return terms("draft", job, offer.placeholder(job));
     }
 
-    /** The most that the order costs. */
+    /** The most that the order costs, including its reserve. */
     Amount cost() {
-        return isCapped() ? draft(order.first()).reward().share(order.schedule().totalRounds(), 1) : offer.budget();
+        return isCapped() || offer.isLocal()
+                ? draft(order.first())
+                        .reward()
+                        .share(order.schedule().totalRounds(), 1)
+                        .plus(reserve())
+                : offer.budget();
+    }
+
+    /** The part of the cost that is spent only if an attempt fails. The trials of a search share it. */
+    Amount reserve() {
+        return ProjectBudget.reserve(draft(order.first()));
     }
 
     /** Whether a solver's bond limits the reward to less than the budget would allow. */
     boolean isCapped() {
-        return !draft(order.first())
-                .reward()
-                .covers(offer.budget().share(1, order.schedule().totalRounds()));
+        return !draft(order.first()).reward().covers(offer.budget().share(1, rewards()));
     }
 
     Amount solverStake() {
         return draft(order.first()).minimumStake(Role.SOLVER, law);
+    }
+
+    void printReserve(Screen screen) {
+        screen.line(
+                "reserve    %s ATN of the cost is spent only if an attempt fails", ProjectFollower.rounded(reserve()));
     }
 
     void printStake(Screen screen) {
@@ -117,7 +135,7 @@ record TrainingQuote(TrainingOrder order, TrainingOffer offer, KnownWorkers work
     }
 
     private boolean pays(ProjectTerms terms, int trials, int solvers) {
-        Amount reward = offer.budget().share(1, new SuccessiveHalving(trials, terms.rounds()).totalRounds());
+        Amount reward = offer.budget().share(1, offer.rewards(new SuccessiveHalving(trials, terms.rounds()).totalRounds()));
         Amount pay =
                 Payout.perUpdate(law, reward, RoundPolicies.verification(terms).paidTrainings(solvers));
         return !pay.isZero() && pay.covers(law.amount(Parameter.FIRST_PAYMENT));

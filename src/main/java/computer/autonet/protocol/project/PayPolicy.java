@@ -28,6 +28,11 @@ sealed interface PayPolicy {
         return Amount.ZERO;
     }
 
+    /** The most that one attempt can cost without giving a model that counts. */
+    default Amount reserve() {
+        return Amount.ZERO;
+    }
+
     /** OWNED-08: solvers sell computation, so every update that replays earns the same. */
     record FixedPrice(ProjectTerms terms) implements PayPolicy {
         @Override
@@ -40,6 +45,11 @@ sealed interface PayPolicy {
         @Override
         public Amount compensation(VoidReason reason, Law law) {
             return reason == VoidReason.NO_DATA ? terms.updatePay(law) : Amount.ZERO;
+        }
+
+        @Override
+        public Amount reserve() {
+            return terms.reward();
         }
     }
 
@@ -57,6 +67,11 @@ sealed interface PayPolicy {
         @Override
         public Amount compensation(VoidReason reason, Law law) {
             return prices.compensation(reason, law);
+        }
+
+        @Override
+        public Amount reserve() {
+            return prices.reserve();
         }
     }
 

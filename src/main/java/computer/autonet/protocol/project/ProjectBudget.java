@@ -13,4 +13,12 @@ public final class ProjectBudget {
                 .share(terms.rounds(), 1)
                 .plus(RoundPolicies.settlement(terms).rollbackReserve(terms, law));
     }
+
+    /**
+     * What an escrow needs beyond that to finish after one void attempt (OWNED-09) or unverified round (CHECK-08). Unspent, it returns
+     * to the owner.
+     */
+    public static Amount reserve(ProjectTerms terms) {
+        return RoundPolicies.pay(terms).reserve();
+    }
 }

@@ -95,11 +95,26 @@ class TrainingQuoteTest {
 
         assertThat(terms(quote).scalingOrNone().checkers()).isTrue();
         assertThat(quote.cost())
-                .isEqualTo(ProjectBudget.needed(terms(quote), PenguinOrders.LAW))
+                .isEqualTo(ProjectBudget.needed(terms(quote), PenguinOrders.LAW)
+                        .plus(quote.reserve()))
                 .isLessThan(Amount.ofTokens(500));
         assertThat(quote.solverStake()).isBetween(Amount.ofTokens(499), Amount.ofTokens(500));
-        assertThat(terms(penguins.quote("200", KnownWorkers.NONE, "--rounds=2")).reward())
+        assertThat(terms(penguins.quote("300", KnownWorkers.NONE, "--rounds=2")).reward())
                 .isEqualTo(Amount.ofTokens(100));
+    }
+
+    @Test
+    void theBudgetOfATrainingOrSearchIncludesAReserveOfOneReward() {
+        for (String flag : List.of("--samples=2", "--seed=1", "--search=4")) {
+            TrainingQuote quote = penguins.quote("60", KnownWorkers.NONE, "--rounds=2", flag);
+            Amount reward = terms(quote).reward();
+
+            assertThat(quote.cost()).isEqualTo(Amount.ofTokens(60));
+            assertThat(quote.reserve()).isEqualTo(reward);
+            assertThat(reward)
+                    .as(flag)
+                    .isEqualTo(quote.cost().share(1, quote.order().schedule().totalRounds() + 1));
+        }
     }
 
     @Test
