@@ -11,6 +11,7 @@ import computer.autonet.protocol.account.Payment;
 import computer.autonet.protocol.coordinator.CoordinatorCommand;
 import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.process.Context;
+import computer.autonet.protocol.process.RulesFeature;
 import computer.autonet.protocol.rewards.Payout;
 import computer.autonet.protocol.role.Role;
 import computer.autonet.protocol.role.Service;
@@ -86,15 +87,25 @@ final class AttemptFinisher {
         List<MemberKey> wrong = MemberKey.together(result.wrong(), settlement.slashedAtPublication(published));
         penalties.slash(proposal.law(), wrong, result.appellant());
         // PROJ-23: for a round in which it signed something false, nobody earns as a coordinator.
+        // CHAL-11: where a court may yet prove a dissenter right, its pay is held like its slash.
+        List<MemberKey> unpaid = RulesFeature.ROUND_REMEDIES.isEnacted(proposal.law())
+                ? settlement.slashedAtPublication(published)
+                : published.wrong();
         var dividends = new TreeMap<>(result.dividends());
-        dividends.keySet().removeAll(MemberKey.in(Role.COORDINATOR, published.wrong()));
+        dividends.keySet().removeAll(MemberKey.in(Role.COORDINATOR, unpaid));
         Payout payout = RoundPolicies.pay(progress.state().terms())
                 .payout(proposal.law(), result, averaging.task().solvers().size(), dividends);
         List<Earning> earnings = new ArrayList<>();
         payout.solvers().forEach((who, amount) -> earn(earnings, Role.SOLVER, who, amount));
         payout.coordinators().forEach((who, amount) -> earn(earnings, Role.COORDINATOR, who, amount));
         payout.proposers().forEach((who, amount) -> earn(earnings, Role.PROPOSER, who, amount));
-        published.aggregator().ifPresent(who -> earn(earnings, Role.AGGREGATOR, who, payout.aggregator()));
+        published
+                .aggregator()
+                .or(() -> averaging.task().aggregators().stream()
+                        .filter(MemberKey.in(Role.AGGREGATOR, published.wrong())::contains)
+                        .filter(who -> !unpaid.contains(new MemberKey(Role.AGGREGATOR, who)))
+                        .findFirst())
+                .ifPresent(who -> earn(earnings, Role.AGGREGATOR, who, payout.aggregator()));
         List<Earning> paid = settlement.settle(progress, averaging, published, earnings);
         List<Identity> next = progress.turns(averaging.task().beacon(), proposal.round() + 1, proposal.law());
         end(

@@ -12,6 +12,7 @@ import computer.autonet.protocol.process.Code;
 import computer.autonet.protocol.process.Context;
 import computer.autonet.protocol.process.Decision;
 import computer.autonet.protocol.process.Refusal;
+import computer.autonet.protocol.process.RulesFeature;
 import computer.autonet.protocol.task.TaskResult;
 import computer.autonet.protocol.task.Update;
 import computer.autonet.protocol.task.VerificationPolicy;
@@ -160,11 +161,13 @@ public final class RoundChallenges {
         return outcome == ChallengeOutcome.UNDECIDED ? Math.max(round.closesMillis(), extended) : round.closesMillis();
     }
 
-    /** Returns whether any stake was slashed. A missing blob proves no lie, so it costs only the charge for silence. */
+    /** Returns whether any stake was slashed. A missing blob proves no lie, so it costs at most the charge for silence. */
     private boolean punish(List<MemberKey> convicted, ChallengeOutcome outcome, Identity challenger) {
         var penalties = new StakePenalties(progress);
         if (outcome == ChallengeOutcome.UNAVAILABLE) {
-            penalties.chargeSilence(context.law(), convicted, List.of());
+            if (!mayBeLostData()) {
+                penalties.chargeSilence(context.law(), convicted, List.of());
+            }
             return false;
         }
         boolean slashed = false;
@@ -174,6 +177,12 @@ public final class RoundChallenges {
                     .isZero();
         }
         return slashed;
+    }
+
+    /** CHAL-10: jurors cannot tell data that its solver withheld from data that the cluster lost. */
+    private boolean mayBeLostData() {
+        return RulesFeature.ROUND_REMEDIES.isEnacted(context.law())
+                && RoundPolicies.verification(progress.state().terms()).needsSolversData();
     }
 
     /** CHAL-06. If the round is already withdrawn, the later models that still stand do not descend from it. */
@@ -211,7 +220,9 @@ public final class RoundChallenges {
             return;
         }
         while (isOldestDue()) {
-            PendingRound round = progress.state().nonFinal().pending().get(0);
+            PendingRound oldest = progress.state().nonFinal().pending().get(0);
+            // CHAL-11: a conviction of the average has cleared its dissenters.
+            PendingRound round = oldest.withoutPayOf(oldest.liability().dissenters());
             new StakePenalties(progress).slash(context.law(), round.liability().dissenters(), Optional.empty());
             if (!round.earnings().isEmpty()) {
                 new AttemptFinisher(progress).pay(round.lock(), round.earnings());

@@ -15,6 +15,11 @@ public final class PledgedVerification extends VerificationPolicy {
     }
 
     @Override
+    public boolean needsSolversData() {
+        return true;
+    }
+
+    @Override
     public Optional<Hash> publishedKey(Hash dataKey) {
         return openData ? Optional.of(dataKey) : Optional.empty();
     }

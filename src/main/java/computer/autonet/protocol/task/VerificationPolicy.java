@@ -55,6 +55,11 @@ public abstract sealed class VerificationPolicy permits HoldoutVerification, Ple
         return Optional.empty();
     }
 
+    /** CHAL-10: whether jurors need a blob of the solver's that no replay can rebuild. */
+    public boolean needsSolversData() {
+        return false;
+    }
+
     /** CHAL-03: the key of a solver's data, if its share must publish it. */
     public Optional<Hash> publishedKey(Hash dataKey) {
         return Optional.empty();

@@ -34,6 +34,7 @@ import computer.autonet.protocol.court.Docket;
 import computer.autonet.protocol.learning.Aggregation;
 import computer.autonet.protocol.process.Command;
 import computer.autonet.protocol.process.Receipt;
+import computer.autonet.protocol.process.RulesFeature;
 import computer.autonet.protocol.project.ContestedWork;
 import computer.autonet.protocol.project.ProjectCommand;
 import computer.autonet.protocol.project.ProjectEvent;
@@ -70,7 +71,11 @@ final class ChallengeCourt {
     }
 
     ChallengeCourt(long seed, World.Faults faults) {
-        workshop = new OwnerDataWorkshop(seed, faults, 300, CHALLENGER);
+        this(seed, faults, RulesFeature.LATEST_VERSION);
+    }
+
+    ChallengeCourt(long seed, World.Faults faults, int rulesVersion) {
+        workshop = new OwnerDataWorkshop(seed, faults, 300, CHALLENGER, rulesVersion);
         long vote = faults.equals(World.Faults.NONE) ? 40_000 : 1_200_000;
         var terms = new CourtTerms(3, Amount.ofTokens(1), Amount.ofTokens(5), 86_400_000, vote, vote, 1_000, 0);
         court = submit(

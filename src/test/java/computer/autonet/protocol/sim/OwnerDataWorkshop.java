@@ -30,6 +30,7 @@ import computer.autonet.protocol.learning.Parameters;
 import computer.autonet.protocol.project.Member;
 import computer.autonet.protocol.project.OwnerData;
 import computer.autonet.protocol.project.PhaseTimes;
+import computer.autonet.protocol.project.ProjectBudget;
 import computer.autonet.protocol.project.ProjectCommand;
 import computer.autonet.protocol.project.ProjectState;
 import computer.autonet.protocol.project.ProjectTerms;
@@ -99,6 +100,10 @@ class OwnerDataWorkshop {
     Stake solverStake = Stake.USUAL;
     Amount reward = REWARD;
     int rounds = 1;
+
+    /** The project gets exactly what its terms need, and its reserve this many times. */
+    int reserves = 1;
+
     int samples;
     boolean reproducible;
     int slots = SOLVERS.size();
@@ -128,6 +133,10 @@ class OwnerDataWorkshop {
     }
 
     OwnerDataWorkshop(long seed, World.Faults faults, long trainingMillis, int lastPerson) {
+        this(seed, faults, trainingMillis, lastPerson, LAW.rulesVersion());
+    }
+
+    OwnerDataWorkshop(long seed, World.Faults faults, long trainingMillis, int lastPerson, int rulesVersion) {
         this.seed = seed;
         // The seed changes the genesis, and with it every id, beacon and draw.
         Identity guardian = new Identity(Hash.digest("guardian " + seed));
@@ -137,7 +146,7 @@ class OwnerDataWorkshop {
                 Workshop.BEGINNING,
                 List.of(guardian),
                 faults,
-                LAW,
+                LAW.with(Parameter.RULES_VERSION, rulesVersion),
                 true);
         for (int i = 0; i < 3; i++) {
             machines.add(new Machine(world, blobs, trainingMillis, (who, role, event) -> events.add(event)));
@@ -193,10 +202,10 @@ class OwnerDataWorkshop {
                 phases,
                 samples,
                 scaling.map(data::with).orElse(data).withSchedule(reproducible, false));
-        var create = new AccountCommand.Create(
-                new ProjectCommand.Found(identity(OWNER), (solverData ? onSolverData(terms) : terms).with(safeguards)),
-                Amount.ofTokens(5_000),
-                Asset.ATN);
+        ProjectTerms offered = (solverData ? onSolverData(terms) : terms).with(safeguards);
+        Amount funds = ProjectBudget.needed(offered, world.genesis.law())
+                .plus(ProjectBudget.reserve(offered).share(reserves, 1));
+        var create = new AccountCommand.Create(new ProjectCommand.Found(identity(OWNER), offered), funds, Asset.ATN);
         project = await(client().submit(key(OWNER), world.account(identity(OWNER)), create))
                 .created()
                 .get(0);
@@ -261,6 +270,7 @@ class OwnerDataWorkshop {
         var aftermath = new Aftermath(world);
         until(() -> aftermath.isOver(Set.of(project())));
         aftermath.check(Set.of());
+        new MoneyInvariants(world).assertPaymentsCovered(project());
         return this;
     }
 

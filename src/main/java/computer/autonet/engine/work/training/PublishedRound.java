@@ -29,6 +29,8 @@ import java.util.concurrent.CompletionStage;
 /** A decided task and its blobs, as a challenger or juror reads them. Its methods block. */
 record PublishedRound(
         NetworkClient client, Trainer trainer, SigningKey reader, ProcessId task, TaskState.Decided decided) {
+    private static final List<String> LOST = List.of("NO_SUCH_BLOB", "BLOB_DAMAGED");
+
     TaskTerms terms() {
         return decided.evidence().terms();
     }
@@ -45,13 +47,18 @@ record PublishedRound(
         return client.timer().await(answer.toCompletableFuture());
     }
 
-    /** Empty if the network lacks it. An oversized blob reads as no bytes, which nothing accepts. */
+    /** Empty if the network lacks it; other refusals say nothing about it, and are thrown. An oversized blob reads as no bytes. */
     Optional<byte[]> blob(BlobId id, long maxBytes) {
         try {
             return Optional.of(await(client.getBlob(id, maxBytes + Sealing.OVERHEAD)));
         } catch (CompletionException e) {
-            if (Causes.of(e) instanceof RefusedException refused && !refused.is(Code.FULL)) {
-                return refused.is(Code.TOO_LARGE) ? Optional.of(new byte[0]) : Optional.empty();
+            if (Causes.of(e) instanceof RefusedException refused) {
+                if (refused.is(Code.TOO_LARGE)) {
+                    return Optional.of(new byte[0]);
+                }
+                if (LOST.contains(refused.code())) {
+                    return Optional.empty();
+                }
             }
             throw e;
         }

@@ -10,10 +10,13 @@ import computer.autonet.protocol.challenge.ChallengeOutcome;
 import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.project.ContestedWork;
 import computer.autonet.protocol.project.ProjectCommand;
+import computer.autonet.protocol.project.RoundPolicies;
 import computer.autonet.protocol.task.TaskState;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Predicate;
 
 /** Recomputes the updates and averages of published rounds, for challengers and jurors alike (CHAL-04). Its methods block. */
 public final class RoundAuditor {
@@ -39,12 +42,9 @@ public final class RoundAuditor {
         ContestedWork work = challenge.work();
         PublishedRound round = round(work);
         if (work.solver().isEmpty()) {
-            return round.examineAverage();
+            return examineAverage(round, needed -> needed.compareTo(limit) <= 0);
         }
-        TrainingPlan plan = Recipes.toTrainer(round.terms().recipe());
-        Duration needed = await(trainer.stepTime(plan))
-                .multipliedBy(work.segment() == 0 ? plan.steps() : plan.segmentSteps())
-                .plusMillis(round.boostingMillis(work.solver().get()));
+        Duration needed = replayTime(round, work);
         return needed.compareTo(limit) > 0
                 ? Examination.of(
                         ChallengeOutcome.UNDECIDED,
@@ -52,18 +52,46 @@ public final class RoundAuditor {
                 : audit(round, work).examine(challenge);
     }
 
+    private Duration replayTime(PublishedRound round, ContestedWork work) {
+        TrainingPlan plan = Recipes.toTrainer(round.terms().recipe());
+        return await(trainer.stepTime(plan))
+                .multipliedBy(work.segment() == 0 ? plan.steps() : plan.segmentSteps())
+                .plusMillis(round.boostingMillis(work.solver().orElseThrow()));
+    }
+
+    /** CHAL-10: restores lost inputs if there is time, so that they cannot shield a false average. */
+    private Examination examineAverage(PublishedRound round, Predicate<Duration> affordable) {
+        Examination found = round.examineAverage();
+        if (!found.provisional()
+                || RoundPolicies.verification(round.terms())
+                        .unfitUpdateChallenge()
+                        .isPresent()) {
+            return found;
+        }
+        List<ContestedWork> lost = round.decided().result().averaged().stream()
+                .filter(update -> round.ciphertext(update).isEmpty())
+                .map(update -> ContestedWork.update(round.task(), update.solver()))
+                .toList();
+        if (!affordable.test(
+                lost.stream().map(work -> replayTime(round, work)).reduce(Duration.ZERO, Duration::plus))) {
+            return found;
+        }
+        lost.forEach(work -> audit(round, work).restore());
+        return round.examineAverage();
+    }
+
     /** The challenge that jurors would uphold; empty if the work is correct. It stores the evidence in the network. */
     public Optional<ProjectCommand.ChallengeWork> findFault(ContestedWork work) {
         PublishedRound round = round(work);
         if (work.solver().isEmpty()) {
-            return ifUpheld(new ProjectCommand.ChallengeWork(work), round.examineAverage());
+            return ifUpheld(new ProjectCommand.ChallengeWork(work), examineAverage(round, needed -> true));
         }
         UpdateAudit audit = audit(round, work);
         if (work.segment() == 0) {
             return audit.findFault();
         }
         ProjectCommand.ChallengeWork challenge = audit.contest(work.segment());
-        return ifUpheld(challenge, audit.examine(challenge));
+        return ifUpheld(challenge, audit.examineOwn(challenge));
     }
 
     /** The challenge of this work with its evidence, whether or not the work is false. */

@@ -36,6 +36,7 @@ public class SolverDuty implements Duty {
     private final SolverInputs inputs;
     private final SolverWitnesses witnesses;
     private final TraceStore traces;
+    private final UpdateRestorer restorer;
     private volatile @Nullable EncryptedUpdate prepared;
     private volatile @Nullable ProcessId uploaded;
 
@@ -49,10 +50,12 @@ public class SolverDuty implements Duty {
         this.inputs = new SolverInputs(context, data);
         this.witnesses = new SolverWitnesses(context);
         this.traces = new TraceStore(context.store(), context.project(), context.me());
+        this.restorer = new UpdateRestorer(context, this::saved);
     }
 
     @Override
     public CompletionStage<Void> perform(ProjectView situation) {
+        restorer.watch(situation);
         if (situation.task().isEmpty()) {
             return NOTHING;
         }
@@ -270,8 +273,7 @@ public class SolverDuty implements Duty {
         if (known != null && known.task().equals(task)) {
             return CompletableFuture.completedFuture(known);
         }
-        String key = "update-" + task.hash() + "-" + context.me();
-        var saved = context.store().load(key).map(bytes -> EncryptedUpdate.decode(task, bytes));
+        Optional<EncryptedUpdate> saved = saved(task);
         if (saved.isPresent()) {
             prepared = saved.get();
             return CompletableFuture.completedFuture(saved.get());
@@ -289,12 +291,20 @@ public class SolverDuty implements Duty {
                                                     digest.committedTrace(task, terms, context.me()),
                                                     Sealing.seal(salt(terms), plaintext));
                                             witnesses.save(task, terms, trained);
-                                            context.store().save(key, update.encode());
+                                            context.store().save(storeKey(task), update.encode());
                                             prepared = update;
                                             return update;
                                         },
                                         context.executor()),
                         context.executor());
+    }
+
+    private Optional<EncryptedUpdate> saved(ProcessId task) {
+        return context.store().load(storeKey(task)).map(bytes -> EncryptedUpdate.decode(task, bytes));
+    }
+
+    private String storeKey(ProcessId task) {
+        return "update-" + task.hash() + "-" + context.me();
     }
 
     /** The bytes that this solver uploads (WORK-28). */

@@ -4,12 +4,14 @@ import computer.autonet.base.BlobId;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
 import computer.autonet.base.Tables;
+import computer.autonet.client.RefusedException;
 import computer.autonet.engine.challenge.Examination;
 import computer.autonet.engine.work.training.TrainingSource.AuditData;
 import computer.autonet.port.training.Trainer;
 import computer.autonet.port.training.TrainingPlan;
 import computer.autonet.port.training.TrainingPoint;
 import computer.autonet.protocol.challenge.ChallengeOutcome;
+import computer.autonet.protocol.crypto.Salt;
 import computer.autonet.protocol.crypto.Sealing;
 import computer.autonet.protocol.learning.Parameters;
 import computer.autonet.protocol.project.ContestedWork;
@@ -25,6 +27,8 @@ import java.util.function.Function;
 
 /** Replays one accepted update for a challenger or a juror (CHAL-04). Its methods block. */
 final class UpdateAudit {
+    private static final Examination NOT_REVEALED =
+            Examination.of(ChallengeOutcome.FALSE, "the stored update is not the revealed one");
 
     private final PublishedRound round;
     private final TrainingSource source;
@@ -35,6 +39,8 @@ final class UpdateAudit {
     private final RoundStart models;
     private final Parameters base;
     private final Optional<DataShare> share;
+    private boolean hasReplayed;
+    private Optional<Trainer.Trained> training = Optional.empty();
 
     UpdateAudit(PublishedRound round, Identity solver) {
         this.round = round;
@@ -55,26 +61,53 @@ final class UpdateAudit {
     }
 
     Examination examine(ProjectCommand.ChallengeWork challenge) {
-        Examination replayed = withData(
-                challenge.dataKey(),
-                Function.identity(),
-                data -> challenge.work().segment() == 0 || claimsDivergence() ? whole(data) : segment(data, challenge));
-        return replayed.outcome() == ChallengeOutcome.STANDS
-                ? faultOfUpdateBlob().orElse(replayed)
-                : replayed;
+        return examine(challenge, Function.identity());
     }
 
-    /** A challenge that jurors would uphold, if there is one. It names a sampled segment if it can, which convicts the seats too. */
+    /** A juror rejects a challenge whose key does not open the data, but its challenger has then learned nothing. */
+    Examination examineOwn(ProjectCommand.ChallengeWork challenge) {
+        return examine(challenge, UpdateAudit::upheldOrThrow);
+    }
+
+    private Examination examine(ProjectCommand.ChallengeWork challenge, Function<Examination, Examination> unread) {
+        return withData(challenge.dataKey(), fault -> unread.apply(orFaultOfStored(fault)), data -> {
+            Examination replayed =
+                    challenge.work().segment() == 0 || claimsDivergence() ? whole(data) : segment(data, challenge);
+            return replayed.outcome() == ChallengeOutcome.STANDS
+                    ? faultOfUpdateBlob(data).orElse(replayed)
+                    : replayed;
+        });
+    }
+
+    /**
+     * A challenge that jurors would uphold, if there is one. It names a sampled segment if it can, which convicts the seats too.
+     *
+     * @throws RefusedException if the update could not be examined
+     */
     Optional<ProjectCommand.ChallengeWork> findFault() {
         Optional<Hash> key = keyToDisclose();
         // Seats had to read data, update and run, whichever segments were sampled.
         var unreadable = challenge(sampled().isEmpty() ? 0 : sampled().get(0) + 1, Optional.empty(), key);
         return withData(
-                        key,
-                        fault -> Optional.of(unreadable)
-                                .filter(any -> fault.outcome().upholds()),
-                        data -> findInTraining(data, key))
-                .or(() -> faultOfUpdateBlob().map(fault -> unreadable));
+                key,
+                fault -> Optional.of(upheldOrThrow(orFaultOfStored(fault))).map(upheld -> unreadable),
+                data -> findInTraining(data, key)
+                        .or(() -> faultOfUpdateBlob(data).map(fault -> unreadable)));
+    }
+
+    private static Examination upheldOrThrow(Examination fault) {
+        if (!fault.outcome().upholds()) {
+            throw new RefusedException(
+                    "CHALLENGE_UNFOUNDED",
+                    "the update was not examined: " + fault.reason(),
+                    "ask another seat of the round to check it");
+        }
+        return fault;
+    }
+
+    /** Stores a lost update again, if it can be rebuilt. */
+    void restore() {
+        var unused = withData(keyToDisclose(), Optional::of, this::faultOfUpdateBlob);
     }
 
     /** A challenge of this segment, or with 0 of the whole, with the evidence that jurors need. */
@@ -123,13 +156,20 @@ final class UpdateAudit {
     }
 
     private Examination whole(AuditData data) {
-        return claim.isOf(
-                        round.terms(),
-                        base,
-                        round.await(TrainingReplay.whole(
-                                round.trainer(), round.terms(), solver, base, data.examples(), Trainer.Watcher.NONE)))
+        return replay(data).isPresent()
                 ? Examination.of(ChallengeOutcome.STANDS, "the training replays")
                 : Examination.of(ChallengeOutcome.FALSE, "the training does not replay");
+    }
+
+    /** The whole training, if it gives what the solver committed to. An audit computes it at most once. */
+    private Optional<Trainer.Trained> replay(AuditData data) {
+        if (!hasReplayed) {
+            Optional<Trainer.Trained> trained = round.await(TrainingReplay.whole(
+                    round.trainer(), round.terms(), solver, base, data.examples(), Trainer.Watcher.NONE));
+            training = claim.isOf(round.terms(), base, trained) ? trained : Optional.empty();
+            hasReplayed = true;
+        }
+        return training;
     }
 
     private Examination segment(AuditData data, ProjectCommand.ChallengeWork challenge) {
@@ -164,16 +204,48 @@ final class UpdateAudit {
                 "segment " + (index + 1) + (replays ? " replays" : " does not replay"));
     }
 
-    private Optional<Examination> faultOfUpdateBlob() {
-        Optional<byte[]> ciphertext = round.ciphertext(claim.update());
-        if (ciphertext.isEmpty()) {
-            return Optional.of(Examination.missing(ChallengeOutcome.UNAVAILABLE, "the solver's update is missing"));
+    /** CHAL-10: encryption is deterministic, so the plaintext gives back a lost blob bit for bit. */
+    private Optional<Examination> faultOfUpdateBlob(AuditData data) {
+        Update update = claim.update();
+        Optional<byte[]> stored = round.ciphertext(update);
+        if (stored.isPresent()) {
+            return faultOf(stored.get());
         }
-        return ParticipantContext.open(claim.update(), ciphertext.get())
+        Optional<byte[]> plaintext = rebuild(data);
+        if (plaintext.isEmpty()) {
+            return Optional.of(Examination.missing(
+                    ChallengeOutcome.UNAVAILABLE, "the solver's update is missing, and its training does not replay"));
+        }
+        byte[] ciphertext = Sealing.seal(Salt.of(update.salt().toArray()), plaintext.get());
+        if (!BlobId.of(ciphertext).equals(update.ciphertext())) {
+            return Optional.of(NOT_REVEALED);
+        }
+        round.await(round.client().putBlob(round.reader(), ciphertext));
+        return faultOf(ciphertext);
+    }
+
+    /** The encoded update. A committed run ends in it, which spares the juror of one segment a whole replay. */
+    private Optional<byte[]> rebuild(AuditData data) {
+        Optional<byte[]> shown = sampled().isEmpty() || claimsDivergence() ? Optional.empty() : shownRun();
+        return shown.flatMap(bytes -> open(data, bytes))
+                .map(run -> plan.optimization()
+                        .encodeUpdate(base, Parameters.of(run.last().parameters())))
+                .or(() -> replay(data).map(trained -> TrainingDigest.encode(round.terms(), base, trained)));
+    }
+
+    /** Without the data, only the stored update can be checked. */
+    private Examination orFaultOfStored(Examination withoutData) {
+        return withoutData.outcome().upholds()
+                ? withoutData
+                : round.ciphertext(claim.update()).flatMap(this::faultOf).orElse(withoutData);
+    }
+
+    private Optional<Examination> faultOf(byte[] ciphertext) {
+        return ParticipantContext.open(claim.update(), ciphertext)
                         .flatMap(models::decode)
                         .isPresent()
                 ? Optional.empty()
-                : Optional.of(Examination.of(ChallengeOutcome.FALSE, "the stored update is not the revealed one"));
+                : Optional.of(NOT_REVEALED);
     }
 
     /** Applies {@code use} to the data, or {@code fault} to the finding that its absence leads to. */
