@@ -90,6 +90,7 @@ record Aftermath(World world) {
                         .isEmpty();
             }
         }
+        new MoneyInvariants(world).assertLocksEnd(held -> !careless.contains(held.account()));
         assertThat(world.invariants.inFlight().values()).containsOnly(BigInteger.ZERO);
         assertThat(sums).as("issued = accounts").isEqualTo(world.genesis.issued());
     }

@@ -15,6 +15,7 @@ import computer.autonet.protocol.task.RoundReport;
 import computer.autonet.protocol.task.ScalingTerms;
 import computer.autonet.protocol.task.TaskState;
 import computer.autonet.protocol.task.Vote;
+import computer.autonet.testkit.Collusion;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
@@ -53,12 +54,9 @@ class BestRoundCourtTest {
 
     @Test
     void best06AnUpheldChallengeResumesAStoppedProject() {
-        court.start().published(2);
+        workshop.samples = 1;
+        court.cheat(new Collusion(2, segment -> segment == 8), 1).start().published(2);
         assertThat(workshop.state().awaitsChecks()).isTrue();
-        court.evidence(2)
-                .solutions()
-                .values()
-                .forEach(update -> workshop.blobs.remove(update.ciphertext().hash()));
         court.expose(ChallengeCourt.CHALLENGER, court.update(2, 1));
         court.finish();
 

@@ -70,6 +70,21 @@ class RoundRemediesTest {
         assertThat(court.workshop.profit(1)).isEqualTo(-100);
     }
 
+    @Test
+    void chal08ALostUpdateThatItsChallengerCannotReplayIsNeitherCorrectNorConvicted() {
+        var court = new ChallengeCourt(1);
+        court.workshop.solverData = true;
+        court.openData = false;
+        ContestedWork work = court.start().update(1, 1);
+        lose(court, 1);
+        assertThatThrownBy(() -> court.auditor(CHALLENGER).findFault(ContestedWork.average(work.task())))
+                .hasMessageContaining("DATA_ENCRYPTED");
+        court.file(CHALLENGER, new ProjectCommand.ChallengeWork(work));
+        court.finish();
+        assertThat(court.verdicts()).containsExactly(ChallengeOutcome.STANDS);
+        court.workshop.assertChargedOnly();
+    }
+
     @ParameterizedTest
     @CsvSource({"2, -1", "3, 0"})
     void chal10LostDataCostsItsSolverNoStakeFromVersionThree(int rulesVersion, double profit) {

@@ -33,6 +33,7 @@ import computer.autonet.protocol.process.Event;
 import computer.autonet.protocol.project.Earning;
 import computer.autonet.protocol.project.MemberKey;
 import computer.autonet.protocol.project.PhaseTimes;
+import computer.autonet.protocol.project.ProjectBudget;
 import computer.autonet.protocol.project.ProjectCommand;
 import computer.autonet.protocol.project.ProjectEvent;
 import computer.autonet.protocol.project.ProjectState;
@@ -254,6 +255,7 @@ final class Workshop {
             }
         }
         aftermath.check(Set.of());
+        new MoneyInvariants(world).assertPaymentsCovered(project);
         int charged = honestPayOnlyForTheirOwnSilence();
         return cheats.entrySet().stream()
                         .map(cheat -> cheat.getValue().label(role(cheat.getKey())))
@@ -349,7 +351,10 @@ final class Workshop {
                 0);
         SigningKey owner = key(0);
         ProcessId account = world.account(owner.identity());
-        var create = new AccountCommand.Create(new ProjectCommand.Found(owner.identity(), terms), BUDGET, Asset.ATN);
+        var create = new AccountCommand.Create(
+                new ProjectCommand.Found(owner.identity(), terms),
+                ProjectBudget.needed(terms, world.genesis.law()),
+                Asset.ATN);
         var unused = machines.get(0).client().submit(owner, account, create).thenAccept(receipt -> {
             ProcessId founded = ProcessId.created(Kind.PROJECT, account, receipt.slot(), 0);
             project = founded;
