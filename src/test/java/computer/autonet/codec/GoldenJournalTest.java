@@ -14,10 +14,13 @@ import computer.autonet.base.Tables;
 import computer.autonet.protocol.account.AccountCommand;
 import computer.autonet.protocol.account.AccountEvent;
 import computer.autonet.protocol.account.AccountState;
+import computer.autonet.protocol.bridge.WithdrawalFrontier;
 import computer.autonet.protocol.charter.Charter;
 import computer.autonet.protocol.crypto.Ed25519Key;
 import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.law.Parameter;
+import computer.autonet.protocol.market.ContestedAnswer;
+import computer.autonet.protocol.market.MarketDebts;
 import computer.autonet.protocol.message.DataItem;
 import computer.autonet.protocol.message.Tag;
 import computer.autonet.protocol.process.Applied;
@@ -75,6 +78,9 @@ class GoldenJournalTest {
             RoundReport.class,
             DeclaredModel.class,
             Safeguards.class,
+            ContestedAnswer.class,
+            MarketDebts.class,
+            WithdrawalFrontier.class,
             ScalingTerms.class,
             BestRound.class);
 

@@ -10,7 +10,6 @@ import computer.autonet.engine.challenge.ChallengeFiler;
 import computer.autonet.engine.market.AnswerExaminer;
 import computer.autonet.engine.market.PublishedModels;
 import computer.autonet.protocol.crypto.SigningKey;
-import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.market.MarketCommand;
 import computer.autonet.protocol.market.MarketTerms;
 import computer.autonet.terminal.CliException;
@@ -38,9 +37,7 @@ final class CheckedPurchases implements AutoCloseable {
     private final PublishedModels models;
     private final Report report;
     private final List<Report> requests = new ArrayList<>();
-
-    /** The provider must not be able to predict which requests are checked. */
-    private final SecureRandom random = new SecureRandom();
+    private final CheckSampler sampler;
 
     private Amount spent = Amount.ZERO;
     private @Nullable MarketBuyer buyer;
@@ -61,6 +58,12 @@ final class CheckedPurchases implements AutoCloseable {
         this.tab = tab;
         this.models = models;
         this.report = report;
+        this.sampler = new CheckSampler(limits.check(), new SecureRandom());
+    }
+
+    /** Announces the number of inputs, if they may need several requests. */
+    void expect(long inputs) {
+        sampler.expect(inputs);
     }
 
     MarketBuyer buyer() {
@@ -108,7 +111,7 @@ final class CheckedPurchases implements AutoCloseable {
                         round,
                         Stream.concat(affordable.stream(), limits.maxPrice().stream())
                                 .min(Comparator.naturalOrder()));
-        boolean checked = random.nextLong(Law.WHOLE) < limits.check();
+        boolean checked = sampler.choose(units);
         if (checked) {
             check(answer);
         }
@@ -118,7 +121,7 @@ final class CheckedPurchases implements AutoCloseable {
                 .with("provider", answer.provider())
                 .with("units", answer.units())
                 .with("checked", checked));
-        report.with("cost", spent).with("requests", requests);
+        report.with("cost", spent).with("checked", sampler.chosen()).with("requests", requests);
         return answer;
     }
 

@@ -10,6 +10,7 @@ import computer.autonet.client.market.MarketClient;
 import computer.autonet.engine.challenge.ChallengeFiler;
 import computer.autonet.engine.market.PublishedModels;
 import computer.autonet.ml.inference.MarketModelLoader;
+import computer.autonet.protocol.bridge.BridgeState;
 import computer.autonet.protocol.bridge.EvmWords;
 import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.law.Law;
@@ -279,7 +280,20 @@ public final class MarketCommands implements Runnable {
             @Parameters(paramLabel = "ID", description = "The market.") String id) {
         SigningKey key = signer.key(context.keyFiles());
         try (Session session = gateway.open(context.connector())) {
-            Amount sent = find(session, id).forwardRoyalty(key);
+            MarketClient market = find(session, id);
+            if (hasLostItsBridge(session, market.terms())) {
+                session.require(RulesFeature.MARKET_REMEDIES);
+                Amount collected = market.collectedRoyalty();
+                market.submit(key, new MarketCommand.ForwardRoyalty(collected));
+                output.print(new Report()
+                        .with("forwarded", collected)
+                        .with(
+                                "next",
+                                "the bridge is closed or abandoned, so the royalties go to the account of "
+                                        + market.terms().beneficiary()));
+                return 0;
+            }
+            Amount sent = market.forwardRoyalty(key);
             output.print(
                     new Report()
                             .with("forwarded", sent)
@@ -291,5 +305,13 @@ public final class MarketCommands implements Runnable {
                                                     "bridge show lists the withdrawal; once it is final, run bridge claim and market income")));
         }
         return 0;
+    }
+
+    private static boolean hasLostItsBridge(Session session, MarketTerms terms) {
+        return terms.chain()
+                .filter(to -> session.created(to.bridge(), BridgeState.class)
+                        .map(state -> state.isLost(session.nowMillis()))
+                        .orElse(true))
+                .isPresent();
     }
 }

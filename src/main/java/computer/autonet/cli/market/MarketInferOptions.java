@@ -84,7 +84,8 @@ public final class MarketInferOptions implements InferenceSource {
     @Option(
             names = "--check",
             paramLabel = "SHARE",
-            description = "Recompute this share of the requests here, such as 10%%, and challenge a difference.")
+            description =
+                    "Recompute this share of the requests here, such as 10%% but at least one, and challenge a difference.")
     String check = "0%";
 
     @Option(

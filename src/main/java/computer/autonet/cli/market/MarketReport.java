@@ -85,7 +85,16 @@ final class MarketReport {
                                 (request, trial) -> new Report()
                                         .with("request", request)
                                         .with("provider", trial.provider())
-                                        .with("challenger", trial.challenger())));
+                                        .with("challenger", trial.challenger())
+                                        .with("reopened", trial.isReopened())))
+                .with(
+                        "debts",
+                        state.unpaid().stream()
+                                .map(debt -> new Report()
+                                        .with("account", debt.account())
+                                        .with("to", debt.payment().owner())
+                                        .with("amount", debt.payment().amount()))
+                                .toList());
     }
 
     private static Report provider(Hash address, MarketProvider provider) {

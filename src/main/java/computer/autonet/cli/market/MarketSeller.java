@@ -20,6 +20,7 @@ record MarketSeller(ModelDefinition model, CheckedPurchases purchases, Supplier<
     @Override
     public void requireAffordable(long inputs) {
         purchases.requireAffordable(inputs, tabBalance.get());
+        purchases.expect(inputs);
     }
 
     @Override

@@ -176,9 +176,14 @@ public record MarketClient(NetworkClient client, ProcessId id) {
                 .amount();
     }
 
+    /** The royalties that wait in the market's account. */
+    public Amount collectedRoyalty() {
+        return await(client.account(id.hash())).state().balance();
+    }
+
     /** Sends the collected royalties through the bridge, and returns them; zero if they are below a withdrawal's minimum. */
     public Amount forwardRoyalty(SigningKey key) {
-        Amount collected = await(client.account(id.hash())).state().balance();
+        Amount collected = collectedRoyalty();
         if (collected.isZero() || !collected.covers(await(client.law()).amount(Parameter.FIRST_PAYMENT))) {
             return Amount.ZERO;
         }

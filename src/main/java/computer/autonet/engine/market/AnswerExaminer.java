@@ -16,21 +16,35 @@ import computer.autonet.protocol.market.MarketEvent;
 import computer.autonet.protocol.market.RequestSecret;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.Set;
 
 /** Recomputes a challenged answer and compares the bytes (MARKET-08). A generation that exceeds {@code limit} fails. */
 public record AnswerExaminer(NetworkClient client, PublishedModels models, Duration limit)
         implements ChallengeExaminer {
+    /** The declines that prove a request invalid. Any other, such as MODEL_UNSUPPORTED, shows only a limit of this release. */
+    private static final Set<String> REQUEST_FAULTS = Set.of(
+            "INPUT_INVALID", "PROMPT_INVALID", "SETTINGS_INVALID", "CONTEXT_EXCEEDED", "NO_SUCH_MODEL", "TOO_LARGE");
+
     @Override
     public Optional<Examination> examine(ProcessId subject, Challenge challenge) {
         if (!(challenge instanceof MarketCommand.ChallengeAnswer contested)) {
             return Optional.empty();
         }
-        return Optional.of(findFault(new MarketClient(client, subject), contested)
-                .map(fault -> Examination.of(ChallengeOutcome.FALSE, fault))
-                .orElseGet(() -> Examination.of(ChallengeOutcome.STANDS, "the model gives the same answer")));
+        try {
+            return Optional.of(findFault(new MarketClient(client, subject), contested)
+                    .map(fault -> Examination.of(ChallengeOutcome.FALSE, fault))
+                    .orElseGet(() -> Examination.of(ChallengeOutcome.STANDS, "the model gives the same answer")));
+        } catch (MarketModel.InvalidRequestException e) {
+            return Optional.of(Examination.of(
+                    ChallengeOutcome.UNDECIDED, "this release cannot compute the answer (" + e.getMessage() + ")"));
+        }
     }
 
-    /** What is wrong with the answer, if anything. */
+    /**
+     * What is wrong with the answer, if anything.
+     *
+     * @throws MarketModel.InvalidRequestException if this release cannot compute the answer, which another one might
+     */
     public Optional<String> findFault(MarketClient market, MarketCommand.ChallengeAnswer challenge) {
         LoggedRequest request = LoggedRequest.read(market, challenge.request());
         MarketEvent.Answered answer = market.entry(challenge.answerSlot())
@@ -56,6 +70,9 @@ public record AnswerExaminer(NetworkClient client, PublishedModels models, Durat
                     ? Optional.of("it charges " + answer.units() + " units for " + expected.units())
                     : Optional.empty();
         } catch (MarketModel.InvalidRequestException e) {
+            if (!REQUEST_FAULTS.contains(e.code())) {
+                throw e;
+            }
             return Optional.of("the request had to be declined (" + e.getMessage() + ")");
         }
     }

@@ -19,7 +19,7 @@ public interface MarketModel extends AutoCloseable {
         MarketModel load(ModelDefinition definition, Parameters parameters, BlobSource blobs);
     }
 
-    /** The request has no answer on any machine. Failures of this machine are other exceptions. */
+    /** The request has no answer on any machine, or with MODEL_UNSUPPORTED none in this release. Failures of this machine are other exceptions. */
     final class InvalidRequestException extends CodedException {
         private static final long serialVersionUID = 1;
 

@@ -15,6 +15,7 @@ import computer.autonet.protocol.process.Context;
 import computer.autonet.protocol.process.Decision;
 import computer.autonet.protocol.process.Origin;
 import computer.autonet.protocol.process.Refusal;
+import computer.autonet.protocol.process.RulesFeature;
 import java.math.BigInteger;
 import java.util.List;
 import java.util.Optional;
@@ -517,7 +518,10 @@ record AccountHandler(AccountState state, Context context) implements AccountCom
     public Decision<AccountEvent> on(AccountCommand.Pay command) {
         // The holder's time counts: this account's host may be the owner's, and stamp what it likes.
         long sent = context.origin() instanceof Origin.Process holder ? holder.sentMillis() : context.timestampMillis();
-        Optional<Decision<AccountEvent>> foreign = unlessClaimant(command.lock(), sent);
+        // An outage moves the holder's deadlines but not the lock's end, so the claim lasts until the lock is withdrawn.
+        Optional<Decision<AccountEvent>> foreign = RulesFeature.MARKET_REMEDIES.isEnacted(context.law())
+                ? unlessHolder(command.lock())
+                : unlessClaimant(command.lock(), sent);
         if (foreign.isPresent()) {
             return foreign.get();
         }

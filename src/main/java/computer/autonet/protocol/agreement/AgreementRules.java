@@ -20,6 +20,7 @@ import computer.autonet.protocol.process.Context;
 import computer.autonet.protocol.process.Decision;
 import computer.autonet.protocol.process.Refusal;
 import computer.autonet.protocol.process.Rules;
+import computer.autonet.protocol.process.RulesFeature;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -93,6 +94,10 @@ public final class AgreementRules implements Rules<AgreementState, AgreementComm
                 && now.awaiting()) {
             long again = context.timestampMillis() + now.terms().periodMillis() / MOST_ASKED;
             progress.record(new AgreementEvent.Awaiting(Math.min(again, now.lastCallMillis())));
+        } else if (ours instanceof AccountCommand.Pay pay
+                && !now.over()
+                && RulesFeature.MARKET_REMEDIES.isEnacted(context.law())) {
+            progress.lost(context.sender(), pay.lock());
         }
         return progress.accepted();
     }
@@ -172,6 +177,23 @@ public final class AgreementRules implements Rules<AgreementState, AgreementComm
                         state.endMillis() + state.terms().periodMillis()));
                 return;
             }
+            end();
+        }
+
+        /** AGREE-10: outages have carried the agreement beyond the expiry of a lock, and it was withdrawn. */
+        void lost(ProcessId account, long lock) {
+            if (account.equals(context.accountOf(state.payer().address())) && lock == state.lock()) {
+                end();
+                return;
+            }
+            state.keepers().forEach((place, keeper) -> {
+                if (account.equals(context.accountOf(keeper.identity().address())) && lock == keeper.lock()) {
+                    record(new AgreementEvent.Freed(place));
+                }
+            });
+        }
+
+        private void end() {
             state.keepers().values().forEach(keeper -> release(keeper.identity(), keeper.lock()));
             release(state.payer(), state.lock());
             record(new AgreementEvent.Ended());

@@ -154,4 +154,11 @@ public sealed interface BridgeCommand extends Command {
             return RulesFeature.BRIDGES.unlessEnacted(context.law()).or(members::unfit);
         }
     }
+
+    /**
+     * BRIDGE-17: asks whether the bridge takes withdrawals.
+     *
+     * @param amount what the sender means to withdraw; it returns with the answer
+     */
+    record CheckOpen(Amount amount) implements BridgeCommand {}
 }

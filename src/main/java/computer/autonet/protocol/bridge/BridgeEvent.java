@@ -36,4 +36,7 @@ public sealed interface BridgeEvent extends Event {
 
     /** An owner's deferred credits were sent again. */
     record CreditRetried(Hash owner) implements BridgeEvent {}
+
+    /** Later checkpoint votes hash only the leaves beyond this prefix. */
+    record FrontierMoved(WithdrawalFrontier frontier) implements BridgeEvent {}
 }

@@ -4,7 +4,6 @@ import computer.autonet.base.Amount;
 import computer.autonet.base.Asset;
 import computer.autonet.base.Bytes;
 import computer.autonet.base.Hash;
-import computer.autonet.base.MerkleTree;
 import computer.autonet.base.ProcessId;
 import computer.autonet.base.Tables;
 import computer.autonet.protocol.account.AccountCommand;
@@ -16,6 +15,7 @@ import computer.autonet.protocol.process.Acts;
 import computer.autonet.protocol.process.Code;
 import computer.autonet.protocol.process.Context;
 import computer.autonet.protocol.process.Decision;
+import computer.autonet.protocol.process.RulesFeature;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -53,7 +53,18 @@ final class BridgeHandler {
                 return release(lock);
             });
         }
-        return attest((BridgeCommand.Attest) command);
+        return command instanceof BridgeCommand.Attest vote ? attest(vote) : checkOpen();
+    }
+
+    private Decision<BridgeEvent> checkOpen() {
+        if (state.isLost(context.timestampMillis())) {
+            return Decision.refuse(Code.EXPIRED, "the bridge is closed or abandoned", "use another bridge");
+        }
+        return state.isActive() ? acts.accept() : inactive();
+    }
+
+    private static Decision<BridgeEvent> inactive() {
+        return Decision.refuse(Code.WRONG_PHASE, "the bridge is not active", "see autonet bridge show");
     }
 
     private Decision<BridgeEvent> backedBy(
@@ -85,7 +96,7 @@ final class BridgeHandler {
 
     private Decision<BridgeEvent> withdraw(BridgeCommand.Withdraw withdraw, Backing payment) {
         if (!state.isActive()) {
-            return Decision.refuse(Code.WRONG_PHASE, "the bridge is not active", "see autonet bridge show");
+            return inactive();
         }
         record(new BridgeEvent.WithdrawalAdded(
                 state.leafCount(),
@@ -133,7 +144,7 @@ final class BridgeHandler {
     }
 
     private boolean hasOwnLeaves(Attestation.Checkpoint checkpoint) {
-        return MerkleTree.of(state.leaves().subList(0, (int) checkpoint.leaves()))
+        return state.prefix(checkpoint.leaves())
                 .root()
                 .equals(checkpoint.roots().withdrawalRoot());
     }
@@ -149,6 +160,9 @@ final class BridgeHandler {
         } else if (statement instanceof Attestation.Checkpoint checkpoint
                 && !state.signed().equals(Optional.of(checkpoint))) {
             record(new BridgeEvent.CheckpointSigned(checkpoint));
+            if (RulesFeature.BOUNDED_HISTORY.isEnacted(context.law())) {
+                record(new BridgeEvent.FrontierMoved(state.prefix(checkpoint.leaves())));
+            }
         }
         return acts.accept();
     }

@@ -6,6 +6,7 @@ import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
 import computer.autonet.base.Tables;
 import computer.autonet.protocol.account.Payment;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -27,6 +28,7 @@ import java.util.stream.LongStream;
  * @param withdrawals by leaf index, in one tree with {@code rounds}
  * @param latestRounds the newest round with a leaf, by project
  * @param checkpoints by epoch, without rejected ones
+ * @param frontier the leaves that the last signed checkpoint covers; absent before rules version 3
  */
 public record BridgeState(
         Optional<Identity> owner,
@@ -45,7 +47,11 @@ public record BridgeState(
         SortedMap<Long, BridgeWithdrawal> withdrawals,
         SortedMap<Long, FinalRound> rounds,
         SortedMap<Hash, Integer> latestRounds,
-        SortedMap<Long, AnchoredCheckpoint> checkpoints) {
+        SortedMap<Long, AnchoredCheckpoint> checkpoints,
+        Optional<WithdrawalFrontier> frontier) {
+    /** How long an inactive bridge may owe a checkpoint before it counts as lost. */
+    private static final long LOST_MILLIS = Duration.ofDays(30).toMillis();
+
     public static final BridgeState NONE = new BridgeState(
             Optional.empty(),
             Optional.empty(),
@@ -75,6 +81,46 @@ public record BridgeState(
         checkpoints = Tables.copyOf(checkpoints);
     }
 
+    /** A state without a frontier. */
+    public BridgeState(
+            Optional<Identity> owner,
+            Optional<BridgeTerms> terms,
+            BridgeMembers members,
+            List<SignerVote> votes,
+            long nextEvent,
+            Amount reserve,
+            long dueMillis,
+            boolean open,
+            Optional<Attestation.Checkpoint> signed,
+            boolean discredited,
+            boolean closed,
+            SortedMap<Long, Payment> deposits,
+            SortedMap<Hash, Amount> deferred,
+            SortedMap<Long, BridgeWithdrawal> withdrawals,
+            SortedMap<Long, FinalRound> rounds,
+            SortedMap<Hash, Integer> latestRounds,
+            SortedMap<Long, AnchoredCheckpoint> checkpoints) {
+        this(
+                owner,
+                terms,
+                members,
+                votes,
+                nextEvent,
+                reserve,
+                dueMillis,
+                open,
+                signed,
+                discredited,
+                closed,
+                deposits,
+                deferred,
+                withdrawals,
+                rounds,
+                latestRounds,
+                checkpoints,
+                Optional.empty());
+    }
+
     public BridgeContracts contracts() {
         return terms.orElseThrow().contracts();
     }
@@ -86,6 +132,11 @@ public record BridgeState(
     /** Whether the supply is locked on the chain and the contract still accepts the signers' checkpoints. */
     public boolean isActive() {
         return !deposits.isEmpty() && !discredited && !closed;
+    }
+
+    /** BRIDGE-17: whether the bridge is not expected to take withdrawals again. */
+    public boolean isLost(long nowMillis) {
+        return closed || (!isActive() && nowMillis >= dueMillis + LOST_MILLIS);
     }
 
     public boolean awaitsCheckpoint() {
@@ -112,14 +163,19 @@ public record BridgeState(
 
     /** The leaf hashes of the withdrawal tree. */
     public List<Hash> leaves() {
-        return LongStream.range(0, leafCount())
-                .mapToObj(index -> {
-                    BridgeWithdrawal withdrawal = withdrawals.get(index);
-                    return withdrawal != null
-                            ? withdrawal.leaf(index, contracts())
-                            : Tables.at(rounds, index).leaf(index);
-                })
-                .toList();
+        return LongStream.range(0, leafCount()).mapToObj(this::leaf).toList();
+    }
+
+    private Hash leaf(long index) {
+        BridgeWithdrawal withdrawal = withdrawals.get(index);
+        return withdrawal != null
+                ? withdrawal.leaf(index, contracts())
+                : Tables.at(rounds, index).leaf(index);
+    }
+
+    /** The first {@code count} leaves of the withdrawal tree. */
+    WithdrawalFrontier prefix(long count) {
+        return frontier.orElse(WithdrawalFrontier.EMPTY).at(count, this::leaf);
     }
 
     /** The signatures for a statement, by chain address. */

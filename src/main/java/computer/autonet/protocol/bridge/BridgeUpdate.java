@@ -30,6 +30,7 @@ final class BridgeUpdate {
     private SortedMap<Long, FinalRound> rounds;
     private SortedMap<Hash, Integer> latestRounds;
     private SortedMap<Long, AnchoredCheckpoint> checkpoints;
+    private Optional<WithdrawalFrontier> frontier;
 
     private BridgeUpdate(BridgeState state) {
         before = state;
@@ -50,6 +51,7 @@ final class BridgeUpdate {
         rounds = state.rounds();
         latestRounds = state.latestRounds();
         checkpoints = state.checkpoints();
+        frontier = state.frontier();
     }
 
     static BridgeState evolve(BridgeState state, BridgeEvent event) {
@@ -81,6 +83,8 @@ final class BridgeUpdate {
             schedule(due.atMillis(), true);
         } else if (event instanceof BridgeEvent.CheckpointSigned quorum) {
             signed = Optional.of(quorum.checkpoint());
+        } else if (event instanceof BridgeEvent.FrontierMoved moved) {
+            frontier = Optional.of(moved.frontier());
         } else if (event instanceof BridgeEvent.Reseated reseated) {
             seat(reseated.members());
         } else if (event instanceof BridgeEvent.CreditDeferred bounced) {
@@ -109,7 +113,8 @@ final class BridgeUpdate {
                 withdrawals,
                 rounds,
                 latestRounds,
-                checkpoints);
+                checkpoints,
+                frontier);
     }
 
     private void confirm(ChainEvent event, long atMillis) {

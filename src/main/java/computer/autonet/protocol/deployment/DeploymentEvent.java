@@ -91,4 +91,23 @@ public sealed interface DeploymentEvent extends Event {
             return state.ended(reason, returned);
         }
     }
+
+    /** The bill of a provider without a lease made room for a new one. The totals still include it. */
+    record BillDropped(Identity provider) implements DeploymentEvent {
+        @Override
+        public DeploymentState evolve(DeploymentState state) {
+            return state.withoutBill(provider);
+        }
+    }
+
+    /** A payment failed, because the budget's lock had expired and was withdrawn. */
+    record Unpaid(Identity provider, Amount amount) implements DeploymentEvent {
+        @Override
+        public DeploymentState evolve(DeploymentState state) {
+            ProviderBill bill = state.bills().get(provider);
+            return bill != null && bill.earned().covers(amount)
+                    ? state.unspent(amount).withBill(provider, bill.unpaid(amount))
+                    : state.unspent(amount);
+        }
+    }
 }

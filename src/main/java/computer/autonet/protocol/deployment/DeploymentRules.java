@@ -1,10 +1,13 @@
 package computer.autonet.protocol.deployment;
 
+import computer.autonet.base.Identity;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
+import computer.autonet.protocol.account.AccountCommand;
 import computer.autonet.protocol.account.Backing;
 import computer.autonet.protocol.genesis.Genesis;
 import computer.autonet.protocol.process.Code;
+import computer.autonet.protocol.process.Command;
 import computer.autonet.protocol.process.Context;
 import computer.autonet.protocol.process.Decision;
 import computer.autonet.protocol.process.Refusal;
@@ -27,6 +30,9 @@ public final class DeploymentRules implements Rules<DeploymentState, DeploymentC
 
     /** Gives other providers the first chance at a lost place. */
     static final int BARRED_PERIODS = 5;
+
+    /** Several times {@link ApprovedTerms#MAX_REPLICAS}, so that a full table always has bills without a lease. */
+    static final int MAX_BILLS = 500;
 
     static Optional<Refusal> invalid(String cause, String remedy) {
         return Optional.of(new Refusal(Code.INVALID_ARGUMENT, cause, remedy));
@@ -76,5 +82,18 @@ public final class DeploymentRules implements Rules<DeploymentState, DeploymentC
     @Override
     public Decision.Accepted<DeploymentEvent> onDeadline(DeploymentState state, Context context) {
         return new DeploymentTransition(state, context).closePeriod().accepted();
+    }
+
+    /** CLOUD-04: the totals and bills show only what was really paid. */
+    @Override
+    public Decision.Accepted<DeploymentEvent> onBounce(
+            DeploymentState state, Command ours, Refusal refusal, Context context) {
+        var change = new DeploymentTransition(state, context);
+        if (ours instanceof AccountCommand.Pay pay && RulesFeature.MARKET_REMEDIES.isEnacted(context.law())) {
+            pay.payments()
+                    .forEach(payment ->
+                            change.emit(new DeploymentEvent.Unpaid(new Identity(payment.owner()), payment.amount())));
+        }
+        return change.accepted();
     }
 }

@@ -73,6 +73,16 @@ public record DeploymentState(
                 circle, version, active.map(ActiveVersion::paid), paid.plus(price), returned, lastEnd, leases, bills);
     }
 
+    DeploymentState unspent(Amount price) {
+        return new DeploymentState(
+                circle, version, active, paid.minus(price), returned.plus(price), lastEnd, leases, bills);
+    }
+
+    DeploymentState withoutBill(Identity provider) {
+        return new DeploymentState(
+                circle, version, active, paid, returned, lastEnd, leases, Tables.without(bills, provider));
+    }
+
     DeploymentState withActive(UnaryOperator<ActiveVersion> change) {
         return new DeploymentState(circle, version, active.map(change), paid, returned, lastEnd, leases, bills);
     }

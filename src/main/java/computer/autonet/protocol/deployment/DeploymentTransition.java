@@ -9,9 +9,11 @@ import computer.autonet.protocol.account.Payment;
 import computer.autonet.protocol.process.Acts;
 import computer.autonet.protocol.process.Context;
 import computer.autonet.protocol.process.Decision;
+import computer.autonet.protocol.process.RulesFeature;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 
 /** Builds one entry of a deployment: its events, payments and releases. */
 final class DeploymentTransition {
@@ -53,15 +55,34 @@ final class DeploymentTransition {
         if (state.leases().isEmpty() && active().dueMillis() > nextDueMillis()) {
             emit(new DeploymentEvent.PeriodBegan(nextDueMillis()));
         }
+        if (RulesFeature.BOUNDED_HISTORY.isEnacted(context.law())
+                && !state.bills().containsKey(new Identity(bond.owner()))) {
+            dropBills();
+        }
         return emit(new DeploymentEvent.Leased(
                 new Identity(bond.owner()),
                 new ReplicaLease(context.slot(), bond.root(), bond.lock(), 0, active().period()),
                 endpoint));
     }
 
+    /** CLOUD-15: unpaid leases cannot displace the bills of paid providers. An oversized table shrinks by one row per newcomer. */
+    private void dropBills() {
+        int excess = state.bills().size() + 1 - DeploymentRules.MAX_BILLS;
+        if (excess > 0) {
+            Tables.page(state.bills(), 0, DeploymentRules.MAX_BILLS).stream()
+                    .filter(row -> !state.leases().containsKey(row.getKey()))
+                    .sorted(Map.Entry.comparingByValue(Comparator.comparing(ProviderBill::earned)
+                            .thenComparingLong(ProviderBill::barredUntilMillis)))
+                    .limit(Math.min(excess, 2))
+                    .toList()
+                    .forEach(row -> emit(new DeploymentEvent.BillDropped(row.getKey())));
+        }
+    }
+
     /** Without leases no periods pass, so an unserved deployment adds nothing to its log. */
     DeploymentTransition closePeriod() {
-        if (context.timestampMillis() < active().untilMillis() - DeploymentRules.MARGIN_MILLIS / 2) {
+        if (RulesFeature.MARKET_REMEDIES.isEnacted(context.law())
+                || context.timestampMillis() < active().untilMillis() - DeploymentRules.MARGIN_MILLIS / 2) {
             pay();
         }
         if (active().places() == 0) {

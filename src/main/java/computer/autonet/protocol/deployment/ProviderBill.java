@@ -29,6 +29,11 @@ public record ProviderBill(
                 endpoint, periods + 1, earned.plus(price), usage, lastEnd, barredVersion, barredUntilMillis);
     }
 
+    ProviderBill unpaid(Amount price) {
+        return new ProviderBill(
+                endpoint, periods - 1, earned.minus(price), usage, lastEnd, barredVersion, barredUntilMillis);
+    }
+
     ProviderBill used(ReplicaUsage more) {
         return new ProviderBill(endpoint, periods, earned, usage.plus(more), lastEnd, barredVersion, barredUntilMillis);
     }

@@ -56,4 +56,16 @@ public sealed interface MarketEvent extends Event {
     }
 
     record Adjudged(long request, ChallengeVerdict verdict, Amount refund, Amount slash) implements MarketEvent {}
+
+    /** The trial had no ruling, and the answer can be challenged again. */
+    record Reopened(long request, MarketTrial trial) implements MarketEvent {}
+
+    /** Nobody challenged a reopened answer in time. */
+    record LiabilityEnded(long request) implements MarketEvent {}
+
+    /** A buyer's account refused a payment. */
+    record DebtRecorded(MarketDebt debt) implements MarketEvent {}
+
+    /** A later tab of the buyer paid a debt. */
+    record DebtCollected(long tab, MarketDebt debt) implements MarketEvent {}
 }

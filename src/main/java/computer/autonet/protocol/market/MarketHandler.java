@@ -6,16 +6,15 @@ import computer.autonet.base.Hash;
 import computer.autonet.base.Tables;
 import computer.autonet.protocol.account.Backed;
 import computer.autonet.protocol.account.Backing;
-import computer.autonet.protocol.bridge.BridgeCommand;
 import computer.autonet.protocol.crypto.Salt;
 import computer.autonet.protocol.law.Parameter;
 import computer.autonet.protocol.law.Unit;
-import computer.autonet.protocol.process.Acts;
 import computer.autonet.protocol.process.Code;
 import computer.autonet.protocol.process.Command;
 import computer.autonet.protocol.process.Context;
 import computer.autonet.protocol.process.Decision;
 import computer.autonet.protocol.process.Refusal;
+import computer.autonet.protocol.process.RulesFeature;
 import java.nio.charset.StandardCharsets;
 import java.util.Comparator;
 import java.util.List;
@@ -206,7 +205,7 @@ record MarketHandler(MarketState state, Context context) {
     private Decision<MarketEvent> openTab(Hash agent, Backing budget) {
         return endsTooSoon(budget.untilMillis())
                 ? lockTooShort()
-                : withTab(budget, agent, Optional.empty(), next -> next);
+                : withTab(budget, agent, Optional.empty(), next -> next.collectDebts(context.slot()));
     }
 
     private Decision<MarketEvent> withTab(
@@ -339,6 +338,16 @@ record MarketHandler(MarketState state, Context context) {
         if (!context.sentBy(terms().court()) || challenge.fees().isEmpty()) {
             return onlyThrough(terms().court().toString());
         }
+        Hash challenger = challenge.fees().get().owner();
+        MarketTrial earlier = state.trials().get(challenge.request());
+        if (earlier != null
+                && earlier.isReopened()
+                && earlier.answer().orElseThrow().liableMillis() + state.outageMillis() > context.timestampMillis()) {
+            return admit(
+                    challenge,
+                    new MarketTrial(earlier.provider(), earlier.buyer(), challenger, earlier.cost()),
+                    earlier.answer().orElseThrow().onTrial());
+        }
         MarketRequest request = state.answered().get(challenge.request());
         if (request == null) {
             return Decision.refuse(
@@ -350,31 +359,37 @@ record MarketHandler(MarketState state, Context context) {
             return Decision.refuse(Code.ALREADY_DONE, "the answer was challenged before", "appeal at the court");
         }
         MarketTab tab = Tables.at(state.tabs(), request.tab());
-        Hash challenger = challenge.fees().get().owner();
-        if (request.saltHash().isPresent() && !tab.belongsTo(challenger)) {
+        long raised = request.dueMillis() + state.outageMillis() - terms().answerMillis();
+        return admit(
+                challenge,
+                new MarketTrial(request.provider(), tab.buyer(), challenger, request.cost()),
+                new ContestedAnswer(tab.agent(), request.saltHash(), request.answerSlot(), raised, 0, false));
+    }
+
+    private Decision<MarketEvent> admit(
+            MarketCommand.ChallengeAnswer challenge, MarketTrial trial, ContestedAnswer answer) {
+        if (answer.saltHash().isPresent()
+                && !List.of(trial.buyer(), answer.agent()).contains(trial.challenger())) {
             return Decision.refuse(
                     Code.NOT_YOURS, "only its buyer can challenge an encrypted request", "use the key that asked");
         }
-        boolean opens = request.saltHash()
+        boolean opens = answer.saltHash()
                 .map(hash -> challenge.salt().size() == Salt.SIZE
                         && hash.equals(Hash.digest(challenge.salt().toArray())))
                 .orElse(challenge.salt().isEmpty());
-        if (!opens || challenge.answerSlot() != request.answerSlot()) {
+        if (!opens || challenge.answerSlot() != answer.answerSlot()) {
             return Decision.refuse(
                     Code.COMMITMENT_MISMATCH,
                     "the salt or the answer is not that of the request",
                     "take both from the request");
         }
         List<Hash> interested = List.of(
-                request.provider(),
-                Tables.at(state.providers(), request.provider()).root(),
-                tab.buyer(),
-                tab.agent());
+                trial.provider(), Tables.at(state.providers(), trial.provider()).root(), trial.buyer(), answer.agent());
         return next().record(new MarketEvent.Challenged(
                         challenge.request(),
-                        new MarketTrial(request.provider(), tab.buyer(), challenger, request.cost()),
+                        RulesFeature.MARKET_REMEDIES.isEnacted(context.law()) ? trial.with(answer) : trial,
                         interested,
-                        request.dueMillis() + state.outageMillis() - terms().answerMillis()))
+                        answer.raisedMillis()))
                 .accepted();
     }
 
@@ -386,14 +401,10 @@ record MarketHandler(MarketState state, Context context) {
                 : onlyThrough("a trial at the market's court");
     }
 
-    /** Only royalties are ever free in the market's account, and the account refuses more than it has. */
     private Decision<MarketEvent> forward(Amount amount) {
         return terms().chain()
-                .map(to -> Acts.<MarketEvent>in(context)
-                        .send(
-                                context.accountOf(context.self().hash()),
-                                BridgeCommand.Withdraw.transfer(to.bridge(), to.address(), amount))
-                        .accept())
+                .<Decision<MarketEvent>>map(
+                        to -> next().forwardRoyalty(to, amount).accepted())
                 .orElseGet(() -> Decision.refuse(
                         Code.WRONG_PHASE,
                         "this market pays its royalty directly to an account",

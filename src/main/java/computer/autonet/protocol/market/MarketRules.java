@@ -4,20 +4,26 @@ import computer.autonet.base.Bytes;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
 import computer.autonet.base.Tables;
+import computer.autonet.protocol.account.AccountCommand;
 import computer.autonet.protocol.account.Backing;
+import computer.autonet.protocol.bridge.BridgeCommand;
 import computer.autonet.protocol.genesis.Genesis;
 import computer.autonet.protocol.process.Act;
 import computer.autonet.protocol.process.Code;
+import computer.autonet.protocol.process.Command;
 import computer.autonet.protocol.process.Context;
 import computer.autonet.protocol.process.Decision;
+import computer.autonet.protocol.process.Event;
 import computer.autonet.protocol.process.Origin;
 import computer.autonet.protocol.process.Refusal;
 import computer.autonet.protocol.process.Rules;
 import computer.autonet.protocol.process.RulesFeature;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /** The rules of an inference market. They know prices, deadlines and stakes, and never run a model. */
 public final class MarketRules implements Rules<MarketState, MarketCommand, MarketEvent> {
@@ -35,6 +41,8 @@ public final class MarketRules implements Rules<MarketState, MarketCommand, Mark
 
     /** Unsettled requests of one provider. */
     static final int MAX_OPEN = 10_000;
+
+    static final int MAX_DEBTS = 200;
 
     static Optional<Refusal> invalid(String cause, String remedy) {
         return Optional.of(new Refusal(Code.INVALID_ARGUMENT, cause, remedy));
@@ -88,10 +96,13 @@ public final class MarketRules implements Rules<MarketState, MarketCommand, Mark
 
     @Override
     public OptionalLong deadlineMillis(MarketState state) {
-        return LongStream.concat(
+        return Stream.of(
                         firstDue(state.pending()),
                         firstDue(state.answered())
-                                .map(due -> due + state.terms().orElseThrow().settlementMillis()))
+                                .map(due -> due + state.terms().orElseThrow().settlementMillis()),
+                        state.firstReopened().stream()
+                                .mapToLong(row -> row.getValue().liableMillis()))
+                .flatMapToLong(dues -> dues)
                 .map(due -> due + state.outageMillis())
                 .min();
     }
@@ -108,6 +119,32 @@ public final class MarketRules implements Rules<MarketState, MarketCommand, Mark
 
     @Override
     public Decision.Accepted<MarketEvent> onDeadline(MarketState state, Context context) {
-        return new MarketTransition(state, context).expire().settle().accepted();
+        return new MarketTransition(state, context)
+                .expire()
+                .settle()
+                .endLiabilities()
+                .accepted();
+    }
+
+    @Override
+    public Decision.Accepted<MarketEvent> onDone(MarketState state, Command ours, List<Event> events, Context context) {
+        var next = new MarketTransition(state, context);
+        if (ours instanceof BridgeCommand.CheckOpen open) {
+            state.terms().flatMap(MarketTerms::chain).ifPresent(to -> next.withdrawRoyalty(to, open.amount()));
+        }
+        return next.accepted();
+    }
+
+    /** MARKET-09, MARKET-16. */
+    @Override
+    public Decision.Accepted<MarketEvent> onBounce(MarketState state, Command ours, Refusal refusal, Context context) {
+        var next = new MarketTransition(state, context);
+        if (ours instanceof BridgeCommand.CheckOpen
+                && (refusal.code() == Code.EXPIRED || refusal.code() == Code.NOT_THE_CREATOR)) {
+            next.sweepRoyalty();
+        } else if (ours instanceof AccountCommand.Pay pay && RulesFeature.MARKET_REMEDIES.isEnacted(context.law())) {
+            next.recordDebts(context.sender(), pay.payments());
+        }
+        return next.accepted();
     }
 }

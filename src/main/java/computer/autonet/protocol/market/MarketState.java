@@ -13,6 +13,7 @@ import java.util.SortedMap;
  * The state of a market. Tabs and requests are numbered by the slot that created them, so the first row is due first.
  *
  * @param outageMillis by how much outages of the host have moved all deadlines
+ * @param debts absent if no buyer owes anything
  */
 public record MarketState(
         Optional<Identity> founder,
@@ -22,7 +23,8 @@ public record MarketState(
         SortedMap<Long, MarketRequest> pending,
         SortedMap<Long, MarketRequest> answered,
         SortedMap<Long, MarketTrial> trials,
-        long outageMillis) {
+        long outageMillis,
+        Optional<MarketDebts> debts) {
     static final MarketState NONE = new MarketState(
             Optional.empty(),
             Optional.empty(),
@@ -39,6 +41,32 @@ public record MarketState(
         pending = Tables.copyOf(pending);
         answered = Tables.copyOf(answered);
         trials = Tables.copyOf(trials);
+    }
+
+    /** A market without debts. */
+    public MarketState(
+            Optional<Identity> founder,
+            Optional<MarketTerms> terms,
+            SortedMap<Hash, MarketProvider> providers,
+            SortedMap<Long, MarketTab> tabs,
+            SortedMap<Long, MarketRequest> pending,
+            SortedMap<Long, MarketRequest> answered,
+            SortedMap<Long, MarketTrial> trials,
+            long outageMillis) {
+        this(founder, terms, providers, tabs, pending, answered, trials, outageMillis, Optional.empty());
+    }
+
+    /** The unpaid debts, oldest first. */
+    public List<MarketDebt> unpaid() {
+        return debts.orElse(MarketDebts.NONE).rows();
+    }
+
+    /** The oldest challenged answer, if it awaits another challenge. Liabilities end in order, so that no entry scans all trials. */
+    Optional<Map.Entry<Long, ContestedAnswer>> firstReopened() {
+        return Tables.page(trials, 0, 1).stream()
+                .filter(row -> row.getValue().isReopened())
+                .map(row -> Map.entry(row.getKey(), row.getValue().answer().orElseThrow()))
+                .findFirst();
     }
 
     /** The active providers, cheapest first; at equal prices the larger stake comes first. */

@@ -35,6 +35,9 @@ public record MarketTerms(
     /** The outage that a payment survives if its lock is about to end. */
     private static final long MARGIN_MILLIS = Duration.ofMinutes(30).toMillis();
 
+    /** Lets the trials end that kept all jurors busy. */
+    private static final long RETRIAL_MILLIS = Duration.ofDays(1).toMillis();
+
     /** Why no market can have these terms. */
     public Optional<Refusal> unfit() {
         if (project.kind() != Kind.PROJECT || court.kind() != Kind.COURT) {
@@ -61,6 +64,11 @@ public record MarketTerms(
     /** From a request's deadline to its payment at the latest. The extra quarter lets one payment settle many answers. */
     long settlementMillis() {
         return windowMillis + windowMillis / 4;
+    }
+
+    /** How long an answer can be challenged again after its first trial without a ruling. */
+    long retrialMillis() {
+        return windowMillis + RETRIAL_MILLIS;
     }
 
     /** How long a tab's lock must still last when a request is made. */

@@ -2,9 +2,11 @@ package computer.autonet.protocol.market;
 
 import computer.autonet.base.Amount;
 import computer.autonet.base.Hash;
+import computer.autonet.base.ProcessId;
 import computer.autonet.base.Tables;
 import computer.autonet.protocol.account.AccountCommand;
 import computer.autonet.protocol.account.Payment;
+import computer.autonet.protocol.bridge.BridgeCommand;
 import computer.autonet.protocol.challenge.ChallengeOutcome;
 import computer.autonet.protocol.challenge.ChallengeVerdict;
 import computer.autonet.protocol.law.Law;
@@ -14,6 +16,7 @@ import computer.autonet.protocol.process.Code;
 import computer.autonet.protocol.process.Context;
 import computer.autonet.protocol.process.Decision;
 import computer.autonet.protocol.process.Refusal;
+import computer.autonet.protocol.process.RulesFeature;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -45,9 +48,7 @@ final class MarketTransition {
 
     MarketTransition ask(long tab, Hash provider, int units, Optional<Hash> saltHash) {
         MarketOffer offer = Tables.at(state.providers(), provider).offer();
-        long due = context.timestampMillis()
-                - state.outageMillis()
-                + state.terms().orElseThrow().answerMillis();
+        long due = marketMillis() + state.terms().orElseThrow().answerMillis();
         return record(new MarketEvent.Asked(
                 context.slot(),
                 new MarketRequest(tab, provider, offer.round(), offer.price(), units, saltHash, due, 0, false)));
@@ -104,7 +105,7 @@ final class MarketTransition {
     }
 
     private List<Map.Entry<Long, MarketRequest>> overdue(SortedMap<Long, MarketRequest> requests, long byMillis) {
-        long latest = context.timestampMillis() - state.outageMillis() - byMillis;
+        long latest = marketMillis() - byMillis;
         return requests.entrySet().stream()
                 .takeWhile(row -> row.getValue().dueMillis() <= latest)
                 .toList();
@@ -174,7 +175,83 @@ final class MarketTransition {
                         new Payment(trial.buyer(), refund),
                         new Payment(trial.challenger(), reward),
                         toTreasury(slash.minus(reward))));
-        return record(new MarketEvent.Adjudged(request, verdict, refund, slash)).continueLeaving(trial.provider());
+        record(new MarketEvent.Adjudged(request, verdict, refund, slash));
+        if (verdict.outcome() == ChallengeOutcome.UNDECIDED) {
+            trial.answer().ifPresent(answer -> reopen(request, trial, answer));
+        }
+        return continueLeaving(trial.provider()).endLiabilities();
+    }
+
+    /** MARKET-15: only the first trial sets the end, so that repeated challenges cannot hold a stake for ever. */
+    private void reopen(long request, MarketTrial trial, ContestedAnswer answer) {
+        long until = answer.liableMillis() == 0
+                ? marketMillis() + state.terms().orElseThrow().retrialMillis()
+                : answer.liableMillis();
+        if (until > marketMillis()) {
+            record(new MarketEvent.Reopened(request, trial.with(answer.reopenedUntil(until))));
+        }
+    }
+
+    MarketTransition endLiabilities() {
+        while (state.firstReopened()
+                .filter(row -> row.getValue().liableMillis() <= marketMillis())
+                .isPresent()) {
+            long request = state.trials().firstKey();
+            Hash provider = Tables.at(state.trials(), request).provider();
+            record(new MarketEvent.LiabilityEnded(request)).continueLeaving(provider);
+        }
+        return this;
+    }
+
+    /** The time on the clock of the market's deadlines, which stops during outages. */
+    private long marketMillis() {
+        return context.timestampMillis() - state.outageMillis();
+    }
+
+    /** MARKET-16: a refund to the account's own owner is no debt. */
+    MarketTransition recordDebts(ProcessId account, List<Payment> payments) {
+        payments.stream()
+                .filter(payment -> !payment.amount().isZero()
+                        && !context.accountOf(payment.owner()).equals(account))
+                .forEach(payment -> record(new MarketEvent.DebtRecorded(new MarketDebt(account, payment))));
+        return this;
+    }
+
+    /** MARKET-16: a new tab pays each debt of its buyer that it covers. */
+    MarketTransition collectDebts(long number) {
+        for (MarketDebt debt : state.unpaid()) {
+            MarketTab tab = Tables.at(state.tabs(), number);
+            if (debt.account().equals(context.accountOf(tab.buyer()))
+                    && tab.available().covers(debt.payment().amount())) {
+                record(new MarketEvent.DebtCollected(number, debt));
+                pay(tab.buyer(), tab.lock(), List.of(debt.payment()));
+            }
+        }
+        return this;
+    }
+
+    /** MARKET-09: from rules version 3 the bridge is asked first, because a refused withdrawal returns without a message. */
+    MarketTransition forwardRoyalty(ChainBeneficiary to, Amount amount) {
+        if (!RulesFeature.MARKET_REMEDIES.isEnacted(context.law())) {
+            return withdrawRoyalty(to, amount);
+        }
+        acts.ask(to.bridge(), new BridgeCommand.CheckOpen(amount));
+        return this;
+    }
+
+    /** Only royalties are ever free in the market's account, and the account refuses more than it has. */
+    MarketTransition withdrawRoyalty(ChainBeneficiary to, Amount amount) {
+        acts.send(
+                context.accountOf(context.self().hash()),
+                BridgeCommand.Withdraw.transfer(to.bridge(), to.address(), amount));
+        return this;
+    }
+
+    MarketTransition sweepRoyalty() {
+        acts.send(
+                context.accountOf(context.self().hash()),
+                new AccountCommand.Sweep(state.terms().orElseThrow().beneficiary()));
+        return this;
     }
 
     private Payment toTreasury(Amount amount) {

@@ -17,6 +17,7 @@ final class MarketUpdate {
     private SortedMap<Long, MarketRequest> pending;
     private SortedMap<Long, MarketRequest> answered;
     private SortedMap<Long, MarketTrial> trials;
+    private MarketDebts debts;
 
     private MarketUpdate(MarketState state) {
         providers = state.providers();
@@ -24,6 +25,7 @@ final class MarketUpdate {
         pending = state.pending();
         answered = state.answered();
         trials = state.trials();
+        debts = state.debts().orElse(MarketDebts.NONE);
     }
 
     static MarketState evolve(MarketState state, MarketEvent event) {
@@ -31,6 +33,7 @@ final class MarketUpdate {
         update.applyToParties(event);
         update.applyToRequests(event);
         update.applyToTrials(event);
+        update.applyToDebts(event);
         return event instanceof MarketEvent.Founded founded
                 ? update.build(Optional.of(founded.founder()), Optional.of(founded.terms()), 0)
                 : update.build(state.founder(), state.terms(), state.outageMillis());
@@ -41,7 +44,16 @@ final class MarketUpdate {
     }
 
     private MarketState build(Optional<Identity> founder, Optional<MarketTerms> terms, long outageMillis) {
-        return new MarketState(founder, terms, providers, tabs, pending, answered, trials, outageMillis);
+        return new MarketState(
+                founder,
+                terms,
+                providers,
+                tabs,
+                pending,
+                answered,
+                trials,
+                outageMillis,
+                debts.rows().isEmpty() ? Optional.empty() : Optional.of(debts));
     }
 
     private void applyToParties(MarketEvent event) {
@@ -84,25 +96,48 @@ final class MarketUpdate {
     }
 
     private void applyToTrials(MarketEvent event) {
-        if (event instanceof MarketEvent.Challenged challenged) {
+        if (event instanceof MarketEvent.Challenged again && trials.containsKey(again.request())) {
+            trials = Tables.with(trials, again.request(), again.trial());
+        } else if (event instanceof MarketEvent.Challenged challenged) {
             answered = Tables.with(
                     answered,
                     challenged.request(),
                     Tables.at(answered, challenged.request()).contested());
-            trials = Tables.with(trials, challenged.request(), challenged.trial());
-            changeProvider(
-                    challenged.trial().provider(),
-                    provider -> provider.holding(challenged.trial().cost()));
+            beginLiability(challenged.request(), challenged.trial());
+        } else if (event instanceof MarketEvent.Reopened reopened) {
+            beginLiability(reopened.request(), reopened.trial());
+        } else if (event instanceof MarketEvent.LiabilityEnded ended) {
+            endLiability(ended.request());
         } else if (event instanceof MarketEvent.Adjudged adjudged) {
             MarketTrial trial = Tables.at(trials, adjudged.request());
-            trials = Tables.without(trials, adjudged.request());
-            changeProvider(trial.provider(), provider -> provider.releasing(trial.cost()));
+            endLiability(adjudged.request());
             if (adjudged.verdict().outcome() == ChallengeOutcome.FALSE) {
                 changeProvider(
                         trial.provider(),
                         provider -> provider.counting(0, ProviderHistory.CONVICTION)
                                 .penalized(adjudged.refund().plus(adjudged.slash())));
             }
+        }
+    }
+
+    private void beginLiability(long request, MarketTrial trial) {
+        trials = Tables.with(trials, request, trial);
+        changeProvider(trial.provider(), provider -> provider.holding(trial.cost()));
+    }
+
+    private void endLiability(long request) {
+        MarketTrial trial = Tables.at(trials, request);
+        trials = Tables.without(trials, request);
+        changeProvider(trial.provider(), provider -> provider.releasing(trial.cost()));
+    }
+
+    private void applyToDebts(MarketEvent event) {
+        if (event instanceof MarketEvent.DebtRecorded recorded) {
+            debts = debts.plus(recorded.debt());
+        } else if (event instanceof MarketEvent.DebtCollected collected) {
+            debts = debts.without(collected.debt());
+            Amount paid = collected.debt().payment().amount();
+            changeTab(collected.tab(), tab -> tab.with(tab.available().minus(paid), 0));
         }
     }
 
