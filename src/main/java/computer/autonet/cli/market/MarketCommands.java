@@ -20,6 +20,7 @@ import computer.autonet.protocol.market.MarketOffer;
 import computer.autonet.protocol.market.MarketRules;
 import computer.autonet.protocol.market.MarketState;
 import computer.autonet.protocol.market.MarketTab;
+import computer.autonet.protocol.market.MarketTerms;
 import computer.autonet.protocol.process.RulesFeature;
 import computer.autonet.terminal.CliContext;
 import computer.autonet.terminal.CliException;

@@ -156,7 +156,7 @@ public sealed interface BridgeCommand extends Command {
     }
 
     /**
-     * BRIDGE-17: asks whether the bridge takes withdrawals.
+     * BRIDGE-02: asks whether the bridge takes withdrawals.
      *
      * @param amount what the sender means to withdraw; it returns with the answer
      */

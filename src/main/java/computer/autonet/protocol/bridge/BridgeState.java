@@ -134,7 +134,7 @@ public record BridgeState(
         return !deposits.isEmpty() && !discredited && !closed;
     }
 
-    /** BRIDGE-17: whether the bridge is not expected to take withdrawals again. */
+    /** BRIDGE-02: whether the bridge is not expected to take withdrawals again. */
     public boolean isLost(long nowMillis) {
         return closed || (!isActive() && nowMillis >= dueMillis + LOST_MILLIS);
     }

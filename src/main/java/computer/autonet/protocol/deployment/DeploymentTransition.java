@@ -65,7 +65,7 @@ final class DeploymentTransition {
                 endpoint));
     }
 
-    /** CLOUD-15: unpaid leases cannot displace the bills of paid providers. An oversized table shrinks by one row per newcomer. */
+    /** CLOUD-03: unpaid leases cannot displace the bills of paid providers. An oversized table shrinks by one row per newcomer. */
     private void dropBills() {
         int excess = state.bills().size() + 1 - DeploymentRules.MAX_BILLS;
         if (excess > 0) {

@@ -83,7 +83,8 @@ class MarketCommandsTest {
             var provider = new Thread(() -> terminal.ok(serve + " --accept-court " + court));
             provider.start();
             Patience.await("an offer", 30, () -> !market.offers().isEmpty());
-            JsonNode paid = terminal.ok(infer + " --budget 1 --check 100%");
+            JsonNode paid = terminal.ok(infer + " --budget 1 --check 0.0001%");
+            assertThat(paid.get("checked").asInt()).isEqualTo(1);
             assertThat(paid.get("predictions"))
                     .hasSize(344)
                     .isEqualTo(terminal.ok("infer --project " + network.project() + " --input " + LocalModels.PENGUINS)

@@ -31,6 +31,7 @@ import computer.autonet.protocol.agreement.KeptBlob;
 import computer.autonet.protocol.agreement.ShardSample;
 import computer.autonet.protocol.committee.Beacon;
 import computer.autonet.protocol.committee.CommitteeCommand;
+import computer.autonet.protocol.law.Parameter;
 import computer.autonet.protocol.process.Code;
 import computer.autonet.protocol.process.Decision;
 import computer.autonet.protocol.storage.Layout;
@@ -45,6 +46,8 @@ import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The rules AGREE-01 to AGREE-08, with real shards and real proofs. */
 class AgreementRulesTest {
@@ -490,5 +493,23 @@ class AgreementRulesTest {
         double expected = 1 - StrictMath.pow(0.9, 8);
         assertThat(found / (double) runs)
                 .isCloseTo(expected, within(3 * StrictMath.sqrt(expected * (1 - expected) / runs)));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {2, 3})
+    void agree10AWithdrawnBondFreesItsPlaceAndAWithdrawnBudgetEndsTheAgreementFromRulesVersion3(int version) {
+        agreement.law = agreement.law.with(Parameter.RULES_VERSION, version);
+        accepted(found(terms(3), terms(3).whole()));
+        accepted(take("k0", 0, BOND));
+        accepted(take("k1", 1, BOND));
+        agreement.bounce(account(identity("k0")), new AccountCommand.Pay(4, List.of()));
+        assertThat(standing().keepers()).as("the bond of an earlier place").hasSize(2);
+
+        var pay = new AccountCommand.Pay(5, List.of());
+        agreement.bounce(account(identity("k0")), pay);
+        assertThat(standing().keepers().containsKey(0)).isEqualTo(version == 2);
+        agreement.bounce(account(ALICE), pay);
+        assertThat(standing().over()).isEqualTo(version == 3);
+        assertThat(agreement.sent(AccountCommand.Release.class)).hasSize(version == 3 ? 2 : 0);
     }
 }

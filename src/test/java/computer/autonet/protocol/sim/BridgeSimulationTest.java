@@ -24,13 +24,19 @@ import computer.autonet.protocol.bridge.BridgeTerms;
 import computer.autonet.protocol.bridge.ChainEvent;
 import computer.autonet.protocol.bridge.FinalRound;
 import computer.autonet.protocol.bridge.SignerSet;
+import computer.autonet.protocol.bridge.WithdrawalFrontier;
 import computer.autonet.protocol.constitution.ConstitutionCommand;
 import computer.autonet.protocol.constitution.ConstitutionState;
 import computer.autonet.protocol.crypto.Secp256k1Key;
 import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.law.Parameter;
+import computer.autonet.protocol.market.ChainBeneficiary;
+import computer.autonet.protocol.market.MarketCommand;
+import computer.autonet.protocol.market.MarketRules;
+import computer.autonet.protocol.market.MarketTerms;
 import computer.autonet.protocol.process.Command;
 import computer.autonet.protocol.process.Outcome;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -98,7 +104,11 @@ class BridgeSimulationTest {
         }
 
         static Run active() {
-            var run = new Run(1, World.Faults.NONE, 2);
+            return active(2);
+        }
+
+        static Run active(int version) {
+            var run = new Run(1, World.Faults.NONE, version);
             run.found();
             assertThat(run.report(run.supply())).isEmpty();
             run.pass(2_000);
@@ -171,7 +181,7 @@ class BridgeSimulationTest {
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5, 6})
     void bridge04EachDepositIsCreditedOnceDespiteCrashesAndALyingSigner(long seed) {
-        var run = new Run(seed, World.Faults.MANY, 2);
+        var run = new Run(seed, World.Faults.MANY, 2 + (int) seed % 2);
         Hash user = PEOPLE.get(4).address();
         Hash liar = PEOPLE.get(3).address();
         List<ChainEvent> chain = new ArrayList<>(List.of(run.supply()));
@@ -202,6 +212,11 @@ class BridgeSimulationTest {
         assertThat(run.balance(run.bridge.hash()))
                 .isEqualTo(run.state().reserve())
                 .isEqualTo(Amount.ofTokens(216).plus(withdrawn));
+        var invariants = new MoneyInvariants(run.world);
+        invariants.assertLocksEnd(held -> true);
+        invariants.assertPaymentsCovered(run.bridge);
+        invariants.assertNotSlashed(PEOPLE.subList(1, PEOPLE.size()), "founding", "payment");
+        invariants.assertBounded(run.bridge, 8_000, 2 * Attestation.MAX_ITEMS);
         run.world.all().forEach(Host::verify);
         run.parties.forEach(Party::checkReceipts);
     }
@@ -340,5 +355,82 @@ class BridgeSimulationTest {
         assertThat(run.report(new ChainEvent.Seated(members(1, 0).signers()))).isEmpty();
         assertThat(run.state().members()).isEqualTo(members(2, 1));
         assertThat(run.balance(PEOPLE.get(0).address())).isEqualTo(FUNDS.minus(OUTSIDE));
+    }
+
+    /** A market of person 5 whose account holds royalties for an address behind this bridge. */
+    private static ProcessId marketWithRoyalties(Run run, ProcessId bridge) {
+        var terms = new MarketTerms(
+                new ProcessId(Kind.PROJECT, ROOT),
+                new ProcessId(Kind.COURT, ROOT),
+                200_000,
+                ROOT,
+                Optional.of(new ChainBeneficiary(bridge, ADDRESS)),
+                Amount.ZERO,
+                60_000,
+                60_000);
+        run.send(5, new AccountCommand.Create(new MarketCommand.Found(PEOPLE.get(5), terms, Optional.empty())));
+        ProcessId market = ProcessId.created(MarketRules.KIND, run.world.account(PEOPLE.get(5)), 0, 0);
+        run.send(5, new AccountCommand.Transfer(market.hash(), OUTSIDE));
+        return market;
+    }
+
+    private static void forward(Run run, ProcessId market, long tokens) {
+        assertThat(run.send(4, market, new MarketCommand.ForwardRoyalty(Amount.ofTokens(tokens))))
+                .isEmpty();
+        run.pass(2_000);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {2, 3})
+    void market09Bridge02RoyaltiesBehindAClosedBridgeGoToTheBeneficiaryFromRulesVersion3(int version) {
+        Run run = Run.active(version);
+        ProcessId market = marketWithRoyalties(run, run.bridge);
+        forward(run, market, 100);
+        assertThat(run.state().withdrawals()).hasSize(1);
+        run.report(new ChainEvent.Closed());
+        forward(run, market, 200);
+        assertThat(run.balance(version == 2 ? market.hash() : ROOT)).hasToString("200");
+        run.world.all().forEach(Host::verify);
+    }
+
+    @Test
+    void market09Bridge02TheBeneficiaryGetsNothingUntilAnInactiveBridgeIsThirtyDaysOverdue() {
+        Run run = Run.active(3);
+        ProcessId market = marketWithRoyalties(run, run.bridge);
+        run.report(new ChainEvent.Anchored(1, ROOT, 9), new ChainEvent.StatusChanged(1, AnchorStatus.REJECTED));
+        run.pass(Duration.ofDays(29).toMillis());
+        forward(run, market, 300);
+        assertThat(run.balance(market.hash())).isEqualTo(OUTSIDE);
+        run.pass(Duration.ofDays(1).toMillis());
+        forward(run, market, 300);
+        assertThat(run.balance(ROOT)).isEqualTo(OUTSIDE);
+        new MoneyInvariants(run.world).assertReleasedBy(market);
+    }
+
+    @Test
+    void market09RoyaltiesForABridgeThatDoesNotExistGoToTheBeneficiary() {
+        var run = new Run(1, World.Faults.NONE, 3);
+        forward(run, marketWithRoyalties(run, run.bridge), 300);
+        assertThat(run.balance(ROOT)).isEqualTo(OUTSIDE);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {2, 3})
+    void bridge06VotesStartFromTheLastSignedCheckpointFromRulesVersion3(int version) {
+        Run run = Run.active(version);
+        for (int epoch = 1; epoch <= 3; epoch++) {
+            for (int i = 0; i < 3; i++) {
+                run.send(4, BridgeCommand.Withdraw.transfer(run.bridge, ADDRESS, Amount.ofTokens(3)));
+            }
+            run.pass(2_000);
+            assertThat(run.vote(0, run.checkpoint(ROOT))).startsWith("COMMITMENT_MISMATCH");
+            Attestation.Checkpoint checkpoint =
+                    run.checkpoint(MerkleTree.of(run.state().leaves()).root());
+            assertThat(run.quorum(checkpoint)).isEmpty();
+            run.report(new ChainEvent.Anchored(epoch, checkpoint.digest(run.state()), 9));
+        }
+        assertThat(run.state().frontier().map(WithdrawalFrontier::size))
+                .isEqualTo(version == 2 ? Optional.empty() : Optional.of(9L));
+        run.world.all().forEach(Host::verify);
     }
 }

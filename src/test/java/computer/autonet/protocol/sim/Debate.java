@@ -445,6 +445,7 @@ final class Debate {
     }
 
     private void afterwards() {
+        var invariants = new MoneyInvariants(world);
         Amount spent = Amount.ZERO;
         for (Host<?, ?, ?> host : world.all()) {
             host.verify();
@@ -456,8 +457,12 @@ final class Debate {
                                 .isTrue());
             } else if (host.domain() instanceof DaoState.Founded dao) {
                 spent = spent.plus(afterwards(host, dao));
+                invariants.assertPaymentsCovered(host.id);
+                invariants.assertBounded(host.id, 50_000, 100);
             }
         }
+        invariants.assertEveryLockEnds();
+        invariants.assertNotSlashed(people.stream().map(person -> person.identity).toList(), DaoCommand.Join.PURPOSE);
         assertThat(world.invariants.inFlight().values()).containsOnly(BigInteger.ZERO);
         people.forEach(Party::checkReceipts);
     }

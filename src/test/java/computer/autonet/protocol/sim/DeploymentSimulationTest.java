@@ -20,6 +20,7 @@ import computer.autonet.protocol.charter.Procedure;
 import computer.autonet.protocol.charter.RollEntry;
 import computer.autonet.protocol.dao.DaoCommand;
 import computer.autonet.protocol.dao.DaoState;
+import computer.autonet.protocol.deployment.ActiveVersion;
 import computer.autonet.protocol.deployment.ApprovedTerms;
 import computer.autonet.protocol.deployment.DeploymentCommand;
 import computer.autonet.protocol.deployment.DeploymentRules;
@@ -31,6 +32,7 @@ import computer.autonet.protocol.deployment.ReplicaUsage;
 import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.law.Parameter;
 import computer.autonet.protocol.process.Command;
+import computer.autonet.protocol.process.Input;
 import computer.autonet.protocol.process.Outcome;
 import computer.autonet.protocol.proposal.ProposalCommand;
 import java.util.List;
@@ -39,6 +41,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A deployment on virtual time. Parties 0 to 2 are the circle, 3 is the watcher, and 4 to 8 are providers. */
@@ -206,6 +209,10 @@ class DeploymentSimulationTest {
             state().bills()
                     .forEach((provider, bill) ->
                             assertThat(balance(provider)).isEqualTo(FUNDS.plus(Amount.ofTokens(bill.periods()))));
+            var invariants = new MoneyInvariants(world);
+            invariants.assertReleasedBy(id);
+            invariants.assertNotSlashed(PEOPLE, "replica");
+            invariants.assertBounded(id, 4_000, 20);
             world.all().forEach(Host::verify);
         }
     }
@@ -298,6 +305,28 @@ class DeploymentSimulationTest {
         run.assertSettled();
     }
 
+    @ParameterizedTest
+    @CsvSource({"2, false, 0", "3, false, 1", "3, true, 0"})
+    void cloud04APeriodIsPaidAfterAnOutageBeyondTheBudgetsLockUnlessItWasWithdrawn(
+            int rules, boolean withdrawn, long paid) {
+        Run late = new Run(1, rules).approved();
+        late.lease(4);
+        late.periods(1, 4);
+        late.beat(4);
+        ActiveVersion active = late.state().active().orElseThrow();
+        late.world.host(late.id).downUntilMillis = active.untilMillis();
+        late.pass(active.untilMillis() - late.world.nowMillis() + PERIOD);
+        if (withdrawn) {
+            ProcessId treasury = late.world.account(new Identity(late.circle.hash()));
+            assertThat(late.send(5, treasury, new AccountCommand.Withdraw(active.lock())))
+                    .isEmpty();
+        }
+        late.world.offer(late.id, new Input.Tick(active.dueMillis()));
+        late.pass(LIFE);
+        assertThat(late.state().paid()).isEqualTo(Amount.ofTokens(paid));
+        late.assertSettled();
+    }
+
     @Test
     void anUnservedVersionExpiresWithOneEntry() {
         int entries = run.approved().world.host(run.id).journal.size();
@@ -309,7 +338,7 @@ class DeploymentSimulationTest {
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5, 6})
     void underFaultsAndALyingWatcherEveryUnitIsAccountedFor(long seed) {
-        Run faulty = new Run(seed, 2).approved();
+        Run faulty = new Run(seed, 2 + (int) seed % 2).approved();
         faulty.world.disturb(World.Faults.MANY);
         for (int step = 0; step < 400 && faulty.state().active().isPresent(); step++) {
             int party = faulty.world.random.nextInt(4, PEOPLE.size());
@@ -330,6 +359,7 @@ class DeploymentSimulationTest {
         faulty.world.calm();
         faulty.pass(3 * LIFE);
         assertThat(faulty.state().paid()).isGreaterThan(ONE);
+        new MoneyInvariants(faulty.world).assertPaymentsCovered(faulty.id);
         faulty.assertSettled();
     }
 }

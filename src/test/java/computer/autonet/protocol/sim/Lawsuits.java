@@ -357,6 +357,7 @@ final class Lawsuits {
             } else if (host.domain() instanceof CourtState.Founded state) {
                 assertThat(state.trials().values()).allMatch(Docket::over);
                 assertThat(state.convened()).isEmpty();
+                assertMoneyInvariants(host.id, state);
                 assertThat(state.resigned()).as("who resigned has left").isEmpty();
                 state.jurors().forEach((who, juror) -> {
                     assertThat(juror.risked()).as("no seat stays").isEqualTo(Amount.ZERO);
@@ -374,6 +375,32 @@ final class Lawsuits {
         assertThat(world.invariants.inFlight().values()).containsOnly(BigInteger.ZERO);
         assertThat(sums).isEqualTo(world.genesis.issued());
         people.forEach(Party::checkReceipts);
+    }
+
+    /** Only a juror that was silent or voted against the last ruling loses a bond. Ended trials keep no lock. */
+    private void assertMoneyInvariants(ProcessId id, CourtState.Founded state) {
+        var blameless = new ArrayList<>(people.stream().map(person -> person.identity).toList());
+        var invariants = new MoneyInvariants(world);
+        for (Docket docket : state.trials().values()) {
+            TrialState.Opened trial =
+                    world.read(docket.trial(), TrialState.Opened.class).orElseThrow();
+            trial.panels().stream()
+                    .flatMap(panel -> panel.seats().stream())
+                    .filter(seat -> seat.choice() == JurySeat.SILENT
+                            || (trial.ruling() != 0 && seat.choice() != trial.ruling()))
+                    .forEach(seat -> blameless.remove(seat.juror()));
+            invariants.assertBounded(docket.trial(), 20_000, 8);
+        }
+        invariants.assertNotSlashed(blameless, CourtCommand.Enlist.PURPOSE);
+        invariants.assertEveryLockEnds();
+        invariants.assertPaymentsCovered(id);
+        invariants.assertBounded(id, 20_000, 4 * PEOPLE);
+        people.forEach(person -> assertThat(world.read(world.account(person.identity), AccountState.class)
+                        .orElseThrow()
+                        .locks()
+                        .values())
+                .as("fees of ended trials")
+                .noneMatch(lock -> lock.purpose().equals(CourtCommand.Claim.PURPOSE)));
     }
 
     /** Trials that ended with a ruling, and how many panels they had. */

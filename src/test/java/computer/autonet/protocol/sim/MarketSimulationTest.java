@@ -63,6 +63,7 @@ class MarketSimulationTest {
         assertThat(sim.market.closeTab(key(BUYER), buyer.tab())).hasToString("1");
         sim.finish();
 
+        new MoneyInvariants(sim.workshop.world).assertBounded(sim.market.id(), 200_000, 8);
         assertThat(sim.profit(BUYER)).isEqualByComparingTo("-20");
         assertThat(sim.profit(CHEAP)).isEqualByComparingTo("16");
         assertThat(sim.total(SimulatedMarket.BENEFICIARY)).hasToString("4");
@@ -82,6 +83,7 @@ class MarketSimulationTest {
         MarketBuyer buyer = sim.buyer("1");
         assertThat(buyer.ask(QUESTION, 10).provider()).isEqualTo(address(CHEAP));
         cheap.close();
+        sim.atFault.add(CHEAP);
         submit(BUYER, sim.ask(buyer.tab(), CHEAP));
         assertThat(buyer.ask(QUESTION, 10).provider()).isEqualTo(address(DEAR));
         assertThat(sim.logged(MarketEvent.Missed.class))
@@ -132,6 +134,7 @@ class MarketSimulationTest {
                         overcharges ? HONEST.answer(request, units, cancelled).bytes() : request,
                         overcharges ? 20 : 10));
         var challenge = sim.challenge(sim.buyer("1").ask(QUESTION, 20).request());
+        sim.atFault.add(CHEAP);
         liar.leave();
         refused("NOT_YOURS", () -> sim.file(CHEAP, challenge));
         sim.file(BUYER, challenge);
@@ -143,6 +146,32 @@ class MarketSimulationTest {
         assertThat(sim.profit(CHEAP))
                 .as("the slash and the royalty")
                 .isEqualByComparingTo(overcharges ? "-20.004" : "-20.002");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void market15JurorsWhoCannotComputeAbstainAndThePaidAnswerIsTriedAgain(boolean lies) {
+        InferenceProvider provider = sim.serve(
+                CHEAP, "0.001", lies ? (request, units, cancelled) -> new MarketModel.Output(request, 10) : HONEST);
+        var challenge = sim.challenge(sim.buyer("0.01").ask(QUESTION, 10).request());
+        provider.leave();
+        sim.file(BUYER, challenge);
+        sim.judge((request, units, cancelled) -> {
+            throw new MarketModel.InvalidRequestException("MODEL_UNSUPPORTED", "unknown template filter", "upgrade");
+        });
+        sim.workshop.until(() -> sim.state().answered().isEmpty());
+        refused("NOT_YOURS", () -> sim.file(CHEAP, challenge));
+        sim.file(BUYER, challenge);
+        sim.judge();
+        if (lies) {
+            sim.atFault.add(CHEAP);
+        }
+        sim.finish();
+
+        assertThat(sim.logged(MarketEvent.Adjudged.class))
+                .map(adjudged -> adjudged.verdict().outcome())
+                .containsExactly(ChallengeOutcome.UNDECIDED, lies ? ChallengeOutcome.FALSE : ChallengeOutcome.STANDS);
+        assertThat(sim.profit(CHEAP)).isEqualByComparingTo(lies ? "-20.002" : "0.008");
     }
 
     @Test
@@ -298,7 +327,8 @@ class MarketSimulationTest {
     @Test
     void market07CrashesOfProviderAndHostsPayEachAnswerOnce() {
         sim.serve(CHEAP, "0.002", HONEST);
-        long tab = sim.buyer("2").tab();
+        sim.atFault.add(CHEAP);
+        long tab = sim.buyer("1.2").tab();
         World world = sim.workshop.world;
         world.disturb(new World.Faults(5, 5, 10, 10, 5));
         for (int i = 0; i < 60; i++) {

@@ -209,6 +209,10 @@ final class Puzzles {
             } else if (host.domain() instanceof ProblemState.Posed posed) {
                 assertThat(posed.teams()).isEmpty();
                 assertThat(posed.works()).isEmpty();
+                var invariants = new MoneyInvariants(world);
+                invariants.assertReleasedBy(host.id);
+                invariants.assertPaymentsCovered(host.id);
+                invariants.assertBounded(host.id, 20_000, 100);
             }
         }
         assertThat(world.invariants.inFlight().values()).containsOnly(BigInteger.ZERO);

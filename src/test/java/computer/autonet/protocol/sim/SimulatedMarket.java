@@ -20,6 +20,7 @@ import computer.autonet.engine.market.PublishedModels;
 import computer.autonet.port.market.MarketModel;
 import computer.autonet.protocol.account.AccountState;
 import computer.autonet.protocol.challenge.Challenge;
+import computer.autonet.protocol.court.CourtCommand;
 import computer.autonet.protocol.crypto.HybridKey;
 import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.market.MarketCommand;
@@ -27,10 +28,12 @@ import computer.autonet.protocol.market.MarketOffer;
 import computer.autonet.protocol.market.MarketProvider;
 import computer.autonet.protocol.market.MarketState;
 import computer.autonet.protocol.market.MarketTerms;
+import computer.autonet.protocol.market.MarketTrial;
 import computer.autonet.protocol.market.ProviderStatus;
 import computer.autonet.protocol.market.RequestSecret;
 import java.math.BigDecimal;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -53,6 +56,10 @@ final class SimulatedMarket {
     final ChallengeCourt court;
     final OwnerDataWorkshop workshop;
     final MarketClient market;
+
+    /** The providers that the test makes miss a deadline or lie. Nobody else may lose stake. */
+    final List<Integer> atFault = new ArrayList<>();
+
     private final Map<Hash, Amount> before = new HashMap<>();
 
     SimulatedMarket(long seed, World.Faults faults) {
@@ -141,15 +148,20 @@ final class SimulatedMarket {
     }
 
     void judge() {
+        judge(HONEST);
+    }
+
+    /** Lets jurors who run this model end all trials. */
+    void judge(MarketModel model) {
         List<ComputingJuror> jurors = court.enlisted.stream()
                 .map(juror -> new ComputingJuror(
                         workshop.client(),
                         key(juror),
                         court.court,
-                        List.of(new AnswerExaminer(workshop.client(), models(HONEST), Duration.ofHours(1))),
+                        List.of(new AnswerExaminer(workshop.client(), models(model), Duration.ofHours(1))),
                         court.log::add))
                 .toList();
-        for (int turn = 0; !state().trials().isEmpty(); turn++) {
+        for (int turn = 0; !state().trials().values().stream().allMatch(MarketTrial::isReopened); turn++) {
             assertThat(turn).as("%s", court.log).isLessThan(1_000);
             jurors.forEach(ComputingJuror::turn);
             workshop.pass(500);
@@ -183,6 +195,16 @@ final class SimulatedMarket {
         });
         workshop.until(() -> state().providers().isEmpty() && state().tabs().isEmpty());
         workshop.finish();
+        var invariants = new MoneyInvariants(workshop.world);
+        invariants.assertReleasedBy(market.id());
+        invariants.assertPaymentsCovered(market.id());
+        invariants.assertNotSlashed(
+                IntStream.rangeClosed(0, BUYER)
+                        .filter(person -> !atFault.contains(person))
+                        .mapToObj(OwnerDataWorkshop::identity)
+                        .toList(),
+                "inference",
+                CourtCommand.Enlist.PURPOSE);
     }
 
     Amount total(Hash owner) {

@@ -1,0 +1,148 @@
+package computer.autonet.protocol.rules;
+
+import static computer.autonet.protocol.rules.Bench.ALICE;
+import static computer.autonet.protocol.rules.Bench.BOB;
+import static computer.autonet.protocol.rules.Bench.accepted;
+import static computer.autonet.protocol.rules.Bench.account;
+import static computer.autonet.protocol.rules.Bench.refused;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import computer.autonet.base.Amount;
+import computer.autonet.base.Asset;
+import computer.autonet.base.Bytes;
+import computer.autonet.base.Hash;
+import computer.autonet.base.Identity;
+import computer.autonet.base.Kind;
+import computer.autonet.base.ProcessId;
+import computer.autonet.base.Tables;
+import computer.autonet.protocol.account.AccountCommand;
+import computer.autonet.protocol.account.Backing;
+import computer.autonet.protocol.account.Payment;
+import computer.autonet.protocol.challenge.ChallengeOutcome;
+import computer.autonet.protocol.challenge.ChallengeVerdict;
+import computer.autonet.protocol.crypto.HybridKey;
+import computer.autonet.protocol.crypto.Salt;
+import computer.autonet.protocol.law.Parameter;
+import computer.autonet.protocol.market.MarketCommand;
+import computer.autonet.protocol.market.MarketDebt;
+import computer.autonet.protocol.market.MarketEvent;
+import computer.autonet.protocol.market.MarketOffer;
+import computer.autonet.protocol.market.MarketRules;
+import computer.autonet.protocol.market.MarketState;
+import computer.autonet.protocol.market.MarketTerms;
+import computer.autonet.protocol.process.Code;
+import computer.autonet.protocol.process.Decision;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/** What a trial without a ruling leaves of a provider's liability (MARKET-15). Alice buys, and Bob sells and then leaves. */
+class MarketRetrialTest {
+    private static final ProcessId COURT = Bench.process(Kind.COURT, "court");
+    private static final Bytes SALT = Bytes.of(new byte[Salt.SIZE]);
+    private static final Amount PRICE = Amount.ofTokens(1);
+    private static final long WINDOW = 60_000;
+
+    private final Bench<MarketState, MarketCommand, MarketEvent> market =
+            new Bench<>(new MarketRules(), Bench.process(MarketRules.KIND, "market"));
+
+    private long request;
+
+    private static Backing lock(Identity owner) {
+        return new Backing(owner.address(), 1, "lock", Asset.ATN, Amount.ofTokens(200), Long.MAX_VALUE, Tables.empty());
+    }
+
+    private void answered(int rulesVersion) {
+        market.law = market.law.with(Parameter.RULES_VERSION, rulesVersion);
+        var terms = new MarketTerms(
+                Bench.process(Kind.PROJECT, "p"), COURT, 0, ALICE.address(), Optional.empty(), PRICE, WINDOW, WINDOW);
+        accepted(market.ask(account(ALICE), new MarketCommand.Found(ALICE, terms, Optional.empty())));
+        var offer = new MarketOffer(PRICE, 1, 1, HybridKey.ofSeed(new byte[HybridKey.SEED_SIZE]).publicKey());
+        accepted(market.ask(account(BOB), new MarketCommand.Join(offer, Optional.of(lock(BOB)))));
+        long tab = market.slot;
+        accepted(market.ask(account(ALICE), new MarketCommand.OpenTab(ALICE.address(), Optional.of(lock(ALICE)))));
+        request = market.slot;
+        Bytes envelope = HybridKey.encapsulate(offer.key(), new byte[HybridKey.ENTROPY_SIZE]).orElseThrow().ciphertext();
+        Hash saltHash = Hash.digest(SALT.toArray());
+        accepted(market.ask(
+                ALICE, new MarketCommand.Ask(tab, BOB.address(), 1, PRICE, 1, envelope, Bytes.EMPTY, saltHash, SALT)));
+        accepted(market.ask(BOB, new MarketCommand.Answer(request, 1, Bytes.EMPTY)));
+        accepted(market.ask(BOB, new MarketCommand.Leave()));
+    }
+
+    private Decision<MarketEvent> challenge() {
+        return market.ask(
+                COURT, new MarketCommand.ChallengeAnswer(request, request + 1, SALT, Optional.of(lock(ALICE))));
+    }
+
+    private void undecided() {
+        var verdict = new ChallengeVerdict(COURT, ChallengeOutcome.UNDECIDED);
+        accepted(market.ask(COURT, new MarketCommand.Adjudge(request, Optional.of(verdict))));
+    }
+
+    @Test
+    void underRulesVersion2TheOnlyChallengeIsUsedUp() {
+        answered(2);
+        accepted(challenge());
+        undecided();
+        refused(challenge(), Code.ALREADY_DONE);
+    }
+
+    @Test
+    void repeatedChallengesRunOneAtATimeAndDoNotProlongTheLiability() {
+        answered(3);
+        accepted(challenge());
+        undecided();
+        long end = market.nowMillis + WINDOW + Duration.ofDays(1).toMillis();
+        accepted(challenge());
+        refused(challenge(), Code.ALREADY_DONE);
+        market.deadline();
+        undecided();
+        assertThat(market.state.providers()).containsKey(BOB.address());
+
+        market.deadline();
+        assertThat(market.nowMillis).isEqualTo(end);
+        assertThat(market.sent(AccountCommand.Release.class)).hasSize(1);
+        assertThat(market.state.providers()).isEmpty();
+        refused(challenge(), Code.WRONG_PHASE);
+    }
+
+    @Test
+    void aTrialThatOutlastsTheLiabilityIsTheLast() {
+        answered(3);
+        accepted(challenge());
+        undecided();
+        market.deadline();
+        accepted(challenge());
+        market.nowMillis += Duration.ofDays(2).toMillis();
+        undecided();
+        assertThat(market.state.providers()).isEmpty();
+    }
+
+    @Test
+    void anOutageExtendsTheTimeForAnotherChallenge() {
+        answered(3);
+        accepted(challenge());
+        undecided();
+        long outage = Duration.ofDays(2).toMillis();
+        market.state = market.rules.extended(market.state, outage);
+        market.nowMillis += outage;
+        accepted(challenge());
+    }
+
+    @Test
+    void market16OnlyTheNewestDebtsAreKeptAndRefundsAreNoDebts() {
+        answered(3);
+        var pay = new AccountCommand.Pay(1, List.of(new Payment(BOB.address(), PRICE)));
+        market.bounce(account(BOB), pay);
+        assertThat(market.state.unpaid()).isEmpty();
+        IntStream.range(0, 300).forEach(i -> market.bounce(account(Bench.identity("buyer " + i)), pay));
+        market.bounce(account(ALICE), pay);
+        market.bounce(account(ALICE), pay);
+        assertThat(market.state.unpaid())
+                .hasSize(200)
+                .endsWith(new MarketDebt(account(ALICE), new Payment(BOB.address(), PRICE.plus(PRICE))));
+    }
+}
