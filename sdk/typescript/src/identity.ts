@@ -25,7 +25,7 @@ export interface VerifiedId {
 /** Checks a PEM chain or one DER certificate against the gateway's log, which also supplies missing issuers. */
 export async function verifyChain(gateway: Gateway, content: Uint8Array): Promise<VerifiedId> {
   const network = toHex(gateway.network.networkId);
-  const chain = parse(content);
+  const chain = withoutOwnLeaf(parse(content), network, gateway.nowMillis());
   const id = checkStructure(chain, network);
   const [tree = "", ...labels] = id.split("/");
   let holder = await readRow(gateway, tree, "");
@@ -72,6 +72,18 @@ function idOf(certificate: X509Certificate, network: string): string {
   if (!match || others.length) throw refused("CHAIN_INVALID", "a certificate lacks the SPIFFE URI of an Auto ID");
   if (match[1] !== network) throw refused("WRONG_NETWORK", `the chain is from network ${match[1]}`);
   return `autoid:${match[2]}`;
+}
+
+/** Checks and removes the leaf that an issuer signs for its own key. */
+function withoutOwnLeaf(chain: X509Certificate[], network: string, now: bigint): X509Certificate[] {
+  const [leaf, own] = chain;
+  if (!leaf || !own || leaf.ca || !own.ca || idOf(leaf, network) !== idOf(own, network)) return chain;
+  if (!leaf.publicKey.equals(own.publicKey)) throw refused("NOT_IN_LOG", "the leaf does not have its id's key");
+  if (now > Date.parse(leaf.validTo)) throw refused("EXPIRED", "the leaf has expired");
+  if (!(now >= Date.parse(leaf.validFrom) && leaf.verify(own.publicKey))) {
+    throw refused("CHAIN_INVALID", "the leaf is not signed by its id, or is not valid yet");
+  }
+  return chain.slice(1);
 }
 
 function checkStructure(chain: X509Certificate[], network: string): string {

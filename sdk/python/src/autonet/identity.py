@@ -47,6 +47,7 @@ def verify_chain(gateway: Gateway, chain: bytes) -> VerifiedId:
 
 def _verify(gateway: Gateway, chain: list[x509.Certificate]) -> VerifiedId:
     network, now = gateway.network.network_id.hex(), gateway.now_millis()
+    chain = _without_own_leaf(chain, network, now)
     holder = _check_structure(chain, network)
     tree, *labels = holder.split("/")
     rows = [_row(gateway, tree, "/".join(["", *labels[:depth]])) for depth in range(len(labels) + 1)]
@@ -94,12 +95,33 @@ def _id_of(certificate: x509.Certificate, network: str) -> str:
     return f"autoid:{match[2]}"
 
 
+def _is_ca(certificate: x509.Certificate) -> bool:
+    return certificate.extensions.get_extension_for_class(x509.BasicConstraints).value.ca
+
+
+def _without_own_leaf(chain: list[x509.Certificate], network: str, now: int) -> list[x509.Certificate]:
+    """Checks and removes the leaf that an issuer signs for its own key."""
+    if len(chain) == 1:
+        return chain
+    leaf, own = chain[:2]
+    if _id_of(leaf, network) != _id_of(own, network) or _is_ca(leaf) or not _is_ca(own):
+        return chain
+    if leaf.public_key() != own.public_key():
+        raise _refused("NOT_IN_LOG", "the leaf does not have its id's key")
+    if now > leaf.not_valid_after_utc.timestamp() * 1000:
+        raise _refused("EXPIRED", "the leaf has expired")
+    if now < leaf.not_valid_before_utc.timestamp() * 1000:
+        raise _refused("CHAIN_INVALID", "the leaf is not valid yet")
+    leaf.verify_directly_issued_by(own)
+    return chain[1:]
+
+
 def _check_structure(chain: list[x509.Certificate], network: str) -> str:
     ids = [_id_of(certificate, network) for certificate in chain]
     for index in range(1, len(chain)):
         if ids[index] != ids[index - 1].rpartition("/")[0]:
             raise _refused("CHAIN_OUT_OF_ORDER", "a certificate is not followed by its parent's")
-        if not chain[index].extensions.get_extension_for_class(x509.BasicConstraints).value.ca:
+        if not _is_ca(chain[index]):
             raise _refused("ISSUED_BY_LEAF", "an issuer may not issue certificates")
     return ids[0]
 

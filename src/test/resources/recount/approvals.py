@@ -34,7 +34,7 @@ def approved(log, motions, told):
             locks[one(lock, 1)] = isqrt(units) if people else units, one(lock, 6)
         elif action == 'Approve':
             slates[sender] = numbers(one(body, 1))
-        elif action in ('Leave', 'Strike'):
+        elif action in ('Leave', 'Strike', 'EndKey'):
             gone = [one(body, 1) or sender]
         elif action == 'Conclude':
             past.add(one(body, 1))

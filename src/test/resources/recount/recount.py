@@ -29,6 +29,14 @@ class Ballots:
             self.given[member] = to, weight
             self.weigh(to, weight)
 
+    def exclude(self, member):
+        """VOTE-16: its ballot goes, with all weight that it gave or was given."""
+        for giver in [member] + [giver for giver, (to, _) in self.given.items() if to == member]:
+            self.give(giver, 0)
+        if member in self.rankings:
+            self.weigh(member, -self.own.pop(member))
+            del self.rankings[member]
+
     def cast(self, member, weight, ranking):
         self.give(member, 0)
         carried = self.weights[member] - self.own[member]
@@ -91,11 +99,13 @@ def recount(log):
                         break
                 if member not in ballots.rankings:
                     ballots.give(member, weight, one(on, 1))
+        elif action == 'Exclude':
+            ballots.exclude(one(body, 1))
         elif action == 'Tick':
             ended = time
         elif action == 'Settle':
             settled = sent, 1 in body
-        if action in ('Vote', 'Represent'):
+        if action in ('Vote', 'Represent') or action == 'Exclude' and ballots.piles:
             result = count(ballots.piles, len(motion[8]))
             now = result[0] if adopts(rule, int(one(roll, 2)), *result[1:3]) else 0
             lead, since = (lead, since) if now == lead else (now, time)

@@ -64,6 +64,8 @@ final class Approvals {
         } else if (command instanceof DaoCommand.Join join) {
             Backing lock = join.backing().orElseThrow();
             locks.put(new Identity(lock.owner()), lock);
+        } else if (command instanceof DaoCommand.EndKey ended) {
+            remove(ended.member());
         }
     }
 

@@ -71,6 +71,17 @@ final class Ballots {
         put(member, new Ballot(ranking, weight, before.carried()));
     }
 
+    /** VOTE-16: removes a key's ballot, its delegated weight, and the weight delegated to it. */
+    void exclude(Identity member) {
+        takeBack(member);
+        Ballot before = cast.remove(member);
+        if (before != null) {
+            piles.merge(before.ranking(), before.whole(), Amount::minus);
+            own = own.minus(before.own());
+            given.values().removeIf(weight -> weight.to().equals(member));
+        }
+    }
+
     /** One who has not voted is represented by one who has. */
     void give(Identity member, Amount weight, Identity to) {
         takeBack(member);

@@ -132,6 +132,9 @@ public final class Recount {
                 motion = Optional.of(open.motion());
             } else if (ask.command() instanceof ProposalCommand.Judge judge) {
                 judged = judge.adopted();
+            } else if (ask.command() instanceof ProposalCommand.Exclude exclude) {
+                ballots.exclude(exclude.member());
+                lead(entry.timestampMillis());
             }
         } else if (entry.input() instanceof Input.Signed signed) {
             if (signed.command() instanceof ProposalCommand.Vote vote) {

@@ -116,7 +116,7 @@ public final class RollBook {
             Voter voter = members.get(at);
             Optional<Delegation> next =
                     voter == null ? Optional.empty() : voter.delegation(motion.topic(), motion.openedMillis());
-            if (next.isEmpty()) {
+            if (next.isEmpty() || motion.excludes(at)) {
                 return Optional.empty();
             }
             way.add(entry(at).orElseThrow());

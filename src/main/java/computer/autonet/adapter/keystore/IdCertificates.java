@@ -55,6 +55,11 @@ public final class IdCertificates {
                     .build();
         }
 
+        /** The same id and key as a leaf. Its name differs, or TLS tools would take its certificate for self-signed. */
+        public Subject leaf() {
+            return new Subject(uri, "SPIFFE leaf", key, false);
+        }
+
         private byte[] keyId() {
             return Arrays.copyOf(Hash.digest(key.toArray()).toArray(), KEY_ID_BYTES);
         }

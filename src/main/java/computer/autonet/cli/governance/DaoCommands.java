@@ -87,7 +87,7 @@ public final class DaoCommands implements Runnable {
     public void run() {
         throw new ParameterException(
                 spec.commandLine(),
-                "give a command: create, list, show, watch, join, assemble, approve, leave, register, strike or recount");
+                "give a command: create, list, show, watch, join, assemble, approve, leave, register, link, strike or recount");
     }
 
     @Command(
@@ -520,6 +520,23 @@ public final class DaoCommands implements Runnable {
         return IdLookup.isId(person)
                 ? act(output, gateway, signer, dao, (session, id) -> new MemberIds(session).register(id, person))
                 : act(output, gateway, signer, dao, new DaoCommand.Register(identity(signer, person)));
+    }
+
+    @Command(
+            name = "link",
+            mixinStandardHelpOptions = true,
+            description = {
+                "Link a registered member to its Auto ID, so that revoking the id ends its vote.",
+                "Sign as the member or a registrar. Anybody can repeat a link to have the id checked again."
+            },
+            footer = "Example: autonet dao link dao:1234abcd autoid:5678abcd/ann --as ann")
+    int link(
+            @Mixin OutputOptions output,
+            @Mixin GatewayOptions gateway,
+            @Mixin SignerOptions signer,
+            @Parameters(index = "0", paramLabel = "ID", description = "The organisation.") String dao,
+            @Parameters(index = "1", paramLabel = "AUTOID", description = "The member's Auto ID.") String member) {
+        return act(output, gateway, signer, dao, (session, id) -> new MemberIds(session).link(id, member));
     }
 
     @Command(

@@ -8,6 +8,7 @@ import computer.autonet.protocol.autoid.IdLineage;
 import computer.autonet.protocol.autoid.IdRow;
 import computer.autonet.protocol.dao.DaoCommand;
 import computer.autonet.protocol.dao.DaoState;
+import computer.autonet.protocol.process.RulesFeature;
 import computer.autonet.protocol.proposal.ProposalEvent;
 import computer.autonet.terminal.CliException;
 import computer.autonet.terminal.IdLookup;
@@ -17,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /** Relates the keys that organisations know to Auto IDs. */
 final class MemberIds {
@@ -28,7 +30,7 @@ final class MemberIds {
         this.ids = new IdLookup(session);
     }
 
-    /** Registers the id's current key, unless a former key would give it a second vote. */
+    /** Registers the id's current key, unless a former key would give it a second vote. Links it if the rules can. */
     DaoCommand register(ProcessId dao, String text) {
         AutoId id = ids.exact(text);
         IdRow row = ids.active(id);
@@ -38,22 +40,40 @@ final class MemberIds {
         }
         if (registeredKey(dao, id).isPresent()) {
             throw CliException.users(
-                    "ALREADY_JOINED", id + " is a member", "after a change of key, run dao strike first");
+                    "ALREADY_JOINED", id + " is a member", "if it is one with a former key, run dao link or dao strike first");
         }
-        return new DaoCommand.Register(row.holder());
+        boolean links = RulesFeature.REVOKED_VOTERS.isEnacted(
+                session.await(session.client().law()));
+        return new DaoCommand.Register(row.holder(), links ? Optional.of(id.tree()) : Optional.empty());
+    }
+
+    /** Links the member that has, or had, this id. A key that has left but is still linked is checked again. */
+    DaoCommand link(ProcessId dao, String text) {
+        session.require(RulesFeature.REVOKED_VOTERS);
+        AutoId id = ids.exact(text);
+        Identity key = registeredKey(dao, id)
+                .or(() -> keyOf(id, DaoCommands.founded(session, dao).linkedTrees().keySet()))
+                .orElseThrow(() -> notAMember(text));
+        return new DaoCommand.Link(key, id.tree());
     }
 
     DaoCommand strike(ProcessId dao, String text) {
-        return new DaoCommand.Strike(registeredKey(dao, ids.exact(text))
-                .orElseThrow(() ->
-                        CliException.users("NOT_A_MEMBER", "no key of " + text + " is a member", "see dao show")));
+        return new DaoCommand.Strike(registeredKey(dao, ids.exact(text)).orElseThrow(() -> notAMember(text)));
+    }
+
+    private static CliException notAMember(String id) {
+        return CliException.users("NOT_A_MEMBER", "no key of " + id + " is a member", "see dao show");
     }
 
     private Optional<Identity> registeredKey(ProcessId dao, AutoId id) {
         var unused = DaoCommands.founded(session, dao);
+        return keyOf(id, ids.wholeState(dao, DaoState.Founded.class).members().keySet());
+    }
+
+    private Optional<Identity> keyOf(AutoId id, Set<Identity> keys) {
         Map<Identity, String> paths =
                 ids.wholeState(id.tree(), AutoidState.class).keys();
-        return ids.wholeState(dao, DaoState.Founded.class).members().keySet().stream()
+        return keys.stream()
                 .filter(key -> id.path().equals(paths.get(key)))
                 .findFirst();
     }

@@ -31,6 +31,7 @@ record OpenVote(ProcessId proposal, String title, long endsMillis) {
 
     private static boolean lacks(Session session, ProposalState.Voting voting, Identity member) {
         return !voting.ballots().containsKey(member)
+                && !voting.motion().excludes(member)
                 && !voting.represented().containsKey(member)
                 && ProposalCommands.book(session, voting.motion())
                         .ballot(member)

@@ -56,6 +56,13 @@ final class ProposalReport {
         if (put instanceof ProposalState.Voting voting) {
             report.with("votes", votes(voting, asset));
         }
+        if (!motion.excluded().isEmpty()) {
+            report.with(
+                    "excluded keys",
+                    motion.excluded().stream()
+                            .map(key -> new Report().with("key", key))
+                            .toList());
+        }
         List<Report> remarks = new ArrayList<>();
         put.remarks()
                 .forEach((number, remark) -> remarks.add(new Report()

@@ -69,11 +69,23 @@ final class ChainFiles {
                 "CHAIN_UNREADABLE", file + " " + cause, "give a chain in PEM or DER, such as tls.crt from id export");
     }
 
-    static void write(Path folder, IdLineage lineage) throws IOException {
+    /** From the holder to the root. */
+    private static List<String> blocks(IdLineage lineage) {
         List<String> blocks = new ArrayList<>();
         lineage.rows()
                 .forEach(
                         row -> blocks.add(0, pem("CERTIFICATE", row.credential().certificate())));
+        return blocks;
+    }
+
+    /** Writes an issuer's leaf, followed by its chain. */
+    static void writeLeaf(Path folder, Bytes leaf, IdLineage lineage) throws IOException {
+        String chain = pem("CERTIFICATE", leaf) + String.join("", blocks(lineage));
+        OutputFile.writeBytes(folder.resolve("svid.crt"), chain.getBytes(StandardCharsets.US_ASCII));
+    }
+
+    static void write(Path folder, IdLineage lineage) throws IOException {
+        List<String> blocks = blocks(lineage);
         Files.createDirectories(folder);
         OutputFile.writeBytes(folder.resolve("tls.crt"), String.join("", blocks).getBytes(StandardCharsets.US_ASCII));
         OutputFile.writeBytes(

@@ -66,6 +66,18 @@ record IdOperations(Session session, IdLookup ids, AutoId id, SigningKey signer)
         submit(new AutoidCommand.Certify(row.path(), row.credential().key(), certificate, untilMillis));
     }
 
+    /** Signs a leaf for an issuer's own key, since SPIFFE peers reject a CA certificate. It is not recorded (AUTOID-09). */
+    Bytes leaf(IdRow row) {
+        IdCertificates.Subject own = subject(row);
+        return IdCertificates.sign(
+                own.leaf(),
+                own,
+                signer,
+                hosts(row),
+                Instant.ofEpochMilli(session.nowMillis()),
+                IdChainVerifier.recorded(row).getNotAfter().toInstant());
+    }
+
     /** Certifies the id if it has the expected key. */
     void certify(Identity expected, IdCertificateOptions options) throws IOException {
         IdLineage lineage = lineage();

@@ -140,7 +140,8 @@ final class IdQueryCommands {
         @Option(
                 names = "--key",
                 paramLabel = "NAME",
-                description = "Also write this private key, unencrypted (tls.key).")
+                description = 
+                        "Also write this private key, unencrypted (tls.key), and for an issuer a chain for SPIFFE peers (svid.crt).")
         @Nullable
         String name;
 
@@ -165,6 +166,9 @@ final class IdQueryCommands {
                 ChainFiles.write(out, lineage);
                 if (key != null) {
                     ChainFiles.writeKey(out, key);
+                    if (lineage.row().issuer()) {
+                        ChainFiles.writeLeaf(out, new IdOperations(session, ids, id, key).leaf(lineage.row()), lineage);
+                    }
                 }
                 output.print(IdReport.of(session, id).with("folder", out));
             }

@@ -48,6 +48,7 @@ public final class IdChainVerifier {
 
     /**
      * Verifies a chain that runs from the holder to the root. A single certificate is completed from the log.
+     * An issuer may put its own leaf first.
      *
      * @throws RefusedException with the reason as its code
      */
@@ -61,6 +62,10 @@ public final class IdChainVerifier {
                     "the chain has " + chain.size() + " certificates, and the limit is " + AutoidRules.MAX_DEPTH);
         }
         try {
+            if (beginsWithOwnLeaf(chain)) {
+                checkOwnLeaf(chain.get(0), chain.get(1), nowMillis);
+                return verify(chain.subList(1, chain.size()), nowMillis);
+            }
             AutoId id = checkStructure(chain);
             IdLineage lineage = log.apply(id).orElseThrow(() -> refused("NOT_IN_LOG", id + " was never issued"));
             IdStatus status = lineage.status(nowMillis);
@@ -99,6 +104,26 @@ public final class IdChainVerifier {
                     "the key of " + row.description() + " has no readable certificate",
                     "have its issuer run id renew");
         }
+    }
+
+    private boolean beginsWithOwnLeaf(List<X509Certificate> chain) throws GeneralSecurityException {
+        return chain.size() > 1
+                && chain.get(0).getBasicConstraints() < 0
+                && chain.get(1).getBasicConstraints() >= 0
+                && idOf(chain.get(0)).equals(idOf(chain.get(1)));
+    }
+
+    /** The leaf must have the recorded key: with any other, a handshake would not show that the peer holds the id. */
+    private static void checkOwnLeaf(X509Certificate leaf, X509Certificate own, long nowMillis)
+            throws GeneralSecurityException {
+        if (!leaf.getPublicKey().equals(own.getPublicKey())) {
+            throw refused("NOT_IN_LOG", "the leaf does not have its id's key");
+        }
+        if (nowMillis > leaf.getNotAfter().toInstant().toEpochMilli()) {
+            throw refused("EXPIRED", "the leaf has expired");
+        }
+        leaf.checkValidity(Date.from(Instant.ofEpochMilli(nowMillis)));
+        leaf.verify(own.getPublicKey());
     }
 
     private AutoId checkStructure(List<X509Certificate> chain) throws GeneralSecurityException {

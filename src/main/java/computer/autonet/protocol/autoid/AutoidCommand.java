@@ -91,4 +91,12 @@ public sealed interface AutoidCommand extends Command {
 
     /** From the payer's tree: asks whether the id at the path has authorised the payer. */
     record Confirm(String path, String payerPath, String scope, long payment) implements AutoidCommand {}
+
+    /** From an organisation: asks to be told when this key's id ends, or at once if it has. */
+    record Watch(Identity member) implements AutoidCommand {
+        @Override
+        public String path() {
+            return "";
+        }
+    }
 }

@@ -5,6 +5,7 @@ import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
 import computer.autonet.base.Tables;
 import computer.autonet.protocol.process.Event;
+import java.util.List;
 import java.util.Optional;
 
 /** A change to a tree of Auto IDs. */
@@ -64,6 +65,25 @@ public sealed interface AutoidEvent extends Event {
         @Override
         public AutoidState evolve(AutoidState state) {
             return state.update(path, row -> row.withAuthorization(authorization, atMillis));
+        }
+    }
+
+    record WatchersChanged(String path, List<IdWatcher> watchers) implements AutoidEvent {
+        public WatchersChanged {
+            watchers = List.copyOf(watchers);
+        }
+
+        @Override
+        public AutoidState evolve(AutoidState state) {
+            return state.update(path, row -> row.withWatchers(watchers));
+        }
+    }
+
+    /** A sweep begins, advances or, if empty, ends. */
+    record SweepChanged(Optional<IdSweep> sweep) implements AutoidEvent {
+        @Override
+        public AutoidState evolve(AutoidState state) {
+            return new AutoidState(state.recovery(), state.rows(), state.keys(), state.payments(), sweep);
         }
     }
 

@@ -11,16 +11,19 @@ import java.util.Optional;
 record AutoidHandler(AutoidState state, IdLineage lineage, Context context) {
     Decision<AutoidEvent> decide(AutoidCommand command) {
         var payments = new IdPaymentHandler(state, context);
-        if (command instanceof AutoidCommand.Confirm confirm) {
+        var watches = new IdWatchHandler(state, context);
+        if (command instanceof AutoidCommand.Watch watch) {
+            return watches.watch(watch.member());
+        } else if (command instanceof AutoidCommand.Confirm confirm) {
             return payments.confirm(lineage, confirm);
         } else if (command instanceof AutoidCommand.Certify certify) {
             return certify(certify);
         } else if (command instanceof AutoidCommand.Rotate rotate) {
-            return rotate(rotate);
+            return watches.ending(rotate(rotate), lineage.row(), false);
         } else if (command instanceof AutoidCommand.Revoke) {
-            return revoke();
+            return watches.ending(revoke(), lineage.row(), true);
         } else if (command instanceof AutoidCommand.Recover recover) {
-            return recover(recover);
+            return watches.ending(recover(recover), lineage.row(), true);
         } else if (command instanceof AutoidCommand.Allow allow) {
             return allow(allow);
         } else if (command instanceof AutoidCommand.Authorize authorize) {

@@ -12,6 +12,7 @@ import computer.autonet.protocol.process.Event;
 import computer.autonet.protocol.process.Refusal;
 import computer.autonet.protocol.process.Rules;
 import java.util.List;
+import java.util.OptionalLong;
 
 /** The rules of a tree of Auto IDs. They treat certificates as opaque bytes. */
 public final class AutoidRules implements Rules<AutoidState, AutoidCommand, AutoidEvent> {
@@ -25,6 +26,8 @@ public final class AutoidRules implements Rules<AutoidState, AutoidCommand, Auto
     static final int MAX_KEYS = 250_000;
     static final int MAX_AUTHORIZATIONS = 64;
     static final int MAX_PAYMENTS = 1_024;
+    static final int MAX_WATCHERS = 64;
+    static final int MAX_SWEPT_ROWS = 2_048;
 
     @Override
     public Kind kind() {
@@ -62,6 +65,22 @@ public final class AutoidRules implements Rules<AutoidState, AutoidCommand, Auto
     @Override
     public AutoidState evolve(AutoidState state, AutoidEvent event) {
         return event.evolve(state);
+    }
+
+    @Override
+    public OptionalLong deadlineMillis(AutoidState state) {
+        return state.sweep().stream().mapToLong(IdSweep::dueMillis).findFirst();
+    }
+
+    /** Nobody needs time before a sweep's next step. */
+    @Override
+    public boolean keepsSchedule(AutoidState state) {
+        return true;
+    }
+
+    @Override
+    public Decision.Accepted<AutoidEvent> onDeadline(AutoidState state, Context context) {
+        return new IdWatchHandler(state, context).sweep();
     }
 
     @Override

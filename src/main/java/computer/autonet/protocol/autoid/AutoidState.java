@@ -18,7 +18,8 @@ public record AutoidState(
         Optional<Identity> recovery,
         SortedMap<Hash, IdRow> rows,
         SortedMap<Identity, String> keys,
-        SortedMap<Long, IdPayment> payments) {
+        SortedMap<Long, IdPayment> payments,
+        Optional<IdSweep> sweep) {
     public static final AutoidState NONE =
             new AutoidState(Optional.empty(), Tables.empty(), Tables.empty(), Tables.empty());
 
@@ -26,6 +27,15 @@ public record AutoidState(
         rows = Tables.copyOf(rows);
         keys = Tables.copyOf(keys);
         payments = Tables.copyOf(payments);
+    }
+
+    /** Without a sweep. */
+    public AutoidState(
+            Optional<Identity> recovery,
+            SortedMap<Hash, IdRow> rows,
+            SortedMap<Identity, String> keys,
+            SortedMap<Long, IdPayment> payments) {
+        this(recovery, rows, keys, payments, Optional.empty());
     }
 
     public Optional<IdLineage> lineage(String path) {
@@ -38,7 +48,8 @@ public record AutoidState(
                 recovery,
                 Tables.with(rows, Hash.digest(row.path()), row),
                 keys.containsKey(holder) ? keys : Tables.with(keys, holder, row.path()),
-                payments);
+                payments,
+                sweep);
     }
 
     AutoidState update(String path, UnaryOperator<IdRow> change) {
@@ -46,6 +57,6 @@ public record AutoidState(
     }
 
     AutoidState withPayments(SortedMap<Long, IdPayment> next) {
-        return new AutoidState(recovery, rows, keys, next);
+        return new AutoidState(recovery, rows, keys, next, sweep);
     }
 }

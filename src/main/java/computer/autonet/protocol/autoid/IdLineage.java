@@ -68,6 +68,11 @@ public record IdLineage(List<IdRow> rows) {
         return 0;
     }
 
+    /** Whether the id or an ancestor is revoked, or was recovered after this slot. */
+    boolean endedSince(long slot) {
+        return rows.stream().anyMatch(row -> row.revokedBy() > 0 || row.recoveredSlot() > slot);
+    }
+
     /** AUTOID-08: whether this side's authorisation is in force. */
     public boolean authorizes(AutoId peer, String scope, long nowMillis) {
         long recovered = rows.stream().mapToLong(IdRow::recoveredSlot).max().orElseThrow();

@@ -13,6 +13,7 @@ import java.util.stream.Stream;
  * @param issuer whether it may issue ids
  * @param revokedBy the highest {@link IdLineage#rank} that revoked it; 0 if it is not revoked
  * @param recoveredSlot of its last recovery; 0 if there was none
+ * @param watchers the organisations in which its current key is a member
  */
 public record IdRow(
         String path,
@@ -23,9 +24,25 @@ public record IdRow(
         int revokedBy,
         long recoveredSlot,
         Optional<IdAllowance> allowance,
-        List<PeerAuthorization> authorizations) {
+        List<PeerAuthorization> authorizations,
+        List<IdWatcher> watchers) {
     public IdRow {
         authorizations = List.copyOf(authorizations);
+        watchers = List.copyOf(watchers);
+    }
+
+    /** Without watchers. */
+    public IdRow(
+            String path,
+            String label,
+            HolderKind kind,
+            boolean issuer,
+            IdCredential credential,
+            int revokedBy,
+            long recoveredSlot,
+            Optional<IdAllowance> allowance,
+            List<PeerAuthorization> authorizations) {
+        this(path, label, kind, issuer, credential, revokedBy, recoveredSlot, allowance, authorizations, List.of());
     }
 
     /** A row without a certificate. */
@@ -53,20 +70,25 @@ public record IdRow(
     }
 
     IdRow withCredential(IdCredential next) {
-        return new IdRow(path, label, kind, issuer, next, revokedBy, recoveredSlot, allowance, authorizations);
+        return new IdRow(path, label, kind, issuer, next, revokedBy, recoveredSlot, allowance, authorizations, watchers);
     }
 
     IdRow revoked(int rank) {
-        return new IdRow(path, label, kind, issuer, credential, rank, recoveredSlot, allowance, authorizations);
+        return new IdRow(path, label, kind, issuer, credential, rank, recoveredSlot, allowance, authorizations, watchers);
     }
 
     IdRow recovered(long slot) {
-        return new IdRow(path, label, kind, issuer, credential, 0, slot, allowance, List.of());
+        return new IdRow(path, label, kind, issuer, credential, 0, slot, allowance, List.of(), watchers);
     }
 
     IdRow withAllowance(IdAllowance next) {
         return new IdRow(
-                path, label, kind, issuer, credential, revokedBy, recoveredSlot, Optional.of(next), authorizations);
+                path, label, kind, issuer, credential, revokedBy, recoveredSlot, Optional.of(next), authorizations, watchers);
+    }
+
+    IdRow withWatchers(List<IdWatcher> next) {
+        return new IdRow(
+                path, label, kind, issuer, credential, revokedBy, recoveredSlot, allowance, authorizations, next);
     }
 
     /** Replaces the authorisation of the same peer and scope, and drops those that have ended. */
@@ -76,6 +98,6 @@ public record IdRow(
                         Stream.of(next))
                 .filter(each -> each.untilMillis() > nowMillis)
                 .toList();
-        return new IdRow(path, label, kind, issuer, credential, revokedBy, recoveredSlot, allowance, kept);
+        return new IdRow(path, label, kind, issuer, credential, revokedBy, recoveredSlot, allowance, kept, watchers);
     }
 }

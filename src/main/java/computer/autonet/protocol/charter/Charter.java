@@ -9,6 +9,7 @@ import computer.autonet.base.Tables;
 import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.law.Unit;
 import computer.autonet.protocol.process.Code;
+import computer.autonet.protocol.process.DistinctEntries;
 import computer.autonet.protocol.process.Refusal;
 import computer.autonet.protocol.process.RulesFeature;
 import java.time.Duration;
@@ -82,6 +83,14 @@ public record Charter(
     /** Why the network's rules are too old for this charter. */
     public Optional<Refusal> unsupported(Law law) {
         return judges.flatMap(court -> RulesFeature.CHARTER_JUDGES.unlessEnacted(law));
+    }
+
+    /** CHARTER-13: the refusal of a new charter with a repeated entry. A charter that is in force keeps its repeats. */
+    public Optional<Refusal> repeats(Law law) {
+        return veto.flatMap(right -> DistinctEntries.refusal(law, "veto holders", right.holders()))
+                .or(() -> DistinctEntries.refusal(law, "registrars", electorate.registrars()))
+                .or(() -> DistinctEntries.refusal(law, "moderators", moderators))
+                .or(() -> DistinctEntries.refusal(law, "topics", topics));
     }
 
     /** How long a proposal binds members' pledges. With judges, the referral and the trial each get as long as the procedure. */

@@ -66,7 +66,9 @@ public sealed interface DaoCommand extends Command {
         /** DAO-01. */
         @Override
         public Optional<Refusal> unfit(Backing value, Context context) {
-            return charter.unsupported(context.law()).or(() -> DaoRules.unfit(this));
+            return charter.unsupported(context.law())
+                    .or(() -> DaoRules.unfit(this))
+                    .or(() -> charter.repeats(context.law()));
         }
 
         @Override
@@ -115,8 +117,17 @@ public sealed interface DaoCommand extends Command {
         }
     }
 
-    /** Signed by a registrar: this key is a person's, and the person has no other here. */
-    record Register(Identity person) implements DaoCommand, Act {
+    /**
+     * Signed by a registrar: this key is a person's, and the person has no other here.
+     *
+     * @param tree in which the key has an Auto ID, to which the membership is then linked (DAO-13)
+     */
+    record Register(Identity person, Optional<ProcessId> tree) implements DaoCommand, Act {
+        /** Without an Auto ID. */
+        public Register(Identity person) {
+            this(person, Optional.empty());
+        }
+
         @Override
         public <R> R accept(Visitor<R> visitor) {
             return visitor.on(this);
@@ -235,6 +246,22 @@ public sealed interface DaoCommand extends Command {
         }
     }
 
+    /** Links a member to its Auto ID in a tree. Anybody may repeat an existing link, which asks the tree again (DAO-13). */
+    record Link(Identity member, ProcessId tree) implements DaoCommand, Act {
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.on(this);
+        }
+    }
+
+    /** From a member's tree: the key was replaced, or its Auto ID was revoked or suspended. */
+    record EndKey(Identity member) implements DaoCommand {
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.on(this);
+        }
+    }
+
     /** An answer to each command. */
     interface Visitor<R> {
         R on(Found command);
@@ -260,5 +287,9 @@ public sealed interface DaoCommand extends Command {
         R on(Name command);
 
         R on(Enrol command);
+
+        R on(Link command);
+
+        R on(EndKey command);
     }
 }

@@ -78,6 +78,16 @@ public sealed interface DaoEvent extends Event {
         }
     }
 
+    /** A key is linked to its Auto ID in this tree or, if that is empty, to none any more. */
+    record Linked(Identity member, Optional<ProcessId> tree) implements DaoEvent {
+        @Override
+        public Founded evolve(Founded state) {
+            var links = new IdLinks(tree.map(next -> Tables.with(state.linkedTrees(), member, next))
+                    .orElseGet(() -> Tables.without(state.linkedTrees(), member)));
+            return DaoStateCopy.of(state, copy -> copy.links = Optional.of(links));
+        }
+    }
+
     /** Whoever could have back by then what it had locked is no member any more. */
     record Lapsed(long untilMillis) implements DaoEvent {
         @Override
@@ -94,6 +104,22 @@ public sealed interface DaoEvent extends Event {
                     .map(next -> Tables.with(before.delegations(), topic, next))
                     .orElseGet(() -> Tables.without(before.delegations(), topic));
             return state.with(member, before.delegating(after));
+        }
+    }
+
+    /** All delegations to a key end. Otherwise it would vote for these members as their agent. */
+    record DelegateRemoved(Identity delegate) implements DaoEvent {
+        @Override
+        public Founded evolve(Founded state) {
+            Founded next = state;
+            for (var member : state.members().entrySet()) {
+                for (var topic : member.getValue().delegations().entrySet()) {
+                    if (topic.getValue().to().equals(delegate)) {
+                        next = new Delegated(member.getKey(), topic.getKey(), Optional.empty()).evolve(next);
+                    }
+                }
+            }
+            return next;
         }
     }
 

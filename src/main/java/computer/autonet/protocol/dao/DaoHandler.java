@@ -166,7 +166,20 @@ record DaoHandler(DaoState.Founded state, Context context) implements DaoCommand
         Amount weight = charter().electorate().locks().isPresent() ? Amount.ZERO : Electorate.VOICE;
         DaoTransition conduct = conduct();
         conduct.record(new DaoEvent.Joined(command.person(), new Voter(weight, Optional.empty(), Tables.empty())));
-        return conduct.accepted();
+        return command.tree().isPresent()
+                ? new IdLinkHandler(conduct, context)
+                        .link(command.person(), command.tree().get())
+                : conduct.accepted();
+    }
+
+    @Override
+    public Decision<DaoEvent> on(DaoCommand.Link command) {
+        return new IdLinkHandler(conduct(), context).link(command.member(), command.tree());
+    }
+
+    @Override
+    public Decision<DaoEvent> on(DaoCommand.EndKey command) {
+        return new IdLinkHandler(conduct(), context).endKey(command.member());
     }
 
     @Override
@@ -280,7 +293,11 @@ record DaoHandler(DaoState.Founded state, Context context) implements DaoCommand
                                 ? amend.charter().unsupported(context.law()).stream()
                                 : Stream.<Refusal>empty())
                         .findFirst())
-                .or(() -> DaoRules.unfit(command.alternatives(), state, context.timestampMillis()));
+                .or(() -> DaoRules.unfit(command.alternatives(), state, context.timestampMillis()))
+                .or(() -> command.alternatives().stream()
+                        .flatMap(alternative -> new Measures(alternative.measures(), state, context.timestampMillis())
+                                .repeats(context.law()).stream())
+                        .findFirst());
         if (against.isPresent()) {
             return new Decision.Refused<>(against.get());
         }

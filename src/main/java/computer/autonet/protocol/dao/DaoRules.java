@@ -5,6 +5,7 @@ import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
 import computer.autonet.protocol.account.AccountCommand;
 import computer.autonet.protocol.account.AccountEvent;
+import computer.autonet.protocol.autoid.AutoidCommand;
 import computer.autonet.protocol.charter.Alternative;
 import computer.autonet.protocol.charter.Electorate;
 import computer.autonet.protocol.charter.Measure;
@@ -39,6 +40,9 @@ public final class DaoRules implements Rules<DaoState, DaoCommand, DaoEvent> {
 
     /** DAO-06: proposals that members can decide about at a time. */
     public static final int MAX_OPEN = 1_000;
+
+    /** DAO-13: keys that are linked to an Auto ID. */
+    static final int MAX_LINKS = 10_000;
 
     /** DAO-09: proposals that one member approves at a time. */
     static final int MAX_APPROVED = 5;
@@ -194,6 +198,8 @@ public final class DaoRules implements Rules<DaoState, DaoCommand, DaoEvent> {
             conduct.assembled(context.sender(), Optional.empty());
         } else if (ours instanceof ProgramRequest.Deliver message) {
             conduct.end(Measure.Instruct.number(message), refusal.detail());
+        } else if (ours instanceof AutoidCommand.Watch watch) {
+            new IdLinkHandler(conduct, context).bounced(watch.member());
         }
         return conduct.accepted();
     }

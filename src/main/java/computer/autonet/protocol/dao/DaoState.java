@@ -3,6 +3,7 @@ package computer.autonet.protocol.dao;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Asset;
 import computer.autonet.base.Identity;
+import computer.autonet.base.ProcessId;
 import computer.autonet.base.Tables;
 import computer.autonet.protocol.charter.Charter;
 import computer.autonet.protocol.charter.Majority;
@@ -31,6 +32,7 @@ public sealed interface DaoState {
      * @param adopted alternatives whose measures wait, by number of the proposal
      * @param standing what members approve, where the charter lets them do that at any time
      * @param federation the organisations whose members are the members here; none elsewhere
+     * @param links absent until a member is linked to an Auto ID
      */
     record Founded(
             Identity founder,
@@ -48,7 +50,8 @@ public sealed interface DaoState {
             SortedMap<Long, Integer> adopted,
             Optional<Execution> execution,
             Standing standing,
-            Federation federation)
+            Federation federation,
+            Optional<IdLinks> links)
             implements DaoState {
         public Founded {
             members = Tables.copyOf(members);
@@ -57,6 +60,49 @@ public sealed interface DaoState {
             authors = Tables.copyOf(authors);
             spent = Tables.copyOf(spent);
             adopted = Tables.copyOf(adopted);
+        }
+
+        /** Without links to Auto IDs. */
+        public Founded(
+                Identity founder,
+                String name,
+                String purpose,
+                Optional<Issue> issue,
+                Charter charter,
+                SortedMap<Identity, Voter> members,
+                Amount weight,
+                SortedMap<PledgeEnd, Long> ends,
+                SortedMap<Long, Tabled> proposals,
+                SortedMap<Identity, Long> authors,
+                long boundMillis,
+                SortedMap<Asset, Spending> spent,
+                SortedMap<Long, Integer> adopted,
+                Optional<Execution> execution,
+                Standing standing,
+                Federation federation) {
+            this(
+                    founder,
+                    name,
+                    purpose,
+                    issue,
+                    charter,
+                    members,
+                    weight,
+                    ends,
+                    proposals,
+                    authors,
+                    boundMillis,
+                    spent,
+                    adopted,
+                    execution,
+                    standing,
+                    federation,
+                    Optional.empty());
+        }
+
+        /** The tree of each key that is linked to an Auto ID. */
+        public SortedMap<Identity, ProcessId> linkedTrees() {
+            return links.map(IdLinks::trees).orElse(Tables.empty());
         }
 
         /** What can still be paid of an asset in the present period; all of its own, unless the charter says something else. */

@@ -23,6 +23,7 @@ final class DaoStateCopy {
     Optional<Execution> execution;
     Standing standing;
     Federation federation;
+    Optional<IdLinks> links;
 
     private DaoStateCopy(DaoState.Founded state) {
         charter = state.charter();
@@ -37,6 +38,7 @@ final class DaoStateCopy {
         execution = state.execution();
         standing = state.standing();
         federation = state.federation();
+        links = state.links();
     }
 
     /** Returns {@code state} with the components that {@code change} assigns. */
@@ -59,6 +61,7 @@ final class DaoStateCopy {
                 copy.adopted,
                 copy.execution,
                 copy.standing,
-                copy.federation);
+                copy.federation,
+                copy.links);
     }
 }

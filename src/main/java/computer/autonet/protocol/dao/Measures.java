@@ -7,11 +7,14 @@ import computer.autonet.protocol.account.AccountCommand;
 import computer.autonet.protocol.account.Payment;
 import computer.autonet.protocol.charter.Electorate;
 import computer.autonet.protocol.charter.Measure;
+import computer.autonet.protocol.law.Law;
+import computer.autonet.protocol.process.DistinctEntries;
 import computer.autonet.protocol.process.Refusal;
 import computer.autonet.protocol.program.ProgramRules;
 import java.math.BigInteger;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The measures of one alternative, as one organisation would take them at one time (DAO-07). */
 record Measures(List<Measure> all, DaoState.Founded state, long nowMillis) {
@@ -123,15 +126,34 @@ record Measures(List<Measure> all, DaoState.Founded state, long nowMillis) {
                         : Optional.empty());
     }
 
+    /** CHARTER-13. A member that came twice would be counted twice, and could leave a circle with too few signers. */
+    Optional<Refusal> repeats(Law law) {
+        List<Identity> changed = all.stream()
+                .flatMap(measure -> Stream.concat(coming(measure).stream(), going(measure).stream()))
+                .toList();
+        return DistinctEntries.refusal(law, "admitted and expelled members", changed)
+                .or(() -> of(Measure.Amend.class).stream()
+                        .findFirst()
+                        .flatMap(amend -> amend.charter().repeats(law)));
+    }
+
+    private static Optional<Identity> coming(Measure measure) {
+        return measure instanceof Measure.Admit admit
+                ? Optional.of(admit.member())
+                : measure instanceof Measure.Replace replace ? Optional.of(replace.by()) : Optional.empty();
+    }
+
+    private static Optional<Identity> going(Measure measure) {
+        return measure instanceof Measure.Expel expel
+                ? Optional.of(expel.member())
+                : measure instanceof Measure.Replace replace ? Optional.of(replace.member()) : Optional.empty();
+    }
+
     private Optional<Refusal> unfitMembers() {
         int members = state.members().size();
         for (Measure measure : all) {
-            Optional<Identity> comes = measure instanceof Measure.Admit admit
-                    ? Optional.of(admit.member())
-                    : measure instanceof Measure.Replace replace ? Optional.of(replace.by()) : Optional.empty();
-            Optional<Identity> goes = measure instanceof Measure.Expel expel
-                    ? Optional.of(expel.member())
-                    : measure instanceof Measure.Replace replace ? Optional.of(replace.member()) : Optional.empty();
+            Optional<Identity> comes = coming(measure);
+            Optional<Identity> goes = going(measure);
             if (comes.isEmpty() && goes.isEmpty()) {
                 continue;
             }

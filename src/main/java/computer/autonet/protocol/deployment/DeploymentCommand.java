@@ -12,6 +12,7 @@ import computer.autonet.protocol.account.Founding;
 import computer.autonet.protocol.process.Act;
 import computer.autonet.protocol.process.Command;
 import computer.autonet.protocol.process.Context;
+import computer.autonet.protocol.process.DistinctEntries;
 import computer.autonet.protocol.process.Refusal;
 import java.math.BigInteger;
 import java.util.Optional;
@@ -69,6 +70,7 @@ public sealed interface DeploymentCommand extends Command {
         public Optional<Refusal> unfit(Backing money, Context context) {
             return DeploymentRules.unfit(money, context)
                     .or(() -> terms.unfit(money.amount()))
+                    .or(() -> DistinctEntries.refusal(context.law(), "listed providers", terms.providers()))
                     .or(() -> {
                         long earliest = context.timestampMillis() + DeploymentRules.MARGIN_MILLIS;
                         return money.untilMillis() > earliest + terms.periodMillis()

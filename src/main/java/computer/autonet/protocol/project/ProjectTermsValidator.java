@@ -9,6 +9,7 @@ import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.law.Parameter;
 import computer.autonet.protocol.law.Unit;
 import computer.autonet.protocol.learning.Optimization;
+import computer.autonet.protocol.process.DistinctEntries;
 import computer.autonet.protocol.process.Refusal;
 import computer.autonet.protocol.process.RulesFeature;
 import computer.autonet.protocol.task.BestRound;
@@ -49,6 +50,10 @@ public record ProjectTermsValidator(ProjectTerms terms, Law law) {
             return no(
                     terms.proposers().size() + " proposers are named for " + terms.truths() + " truths",
                     "name " + terms.truths() + " to " + ProjectTerms.MAX_NAMED + ", or nobody");
+        }
+        Optional<Refusal> repeated = DistinctEntries.refusal(law, "named proposers", terms.proposers());
+        if (repeated.isPresent()) {
+            return repeated;
         }
         if (terms.attempts() < 1 || terms.attempts() > ProjectTerms.MAX_ATTEMPTS) {
             return no(terms.attempts() + " attempts", "allow 1 to " + ProjectTerms.MAX_ATTEMPTS);

@@ -5,8 +5,10 @@ import computer.autonet.base.ProcessId;
 import computer.autonet.protocol.charter.Alternative;
 import computer.autonet.protocol.charter.Charter;
 import computer.autonet.protocol.charter.Roll;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * What is proposed, to whom, and by which charter it is decided. Nothing of it changes once it is put (VOTE-01).
@@ -18,6 +20,7 @@ import java.util.Optional;
  * @param alternatives one to vote for or against, or several to choose from
  * @param openedMillis when it was put
  * @param review added once, by the judges that the charter names
+ * @param excluded keys whose Auto ID ended while the proposal was open, in ascending order (VOTE-16)
  */
 public record Motion(
         ProcessId dao,
@@ -31,9 +34,28 @@ public record Motion(
         Charter charter,
         Roll roll,
         long openedMillis,
-        Optional<ProposalReview> review) {
+        Optional<ProposalReview> review,
+        List<Identity> excluded) {
     public Motion {
         alternatives = List.copyOf(alternatives);
+        excluded = List.copyOf(excluded);
+    }
+
+    /** Without excluded keys. */
+    public Motion(
+            ProcessId dao,
+            long number,
+            long slot,
+            Identity author,
+            String title,
+            String text,
+            String topic,
+            List<Alternative> alternatives,
+            Charter charter,
+            Roll roll,
+            long openedMillis,
+            Optional<ProposalReview> review) {
+        this(dao, number, slot, author, title, text, topic, alternatives, charter, roll, openedMillis, review, List.of());
     }
 
     /** Before any review. */
@@ -69,7 +91,22 @@ public record Motion(
         return charter.judges().isPresent() && review.isEmpty();
     }
 
+    /** VOTE-16: whether this key has lost its vote, although it may be in the roll. */
+    public boolean excludes(Identity key) {
+        return Collections.binarySearch(excluded, key) >= 0;
+    }
+
+    Motion excluding(Identity key) {
+        return with(
+                review,
+                Stream.concat(excluded.stream(), Stream.of(key)).sorted().toList());
+    }
+
     Motion with(ProposalReview result) {
+        return with(Optional.of(result), excluded);
+    }
+
+    private Motion with(Optional<ProposalReview> result, List<Identity> keys) {
         return new Motion(
                 dao,
                 number,
@@ -82,6 +119,7 @@ public record Motion(
                 charter,
                 roll,
                 openedMillis,
-                Optional.of(result));
+                result,
+                keys);
     }
 }

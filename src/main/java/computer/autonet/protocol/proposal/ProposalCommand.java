@@ -145,6 +145,14 @@ public sealed interface ProposalCommand extends Command {
         }
     }
 
+    /** From the organisation: this key's Auto ID has ended (VOTE-16). */
+    record Exclude(Identity member) implements ProposalCommand {
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.on(this);
+        }
+    }
+
     /** An answer to each command. */
     interface Visitor<R> {
         R on(Open command);
@@ -170,5 +178,7 @@ public sealed interface ProposalCommand extends Command {
         R on(BeginReview command);
 
         R on(EndReview command);
+
+        R on(Exclude command);
     }
 }

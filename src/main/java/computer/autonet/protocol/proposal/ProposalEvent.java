@@ -114,6 +114,24 @@ public sealed interface ProposalEvent extends Event {
         }
     }
 
+    /** A key loses its vote, and any ballot that it has cast. */
+    record Excluded(Identity member) implements ProposalEvent {
+        @Override
+        public ProposalState evolve(ProposalState state) {
+            if (state instanceof Voting voting) {
+                return voting.excluding(member);
+            }
+            var put = (Put) state;
+            Motion motion = put.motion().excluding(member);
+            if (state instanceof Discussing discussing) {
+                return new Discussing(motion, put.remarks(), discussing.untilMillis());
+            }
+            return state instanceof Approving approving
+                    ? new Approving(motion, put.remarks(), approving.untilMillis())
+                    : new Judging(motion, put.remarks());
+        }
+    }
+
     /** From now on another alternative would be adopted; 0: none. */
     record Led(int alternative, long atMillis) implements ProposalEvent {
         @Override

@@ -50,6 +50,13 @@ record ProposalHandler(ProposalState state, Context context)
         return Decision.refuse(Code.WRONG_PHASE, now, remedy);
     }
 
+    private boolean isOpen() {
+        return state instanceof Discussing
+                || state instanceof ProposalState.Judging
+                || state instanceof Voting
+                || state instanceof ProposalState.Approving;
+    }
+
     private String left(long untilMillis) {
         return Math.max(1, (untilMillis - context.timestampMillis()) / 1_000) + " s";
     }
@@ -84,7 +91,17 @@ record ProposalHandler(ProposalState state, Context context)
                     "the row is that of " + entry.member().brief(),
                     "show your own row of the roll"));
         }
-        return unlessListed(entry);
+        return unlessExcluded(entry.member()).or(() -> unlessListed(entry));
+    }
+
+    /** VOTE-16. */
+    private Optional<Refusal> unlessExcluded(Identity key) {
+        return motion().excludes(key)
+                ? Optional.of(new Refusal(
+                        Code.NOT_A_MEMBER,
+                        key.brief() + " lost its vote when its Auto ID was revoked or changed its key",
+                        "have a registrar register a current key, and vote on later proposals"))
+                : Optional.empty();
     }
 
     /** CHARTER-12: an agent shows the row of a member who has given it a mandate. */
@@ -129,10 +146,7 @@ record ProposalHandler(ProposalState state, Context context)
     /** VOTE-03. */
     @Override
     public Decision<ProposalEvent> on(ProposalCommand.Post command) {
-        if (!(state instanceof Discussing)
-                && !(state instanceof ProposalState.Judging)
-                && !(state instanceof Voting)
-                && !(state instanceof ProposalState.Approving)) {
+        if (!isOpen()) {
             return wrongPhase("discuss the next proposal");
         }
         Optional<Refusal> foreign = unlessMember(command.member());
@@ -230,7 +244,7 @@ record ProposalHandler(ProposalState state, Context context)
                                     : state instanceof Discussing ? "vote after that" : "vote on the next proposal");
         }
         Optional<Refusal> against = (isAgent(command.member())
-                        ? unlessListed(command.member())
+                        ? unlessExcluded(context.signer()).or(() -> unlessListed(command.member()))
                         : unlessMember(command.member()))
                 .or(() -> unlessLocked(command.member(), voting));
         if (against.isPresent()) {
@@ -324,7 +338,7 @@ record ProposalHandler(ProposalState state, Context context)
         Identity at = first.member();
         for (int step = 0; step < chain.entries().size(); step++) {
             RollEntry entry = chain.entries().get(step);
-            Optional<Refusal> unlisted = unlessListed(entry);
+            Optional<Refusal> unlisted = unlessExcluded(entry.member()).or(() -> unlessListed(entry));
             if (unlisted.isPresent()) {
                 return Followed.nowhere(unlisted.get());
             }
@@ -349,6 +363,27 @@ record ProposalHandler(ProposalState state, Context context)
             }
         }
         return Followed.nowhere(at.brief() + " has not voted", "wait until somebody on the chain has");
+    }
+
+    /** VOTE-16. */
+    @Override
+    public Decision<ProposalEvent> on(ProposalCommand.Exclude command) {
+        if (!isOpen()) {
+            return wrongPhase("nothing is left to do");
+        }
+        if (!context.sentBy(motion().dao())) {
+            return Decision.refuse(
+                    Code.NOT_AUTHORISED, "only its organisation excludes a key", "revoke the key's Auto ID");
+        }
+        if (motion().excludes(command.member())) {
+            return Decision.refuse(Code.ALREADY_DONE, "the key is excluded", "nothing is left to do");
+        }
+        var transition = new ProposalTransition(state, context);
+        transition.record(new ProposalEvent.Excluded(command.member()));
+        if (state instanceof Voting) {
+            transition.counted();
+        }
+        return transition.accepted();
     }
 
     /** VOTE-09. */

@@ -196,6 +196,36 @@ public sealed interface ProposalState {
                             : cast.minus(before.weight()).plus(weight));
         }
 
+        /** VOTE-16: without the key's own weight, wherever it counted, and without the weight that others delegated to it. */
+        Voting excluding(Identity member) {
+            Voting rest = unrepresented(member);
+            Ballot ballot = rest.ballots.get(member);
+            if (ballot != null) {
+                var others = rest.represented;
+                for (var row : rest.represented.entrySet()) {
+                    if (row.getValue().by().equals(member)) {
+                        others = Tables.without(others, row.getKey());
+                    }
+                }
+                rest = rest.counted(
+                        Tables.without(rest.ballots, member),
+                        others,
+                        less(rest.piles, ballot.pile(), ballot.whole()),
+                        cast.minus(ballot.weight()));
+            }
+            return new Voting(
+                    motion.excluding(member),
+                    remarks,
+                    rest.ballots,
+                    rest.represented,
+                    rest.piles,
+                    rest.cast,
+                    leading,
+                    sinceMillis,
+                    endsMillis,
+                    latestMillis);
+        }
+
         private Voting unrepresented(Identity member) {
             Representation before = represented.get(member);
             if (before == null) {

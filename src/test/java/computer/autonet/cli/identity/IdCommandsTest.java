@@ -23,7 +23,9 @@ import computer.autonet.ml.data.NamedImages;
 import computer.autonet.ml.training.DispatchingTrainer;
 import computer.autonet.protocol.autoid.AutoId;
 import computer.autonet.protocol.crypto.Ed25519Key;
+import computer.autonet.protocol.dao.DaoEvent;
 import computer.autonet.protocol.genesis.Genesis;
+import computer.autonet.protocol.proposal.ProposalEvent;
 import computer.autonet.service.node.Node;
 import computer.autonet.service.node.NodeConfig;
 import computer.autonet.terminal.CliContext;
@@ -44,6 +46,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -150,6 +154,13 @@ class IdCommandsTest {
         chain("NOT_IN_LOG", unrecorded(network, acme, "/ann/buyer", "ann", 3_600) + blocks[1] + blocks[2]);
         chain("NOT_IN_LOG", unrecorded(network, "autoid:" + network.toHex(), "", "bot", 3_600));
         chain("EXPIRED", unrecorded(network, acme, "/ann/buyer", "ann", -60));
+        ok("id export acme/ann --key ann --out ~/ann");
+        ok("id export acme --key alice --out ~/acme");
+        CHAINS.put(folder.resolve("ann/svid.crt"), acme + "/ann");
+        CHAINS.put(folder.resolve("acme/svid.crt"), acme);
+        chain("NOT_IN_LOG", leafOfAnn("bot", "ann", 3_600) + blocks[1] + blocks[2]);
+        chain("CHAIN_INVALID", leafOfAnn("ann", "bot", 3_600) + blocks[1] + blocks[2]);
+        chain("EXPIRED", leafOfAnn("ann", "ann", -60) + blocks[1] + blocks[2]);
         ok("id issue acme/gone --key thief --out ~/gone --as alice");
         ok("id revoke acme/gone --as alice");
         CHAINS.put(folder.resolve("gone/tls.crt"), "REVOKED");
@@ -173,6 +184,19 @@ class IdCommandsTest {
                                 key(issuer).owner(),
                                 true),
                         key(issuer),
+                        List.of(),
+                        Instant.now(),
+                        Instant.now().plusSeconds(seconds)));
+    }
+
+    private static String leafOfAnn(String holder, String signer, long seconds) {
+        String uri = new AutoId(ProcessId.parse(acme), "/ann").spiffeUri(network);
+        return ChainFiles.pem(
+                "CERTIFICATE",
+                IdCertificates.sign(
+                        new IdCertificates.Subject(uri, "ann", key(holder).owner(), true).leaf(),
+                        new IdCertificates.Subject(uri, "ann", key("ann").owner(), true),
+                        key(signer),
                         List.of(),
                         Instant.now(),
                         Instant.now().plusSeconds(seconds)));
@@ -220,6 +244,24 @@ class IdCommandsTest {
                 assertThat(result("id verify " + file)).as("%s", file).isEqualTo(expected));
         assertThat(ok("id verify ~/buyer/tls.crt").toString())
                 .contains("agent buyer, for human ann, for organisation acme", "issuer's word");
+    }
+
+    /** X509-SVID, section 5.2: a peer's certificate is no CA and cannot sign certificates. */
+    @Test
+    void anIssuerExportsALeafForSpiffePeersBesideItsCaCertificate() throws Exception {
+        for (String name : List.of("ann", "acme")) {
+            var released = ChainFiles.read(folder.resolve(name + "/tls.crt"));
+            var svid = ChainFiles.read(folder.resolve(name + "/svid.crt"));
+            assertThat(released.get(0).getBasicConstraints()).isNotNegative();
+            assertThat(svid.subList(1, svid.size())).isEqualTo(released);
+            assertThat(svid.get(0).getBasicConstraints()).isNegative();
+            assertThat(svid.get(0).getKeyUsage()).startsWith(true, false, false, false, false, false, false);
+            assertThat(Subprocess.output(words(
+                            "openssl verify -x509_strict -purpose sslclient -CAfile ~/D/ca.crt -untrusted ~/D/svid.crt ~/D/svid.crt"
+                                    .replace("/D/", "/" + name + "/"))))
+                    .contains("OK");
+        }
+        assertThat(folder.resolve("buyer/svid.crt")).doesNotExist();
     }
 
     @Test
@@ -296,7 +338,7 @@ class IdCommandsTest {
     }
 
     @Test
-    void aRegistrarEntersAnIdOnceAndTheProposalSaysForWhomItVoted() throws IOException {
+    void aRegistrarEntersAnIdOnceAndTheProposalSaysForWhomItVoted() throws Exception {
         Files.writeString(
                 folder.resolve("charter.json"),
                 "{\"electorate\":\"people\",\"registrars\":[\"" + key("alice").identity()
@@ -309,15 +351,42 @@ class IdCommandsTest {
         assertThat(result("dao register " + dao + " " + acme + "/gone --as alice"))
                 .isEqualTo("REVOKED");
         ok("dao register" + member);
-        ok("id rotate shop/voter --key fresh --as safe");
         assertThat(result("dao register" + member)).isEqualTo("ALREADY_JOINED");
         ok("dao strike" + member);
+        ok("dao register " + dao + " ann --as alice");
+        ok("dao link" + member);
+        ok("id rotate shop/voter --key fresh --as safe");
+        awaitEvent(dao, DaoEvent.Left.class, 2);
         ok("dao register" + member);
+        ok("dao register " + dao + " seller --as alice");
         String proposal = ok("proposal create " + dao + " --title Hello --as fresh")
                 .get("proposal")
                 .asText();
         ok("proposal vote " + proposal + " yes --as fresh");
         assertThat(ok("proposal show " + proposal).get("voterIds").toString()).contains("agent voter, for human shop");
+
+        ok("id revoke shop/voter --as safe");
+        awaitEvent(proposal, ProposalEvent.Excluded.class, 1);
+        assertThat(result("proposal vote " + proposal + " no --as fresh")).isEqualTo("NOT_A_MEMBER");
+        assertThat(ok("proposal show " + proposal).at("/excludedKeys/0/key").asText())
+                .isEqualTo(key("fresh").identity().toString());
+    }
+
+    private static void awaitEvent(String process, Class<?> type, int times) throws InterruptedException {
+        var seen = new CountDownLatch(times);
+        var watch = new Session(node.api(), Shell.NOWHERE, Duration.ofMinutes(1), () -> {})
+                .client()
+                .watch(
+                        ProcessId.parse(process),
+                        0,
+                        entry -> entry.draft().events().stream()
+                                .filter(type::isInstance)
+                                .forEach(event -> seen.countDown()));
+        try {
+            assertThat(seen.await(1, TimeUnit.MINUTES)).isTrue();
+        } finally {
+            watch.close();
+        }
     }
 
     @Test

@@ -59,10 +59,15 @@ public final class Assembly {
 
     /** Founded by the first person with 500 ATN in its treasury; where members are named, all people are. */
     public Assembly(Charter charter, int size) {
+        this(charter, size, Law.FIRST);
+    }
+
+    /** The same in a network that starts with this law. */
+    Assembly(Charter charter, int size, Law law) {
         this.people = IntStream.range(0, size)
                 .mapToObj(i -> KernelNetwork.key("person " + i))
                 .toList();
-        this.network = new KernelNetwork(people, Law.FIRST.with(Parameter.ENACTMENT_NOTICE, HOUR));
+        this.network = new KernelNetwork(people, law.with(Parameter.ENACTMENT_NOTICE, HOUR));
         boolean named = charter.electorate() instanceof Electorate.Named;
         this.dao = found(charter, named ? IntStream.range(0, size).toArray() : new int[0]);
     }

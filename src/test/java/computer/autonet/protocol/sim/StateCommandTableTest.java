@@ -82,7 +82,9 @@ class StateCommandTableTest {
             suits.run();
             return Stream.of(debate.world(), suits.world());
         });
-        return Stream.concat(Stream.of(puzzles.world(), JudgedProposalsTest.played()), debates)
+        return Stream.concat(
+                        Stream.of(puzzles.world(), JudgedProposalsTest.played(), RevocationSimulationTest.played()),
+                        debates)
                 .toList();
     }
 
