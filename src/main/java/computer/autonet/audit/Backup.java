@@ -28,6 +28,7 @@ import java.util.stream.Stream;
 public final class Backup {
     private final ExportFolder folder;
     private final List<ProcessId> processes;
+    private final List<StoredBlobs.Claimed> claimedFiles;
     private final Map<ProcessId, SortedMap<ProcessId, Long>> delivered = new TreeMap<>();
     private long entries;
     private long epoch;
@@ -35,6 +36,7 @@ public final class Backup {
     private Backup(ExportFolder folder, List<ProcessId> processes) {
         this.folder = folder;
         this.processes = processes;
+        this.claimedFiles = List.copyOf(new StoredBlobs(folder.root()).claimed());
     }
 
     /**
@@ -177,13 +179,18 @@ public final class Backup {
         });
     }
 
-    /** The further blobs of a whole spore (AUDIT-13). */
+    /** The erasure-coded blobs, with their owners' claims (AUDIT-14). */
+    public List<StoredBlobs.Claimed> claimedFiles() {
+        return claimedFiles;
+    }
+
+    /** The further blobs of a whole spore that has no claims for them. */
     public List<Path> storedFiles() {
         var stored = new StoredBlobs(folder.root());
-        return stored.ids().stream().map(stored::file).toList();
+        return stored.unclaimed().stream().map(stored::file).toList();
     }
 
     public int blobs() {
-        return folder.blobs().size() + storedFiles().size();
+        return folder.blobs().size() + new StoredBlobs(folder.root()).ids().size();
     }
 }

@@ -42,7 +42,7 @@ public final class Spore {
 
     /** The files that an export can have. */
     private static final Pattern FILE =
-            Pattern.compile("(genesis|manifest)\\.json|log/[a-z]+(-[a-z]+)*-[0-9a-f]{64}|(blobs|stored)/[0-9a-f]{64}");
+            Pattern.compile("(genesis|manifest)\\.json|log/[a-z]+(-[a-z]+)*-[0-9a-f]{64}|(blobs|stored|claims)/[0-9a-f]{64}");
 
     private final ExportFolder folder;
     private final ExportManifest manifest;

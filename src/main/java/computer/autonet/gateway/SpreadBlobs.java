@@ -82,8 +82,11 @@ final class SpreadBlobs {
 
     CompletionStage<ListBlobsResponse> list(ListBlobsRequest request) {
         return storage.list(new Identity(Ids.hash(request.getOwner())))
-                .thenApply(all ->
-                        ListBlobsResponse.newBuilder().addAllBlobs(protos(all)).build());
+                .thenApply(all -> ListBlobsResponse.newBuilder()
+                        .addAllBlobs(all.stream()
+                                .map(blob -> toProto(blob, request.getWithKeeps()))
+                                .toList())
+                        .build());
     }
 
     CompletionStage<ProlongBlobResponse> prolong(ProlongBlobRequest request) {
@@ -113,6 +116,10 @@ final class SpreadBlobs {
     }
 
     static SpreadBlob toProto(StoredBlob stored) {
+        return toProto(stored, false);
+    }
+
+    private static SpreadBlob toProto(StoredBlob stored, boolean withKeeps) {
         var blob = SpreadBlob.newBuilder()
                 .setId(Ids.bytes(stored.manifest().blob().hash()))
                 .setSize(stored.manifest().size())
@@ -126,6 +133,7 @@ final class SpreadBlobs {
                 .forEach(claim -> blob.addClaims(SpreadBlob.Claim.newBuilder()
                         .setOwner(Ids.bytes(claim.owner().address()))
                         .setAgreement(claim.agreement().map(Ids::bytes).orElse(ByteString.EMPTY))
+                        .setKeep(withKeeps ? Ids.bytes(claim.signed()) : ByteString.EMPTY)
                         .setUntilMillis(claim.untilMillis())));
         stored.keepers()
                 .forEach(keeper -> blob.addKeepers(SpreadBlob.Keeper.newBuilder()

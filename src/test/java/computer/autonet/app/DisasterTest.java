@@ -57,7 +57,6 @@ class DisasterTest {
             cluster.lose("found");
             assertThat(Main.run("restore", backup, "--config=" + cluster.settings(0)))
                     .isZero();
-            cluster.copyBlobs(0, 1);
             for (int node = 0; node < ThreeNodes.NAMES.size(); node++) {
                 cluster.start(node);
             }

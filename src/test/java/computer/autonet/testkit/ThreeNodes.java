@@ -6,6 +6,7 @@ import computer.autonet.adapter.cassandra.CassandraServer;
 import computer.autonet.adapter.keystore.Pkcs12Keys;
 import computer.autonet.app.Main;
 import computer.autonet.client.NetworkClient;
+import computer.autonet.port.file.Folders;
 import computer.autonet.service.node.NodeKeystore;
 import java.io.IOException;
 import java.net.URI;
@@ -17,14 +18,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
-import java.util.stream.Stream;
 
 /** Three forked nodes on one Cassandra, each with a proposer, an aggregator, two solvers and two coordinators. */
 public final class ThreeNodes implements AutoCloseable {
@@ -206,27 +205,16 @@ public final class ThreeNodes implements AutoCloseable {
             node.kill();
         }
         for (int i = 0; i < nodes.size(); i++) {
-            try (Stream<Path> disk = Files.walk(data(i))) {
-                for (Path file : disk.sorted(Comparator.reverseOrder()).toList()) {
-                    Files.delete(file);
-                }
-            }
+            wipe(i);
             String settings = Files.readString(settings(i));
             Files.writeString(
                     settings(i), settings.replaceFirst("keyspace = \"[^\"]*\"", "keyspace = \"" + keyspace + '"'));
         }
     }
 
-    /** As an operator does it after a restore. */
-    public void copyBlobs(int from, int to) throws IOException {
-        Path blobs = data(from).resolve("blobs");
-        try (Stream<Path> all = Files.walk(blobs)) {
-            for (Path file : all.toList()) {
-                Path copy = data(to).resolve("blobs").resolve(blobs.relativize(file));
-                Files.createDirectories(copy.getParent());
-                Files.copy(file, copy);
-            }
-        }
+    /** Deletes the data directory of a node that has ended. */
+    public void wipe(int i) throws IOException {
+        Folders.delete(data(i));
     }
 
     public Path data(int i) {

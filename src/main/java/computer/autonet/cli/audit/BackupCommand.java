@@ -35,7 +35,8 @@ import picocli.CommandLine.Option;
         mixinStandardHelpOptions = true,
         description = {
             "Write a backup of the whole network to a new folder, while the network runs, and verify it.",
-            "It has every message that was acknowledged before the command began; autonet restore reads it."
+            "It has every message that was acknowledged before the command began; autonet restore reads it.",
+            "It also has the files of blob put, with their owners and expiry."
         },
         footer = {
             "Example: autonet backup --out backups/monday",
@@ -81,11 +82,23 @@ public final class BackupCommand implements Callable<Integer> {
             var exported = exported(
                     unfinished, () -> new Exporter(new GatewayLogSource(session), output::progress).write(unfinished));
             requireHolds(output, unfinished);
+            UserFiles files = addFiles(unfinished);
             keepKeys(unfinished.resolve("keys"));
             Files.move(unfinished, whole);
-            output.print(Reports.exported(out, exported));
+            output.print(Reports.exported(out, exported)
+                    .with("files", files.included())
+                    .with("absent files", files.absent()));
         }
         return 0;
+    }
+
+    private UserFiles addFiles(Path unfinished) throws IOException {
+        try {
+            return UserFiles.addTo(unfinished, gateway, equipment, output);
+        } catch (IOException | RuntimeException e) {
+            Folders.delete(unfinished);
+            throw e;
+        }
     }
 
     /** One that breaks off leaves nothing behind. */

@@ -3,13 +3,8 @@ package computer.autonet.cli.audit;
 import computer.autonet.audit.Exporter;
 import computer.autonet.audit.Spore;
 import computer.autonet.audit.StoredBlobs;
-import computer.autonet.base.BlobId;
-import computer.autonet.base.Hash;
 import computer.autonet.base.HostPort;
 import computer.autonet.cli.program.RemoteProgram;
-import computer.autonet.cli.storage.FileTransfer;
-import computer.autonet.client.RefusedException;
-import computer.autonet.codec.Ids;
 import computer.autonet.port.file.Folders;
 import computer.autonet.terminal.CliContext;
 import computer.autonet.terminal.CliException;
@@ -21,7 +16,6 @@ import computer.autonet.terminal.Report;
 import computer.autonet.terminal.Session;
 import computer.autonet.v1.GetOverlayRequest;
 import computer.autonet.v1.GetOverlayResponse;
-import computer.autonet.v1.ListBlobsRequest;
 import computer.autonet.v1.OverlayNode;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -112,12 +106,7 @@ public final class SporeCommands implements Runnable {
             var stored = new StoredBlobs(export);
             int absent = exported.absent();
             if (whole && program == null) {
-                Set<BlobId> wanted = stored.wanted(owner -> storedBy(session, owner));
-                absent += FileTransfer.run(
-                        gateway,
-                        equipment.connector(),
-                        output,
-                        (any, transfer) -> download(transfer, wanted, stored, output));
+                absent += UserFiles.addTo(export, gateway, equipment, output).absent();
             }
             Spore.write(export, out, List.copyOf(known), Program.hash(), whole);
             if (whole && absent > 0) {
@@ -136,29 +125,6 @@ public final class SporeCommands implements Runnable {
             Folders.delete(export);
         }
         return 0;
-    }
-
-    /** @return how many the network lists and cannot deliver */
-    private static int download(FileTransfer transfer, Set<BlobId> wanted, StoredBlobs into, OutputOptions output)
-            throws IOException {
-        int absent = 0;
-        for (BlobId id : wanted) {
-            Files.createDirectories(into.file(id).resolveSibling(""));
-            try {
-                transfer.get(id, into.file(id), null);
-            } catch (RefusedException e) {
-                output.progress("blob " + id + " is left out: " + e.getMessage());
-                absent++;
-            }
-        }
-        return absent;
-    }
-
-    private static List<BlobId> storedBy(Session session, Hash owner) {
-        var request = ListBlobsRequest.newBuilder().setOwner(Ids.bytes(owner)).build();
-        return session.await(session.gateway().listBlobs(request)).getBlobsList().stream()
-                .map(blob -> new BlobId(Ids.hash(blob.getId())))
-                .toList();
     }
 
     private static HostPort address(String seed) {

@@ -228,7 +228,7 @@ final class RunningNode {
             long seconds = config.getDuration("autonet.overlay.leave-time").toSeconds();
             console.say(
                     "leaving",
-                    "hands off blob fragments that no other node holds, for at most " + seconds
+                    "hands off blob fragments and whole blobs that no other node holds, for at most " + seconds
                             + " s (autonet.overlay.leave-time), then its processes and leases",
                     event -> event.with("seconds", seconds));
         }

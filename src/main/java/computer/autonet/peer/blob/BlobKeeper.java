@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeoutException;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -35,8 +36,12 @@ final class BlobKeeper {
 
     private BlobKeeper() {}
 
-    /** @param seen called with the keepers of all nodes whenever they change */
-    static Behavior<KeeperRequest> create(Blobs local, Consumer<Set<ActorRef<KeeperRequest>>> seen) {
+    /**
+     * @param seen called with the keepers of all nodes whenever they change
+     * @param stopping whether other nodes must no longer count on this disk
+     */
+    static Behavior<KeeperRequest> create(
+            Blobs local, Consumer<Set<ActorRef<KeeperRequest>>> seen, BooleanSupplier stopping) {
         return Behaviors.setup(context -> {
             ActorSystem<Void> system = context.getSystem();
             var transfer = new Transfer(system, local);
@@ -61,6 +66,10 @@ final class BlobKeeper {
                         return Behaviors.same();
                     })
                     .onMessage(Hold.class, hold -> {
+                        if (stopping.getAsBoolean()) {
+                            hold.replyTo().tell(new Held(false));
+                            return Behaviors.same();
+                        }
                         BlobId id = BlobId.ofHex(hold.id());
                         taken(
                                         () -> local.has(id)
@@ -69,7 +78,7 @@ final class BlobKeeper {
                                                         : transfer.pull(hold.from(), id)),
                                         System.nanoTime() + PeerBlobs.TAKING.toNanos())
                                 .exceptionally(failure -> false)
-                                .thenAccept(held -> hold.replyTo().tell(new Held(held)));
+                                .thenAccept(held -> hold.replyTo().tell(new Held(held && !stopping.getAsBoolean())));
                         return Behaviors.same();
                     })
                     .build();

@@ -9,7 +9,10 @@ sealed interface KeeperRequest {
     /** Open a blob for reading; answered with {@link Opened}. */
     record Open(String id, ActorRef<Opened> replyTo) implements KeeperRequest, WireMessage {}
 
-    /** Have this blob of {@code from} on your disk, too; answered with {@link Held}. */
+    /**
+     * Have this blob of {@code from} on your disk, too; answered with {@link Held}. With the receiver itself as {@code from},
+     * it only asks whether the blob is there, in a form that nodes of every release understand.
+     */
     record Hold(String id, ActorRef<KeeperRequest> from, ActorRef<Held> replyTo)
             implements KeeperRequest, WireMessage {}
 
@@ -23,6 +26,6 @@ sealed interface KeeperRequest {
      */
     record Opened(String source) implements WireMessage {}
 
-    /** Whether the blob is on the disk of the node that is asked. */
+    /** Whether the blob is on the disk of the node that is asked, and that node is not stopping. */
     record Held(boolean held) implements WireMessage {}
 }

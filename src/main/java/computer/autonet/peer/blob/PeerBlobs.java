@@ -8,6 +8,7 @@ import computer.autonet.peer.blob.KeeperRequest.Hold;
 import computer.autonet.port.BlobException;
 import computer.autonet.port.BlobException.Reason;
 import computer.autonet.port.Blobs;
+import computer.autonet.support.DaemonThreads;
 import computer.autonet.wire.KryoSerializer;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -22,10 +23,14 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Flow;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -38,12 +43,20 @@ import org.apache.pekko.actor.typed.javadsl.AskPattern;
 import org.apache.pekko.cluster.Member;
 import org.apache.pekko.cluster.MemberStatus;
 import org.apache.pekko.cluster.typed.Cluster;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * This node's blobs together with those of its peers (GATE-16): a put is answered when two disks have the blob, or the one
  * there is, and refused where the second one cannot be reached; a get of what is not here fetches it and keeps it.
+ * {@link #replicate} restores the second copies after nodes have come or gone.
  */
 public final class PeerBlobs implements Blobs {
+    private static final Logger LOG = LoggerFactory.getLogger(PeerBlobs.class);
+
+    /** A peer has so long to say whether it has a blob. */
+    private static final Duration LOOKUP = Duration.ofSeconds(10);
+
     /** A peer has so long to take a blob over. */
     static final Duration TAKING = Duration.ofSeconds(60);
 
@@ -63,9 +76,14 @@ public final class PeerBlobs implements Blobs {
     private final Blobs local;
     private final Transfer transfer;
     private final Function<Member, String> name;
+    private final Predicate<Member> isHost;
     private final Duration search;
     private final ActorRef<KeeperRequest> own;
     private volatile Set<ActorRef<KeeperRequest>> keepers = Set.of();
+    private volatile boolean stopping;
+
+    /** The membership under which the last pass found a copy of every blob. Later puts make their own. */
+    private volatile Optional<Object> replicatedFor = Optional.empty();
 
     /**
      * Starts the keeper of this node. Once per actor system, which must be part of a cluster.
@@ -73,18 +91,116 @@ public final class PeerBlobs implements Blobs {
      * @param name of a member, for clients: where the others reach it is for its operator alone
      */
     public PeerBlobs(ActorSystem<?> system, Blobs local, Function<Member, String> name) {
-        this(system, local, name, SEARCH);
+        this(system, local, name, member -> true);
     }
 
-    PeerBlobs(ActorSystem<?> system, Blobs local, Function<Member, String> name, Duration search) {
+    /** @param isHost false for a gateway, whose disk may go with it */
+    public PeerBlobs(ActorSystem<?> system, Blobs local, Function<Member, String> name, Predicate<Member> isHost) {
+        this(system, local, name, isHost, SEARCH);
+    }
+
+    PeerBlobs(
+            ActorSystem<?> system,
+            Blobs local,
+            Function<Member, String> name,
+            Predicate<Member> isHost,
+            Duration search) {
         KryoSerializer.requireListed(system, KeeperRequest.class);
         this.system = system;
         this.name = name;
+        this.isHost = isHost;
         this.search = search;
         this.local = local;
         this.transfer = new Transfer(system, local);
         this.own = system.systemActorOf(
-                BlobKeeper.create(local, all -> this.keepers = Set.copyOf(all)), "blob-keeper", Props.empty());
+                BlobKeeper.create(local, all -> this.keepers = Set.copyOf(all), () -> stopping),
+                "blob-keeper",
+                Props.empty());
+    }
+
+    /** A value that changes whenever another node comes, goes, restarts or stops answering. */
+    public Object membership() {
+        return staying(member -> true);
+    }
+
+    /** The keepers of the other members that are up and reachable. */
+    private Set<ActorRef<KeeperRequest>> staying(Predicate<Member> wanted) {
+        Set<Address> members = otherMembers()
+                .filter(member -> member.status().equals(MemberStatus.up()) && wanted.test(member))
+                .map(Member::address)
+                .collect(Collectors.toCollection(HashSet::new));
+        members.removeAll(unreachable());
+        return keepers.stream()
+                .filter(keeper -> members.contains(keeper.path().address()))
+                .collect(Collectors.toSet());
+    }
+
+    /**
+     * BLOB-13: copies each blob of this disk that no other host has. It blocks, and starts over if membership changes.
+     *
+     * @return the number of blobs that are still only here
+     * @throws ExecutionException if this node's disk fails
+     */
+    public long replicate() throws InterruptedException, ExecutionException {
+        return replicatedFor.equals(Optional.of(membership())) ? 0 : replicateAll();
+    }
+
+    private long replicateAll() throws InterruptedException, ExecutionException {
+        var requests = new BlobReplicator.Peers() {
+            @Override
+            public CompletionStage<Boolean> has(ActorRef<KeeperRequest> peer, BlobId id) {
+                return hold(peer, id, peer, LOOKUP);
+            }
+
+            @Override
+            public CompletionStage<Boolean> copyTo(ActorRef<KeeperRequest> peer, BlobId id) {
+                return hold(peer, id, own, TAKING);
+            }
+        };
+        replicatedFor = Optional.empty();
+        while (true) {
+            Object nodes = membership();
+            Set<ActorRef<KeeperRequest>> hosts = staying(isHost);
+            Optional<Long> atRisk = new BlobReplicator(
+                            local, requests, id -> ordered(hosts, id), () -> !nodes.equals(membership()))
+                    .run();
+            if (atRisk.isPresent()) {
+                if (atRisk.get() == 0 && !hosts.isEmpty()) {
+                    replicatedFor = Optional.of(nodes);
+                }
+                return atRisk.get();
+            }
+        }
+    }
+
+    /**
+     * BLOB-15: makes sure that staying nodes have all blobs of this one, and warns if they do not. From now on this node
+     * confirms no copy, so two nodes that stop together cannot rely on each other.
+     *
+     * @return whether every blob has a copy on a staying node
+     */
+    public boolean handOver(Duration atMost) {
+        stopping = true;
+        if (otherMembers().findAny().isEmpty()) {
+            return false;
+        }
+        var pass = new FutureTask<>(this::replicateAll);
+        DaemonThreads.start("autonet-blob-hand-over", pass);
+        try {
+            long atRisk = pass.get(atMost.toMillis(), TimeUnit.MILLISECONDS);
+            if (atRisk > 0) {
+                LOG.warn("blobs that no staying node has: {}; keep this node's disk and start it again", atRisk);
+            }
+            return atRisk == 0;
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        } catch (ExecutionException | TimeoutException e) {
+            LOG.warn("the hand-over of blobs did not finish; keep this node's disk and start it again,"
+                    + " or raise autonet.overlay.leave-time");
+        } finally {
+            pass.cancel(true);
+        }
+        return false;
     }
 
     @Override
@@ -107,7 +223,7 @@ public final class PeerBlobs implements Blobs {
         }
         List<ActorRef<KeeperRequest>> asked =
                 peers(id).stream().filter(this::isReachable).toList();
-        return settled(firstOf(asked.iterator(), peer -> hold(peer, id)).toCompletableFuture(), asked)
+        return settled(firstOf(asked.iterator(), peer -> hold(peer, id, own, TAKING)).toCompletableFuture(), asked)
                 .thenCompose(done -> {
                     if (done) {
                         return CompletableFuture.completedFuture(true);
@@ -177,18 +293,27 @@ public final class PeerBlobs implements Blobs {
         return unreachable;
     }
 
-    /** In an order that spreads blobs over the nodes, and is the same on all of them. */
+    /** All other nodes, staying hosts first. */
     private List<ActorRef<KeeperRequest>> peers(BlobId id) {
-        List<ActorRef<KeeperRequest>> peers = new ArrayList<>(keepers);
+        Set<ActorRef<KeeperRequest>> hosts = staying(isHost);
+        List<ActorRef<KeeperRequest>> peers = ordered(keepers, id);
         peers.remove(own);
+        peers.sort(Comparator.comparing(peer -> !hosts.contains(peer)));
+        return peers;
+    }
+
+    /** In an order that spreads blobs over the nodes, and is the same on all of them. */
+    private static List<ActorRef<KeeperRequest>> ordered(Set<ActorRef<KeeperRequest>> nodes, BlobId id) {
+        List<ActorRef<KeeperRequest>> peers = new ArrayList<>(nodes);
         peers.sort(Comparator.comparing(
                 peer -> Hash.digest(id.hash().toArray(), peer.path().toString().getBytes(StandardCharsets.UTF_8))));
         return peers;
     }
 
-    private CompletionStage<Boolean> hold(ActorRef<KeeperRequest> peer, BlobId id) {
+    private CompletionStage<Boolean> hold(
+            ActorRef<KeeperRequest> peer, BlobId id, ActorRef<KeeperRequest> from, Duration patience) {
         return AskPattern.<KeeperRequest, Held>ask(
-                        peer, replyTo -> new Hold(id.toString(), own, replyTo), TAKING, system.scheduler())
+                        peer, replyTo -> new Hold(id.toString(), from, replyTo), patience, system.scheduler())
                 .thenApply(Held::held);
     }
 

@@ -56,12 +56,18 @@ final class Directory {
 
     /** All that those who should know say of a blob. */
     CompletionStage<List<Spread>> find(BlobId blob) {
+        return find(blob, List.of());
+    }
+
+    /** The same, with what these further nodes say. */
+    CompletionStage<List<Spread>> find(BlobId blob, Collection<Card> others) {
         var found = new ShardLocations(network);
         var question = Question.newBuilder()
                 .setFindHeld(FindHeld.newBuilder().setBlob(Ids.bytes(blob.hash())))
                 .build();
         return overlay.nearest(Manifest.keyOf(blob), KEEPING)
                 .thenCompose(near -> hear(question, found, near))
+                .thenCompose(heard -> hear(question, found, others))
                 .thenCompose(heard -> hearOfMissing(question, found, blob, policy -> KEEPING))
                 .thenCompose(heard -> hearOfMissing(question, found, blob, Placement::candidates))
                 .thenApply(heard -> found.spreads(blob));

@@ -387,7 +387,8 @@ final class Dispersal implements Storage {
                         .orElseGet(() -> CompletableFuture.completedFuture(0)));
     }
 
-    private CompletionStage<Void> give(Spread spread, Claim claim, List<Integer> shards, Set<Card> without) {
+    /** Reconstructs these fragments, and places them on nodes other than {@code without}. */
+    CompletionStage<Void> give(Spread spread, Claim claim, List<Integer> shards, Set<Card> without) {
         var reading = new StripeReader(overlay, spread);
         return Outbound.open(overlay, claim, reading.layout(), shards, spread.storers(), without)
                 .thenCompose(outbound -> {

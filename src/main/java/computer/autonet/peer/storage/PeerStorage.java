@@ -31,6 +31,7 @@ public final class PeerStorage {
 
     private final Dispersal dispersal;
     private final Scrubber sweep;
+    private final FragmentReplicator replicator;
     private final ShardIndex shelf;
     private final Overlay overlay;
     private final ShardKeeper keeper;
@@ -39,7 +40,14 @@ public final class PeerStorage {
     private final Offer offer;
 
     private PeerStorage(
-            Dispersal dispersal, Scrubber sweep, ShardIndex shelf, ShardKeeper keeper, Overlay overlay, Offer offer) {
+            Dispersal dispersal,
+            Scrubber sweep,
+            FragmentReplicator replicator,
+            ShardIndex shelf,
+            ShardKeeper keeper,
+            Overlay overlay,
+            Offer offer) {
+        this.replicator = replicator;
         this.offer = offer;
         this.dispersal = dispersal;
         this.sweep = sweep;
@@ -93,6 +101,7 @@ public final class PeerStorage {
         var storage = new PeerStorage(
                 dispersal,
                 new Scrubber(shelf, keeper, directory, dispersal, overlay, offer.scrubRate(), executor),
+                new FragmentReplicator(shelf, directory, dispersal, overlay, clock),
                 shelf,
                 keeper,
                 overlay,
@@ -116,6 +125,16 @@ public final class PeerStorage {
     /** The bytes of the shards here. */
     public long keptBytes() {
         return shelf.usedBytes();
+    }
+
+    /**
+     * STOR-20: rebuilds and copies fragments until no blob depends on this node. It blocks, and is for one thread at a time.
+     *
+     * @param membership a value that differs whenever the set of nodes does; under the same one, safe blobs are skipped
+     * @return the number of blobs that still cannot be read without this node
+     */
+    public long replicate(Object membership) throws InterruptedException {
+        return replicator.run(membership);
     }
 
     /**

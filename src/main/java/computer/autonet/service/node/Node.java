@@ -29,7 +29,6 @@ import computer.autonet.gateway.grpc.OperatorEndpoint;
 import computer.autonet.gateway.grpc.OperatorToken;
 import computer.autonet.gateway.http.HttpBinding;
 import computer.autonet.peer.overlay.Overlay;
-import computer.autonet.peer.storage.PeerStorage;
 import computer.autonet.port.Evaluators;
 import computer.autonet.port.training.Trainer;
 import computer.autonet.process.access.FollowedHorizon;
@@ -106,7 +105,7 @@ public final class Node implements AutoCloseable {
     private final Overlay overlay;
     private final PaidKeeping keeping;
     private final SnapshotCollector images;
-    private final PeerStorage shards;
+    private final NodeRedundancy redundancy;
     private final ExecutorService threads;
     private final LogFile log;
     private final CompletableFuture<Done> ended;
@@ -195,7 +194,7 @@ public final class Node implements AutoCloseable {
                 awareness::fresh);
         this.images = new SnapshotCollector(
                 client, storage.replicated(), awareness::fresh, config.getDuration("autonet.overlay.sweep-every"));
-        this.shards = joined.shards();
+        this.redundancy = new NodeRedundancy(storage.replicated(), joined.shards(), overlay);
     }
 
     /**
@@ -253,6 +252,7 @@ public final class Node implements AutoCloseable {
                 node.survival.close();
                 node.keeping.close();
                 node.images.close();
+                node.redundancy.close();
                 node.metrics.close();
                 throw e;
             }
@@ -358,6 +358,7 @@ public final class Node implements AutoCloseable {
 
     private void measure(DatabaseMonitor database) {
         database.register(metrics);
+        redundancy.start(metrics);
         new NodeMeters(
                         endpoint,
                         awareness,
@@ -544,7 +545,7 @@ public final class Node implements AutoCloseable {
     /** Ends work in progress, leaves the cluster, and closes the journal. */
     @Override
     public void close() {
-        shards.handOver(config.getDuration("autonet.overlay.leave-time"));
+        redundancy.handOver(config.getDuration("autonet.overlay.leave-time"));
         Stream.of(gateway, operator)
                 .flatMap(Optional::stream)
                 .forEach(binding ->

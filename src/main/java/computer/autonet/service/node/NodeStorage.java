@@ -20,6 +20,7 @@ import computer.autonet.peer.overlay.Overlay;
 import computer.autonet.peer.overlay.PeerAdmission;
 import computer.autonet.peer.overlay.Self;
 import computer.autonet.peer.storage.AllBlobs;
+import computer.autonet.peer.storage.FragmentImport;
 import computer.autonet.peer.storage.PeerStorage;
 import computer.autonet.port.Accounts;
 import computer.autonet.port.Blobs;
@@ -47,7 +48,7 @@ final class NodeStorage implements AutoCloseable {
     private final ActorSystem<?> system;
     private final DiskBlobs own;
     private final ShardFiles shards;
-    private final Blobs replicated;
+    private final PeerBlobs replicated;
     private volatile Blobs blobs;
 
     private NodeStorage(
@@ -58,7 +59,8 @@ final class NodeStorage implements AutoCloseable {
         this.system = system;
         this.own = own;
         this.shards = shards;
-        this.replicated = new PeerBlobs(system, own, ClusterView::name);
+        String hostRole = config.getString("autonet.process.role");
+        this.replicated = new PeerBlobs(system, own, ClusterView::name, member -> member.hasRole(hostRole));
         this.blobs = replicated;
     }
 
@@ -79,7 +81,20 @@ final class NodeStorage implements AutoCloseable {
     }
 
     static NodeStorage open(Config config, Path data, Ed25519Key key, ActorSystem<?> system) throws IOException {
-        return new NodeStorage(config, data, key, system, disk(config, data), new ShardFolder(data.resolve("shards")));
+        return new NodeStorage(config, data, key, system, disk(config, data), shardFolder(data));
+    }
+
+    private static ShardFolder shardFolder(Path data) throws IOException {
+        return new ShardFolder(data.resolve("shards"));
+    }
+
+    private static RecordFolder shardRecords(Path data) throws IOException {
+        return new RecordFolder(data.resolve("shard-records"));
+    }
+
+    /** Writes to the fragments of a stopped node. */
+    static FragmentImport fragments(Path data, Hash network) throws IOException {
+        return new FragmentImport(shardFolder(data), shardRecords(data), network, new Zstandard());
     }
 
     /** The blobs that a node has whole. */
@@ -97,7 +112,7 @@ final class NodeStorage implements AutoCloseable {
     }
 
     /** What nodes of the cluster have whole. */
-    Blobs replicated() {
+    PeerBlobs replicated() {
         return replicated;
     }
 
@@ -136,7 +151,7 @@ final class NodeStorage implements AutoCloseable {
             var quotas = new AccountQuotas(accounts, clock, config.getBytes("autonet.blobs.per-atn"));
             var offer = new PeerStorage.Offer(
                     shards,
-                    new RecordFolder(data.resolve("shard-records")),
+                    shardRecords(data),
                     quotas,
                     config.getBytes("autonet.overlay.capacity"),
                     amount(config, "autonet.overlay.least-pay"),

@@ -10,8 +10,10 @@ import computer.autonet.adapter.journal.RestoreMark;
 import computer.autonet.adapter.lease.CassandraLease;
 import computer.autonet.adapter.lease.EmbeddedLease;
 import computer.autonet.audit.Backup;
+import computer.autonet.audit.StoredBlobs;
 import computer.autonet.base.ProcessId;
 import computer.autonet.entity.Entities;
+import computer.autonet.peer.storage.FragmentImport;
 import computer.autonet.process.access.RestoredLogs;
 import computer.autonet.process.host.ProcessRegions;
 import computer.autonet.service.log.LogFile;
@@ -225,6 +227,12 @@ public final class Restore {
             backup.forEachBlob(blob -> blobs.put(new ByteArrayInputStream(blob))
                     .toCompletableFuture()
                     .join());
+        }
+        FragmentImport fragments = NodeStorage.fragments(data, backup.genesis().networkId());
+        for (StoredBlobs.Claimed file : backup.claimedFiles()) {
+            try (InputStream in = Files.newInputStream(file.file())) {
+                fragments.add(file.claims(), file.cuts(), in);
+            }
         }
         // These were spread over nodes, where the limit for whole blobs does not apply.
         try (DiskBlobs blobs = NodeStorage.disk(config, data, Long.MAX_VALUE)) {

@@ -13,12 +13,15 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -26,6 +29,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
+import org.apache.pekko.actor.Address;
 import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -65,6 +69,9 @@ class PeerBlobsTest {
         final DiskBlobs disk;
         final PeerBlobs blobs;
 
+        /** The members that this node does not count as hosts. */
+        final Set<Address> gateways = ConcurrentHashMap.newKeySet();
+
         Node(Path directory, ActorSystem<?>... first) throws IOException {
             this(directory, Duration.ofSeconds(20), first);
         }
@@ -90,7 +97,7 @@ class PeerBlobsTest {
                 return true;
             });
             disk = DiskBlobs.open(directory, 1 << 22, 2);
-            blobs = new PeerBlobs(system, disk, PeerBlobsTest::name, search);
+            blobs = new PeerBlobs(system, disk, PeerBlobsTest::name, member -> !gateways.contains(member.address()), search);
         }
 
         static Config config() {
@@ -148,6 +155,70 @@ class PeerBlobsTest {
                         .hasMessageContaining("ABSENT")
                         .hasMessageEndingWith("asked in vain: " + name(one));
             }
+        }
+    }
+
+    private static void awaitPeers(int count, Node... nodes) {
+        for (Node node : nodes) {
+            Patience.await(count + " peers", 20, () -> ((Set<?>) node.blobs.membership()).size() == count);
+        }
+    }
+
+    private static List<BlobId> held(Node node) throws Exception {
+        return await(node.disk.list(Optional.empty(), 1_000));
+    }
+
+    private static List<BlobId> putOnDisk(Node node, int firstSeed, int count) throws Exception {
+        List<BlobId> ids = new ArrayList<>();
+        for (int seed = firstSeed; seed < firstSeed + count; seed++) {
+            ids.add(await(node.disk.put(new ByteArrayInputStream(content(seed, 1_000)))));
+        }
+        return ids;
+    }
+
+    @Test
+    void blob13EachBlobGetsOneCopyOnAnotherHostAndANewOneWhenThatHostIsGone() throws Exception {
+        try (var one = new Node(directory.resolve("one"))) {
+            List<BlobId> ids = putOnDisk(one, 0, 21);
+            assertThat(one.blobs.replicate()).as("alone").isEqualTo(ids.size());
+            try (var two = new Node(directory.resolve("two"), one.system)) {
+                awaitPeers(1, one);
+                one.gateways.add(Cluster.get(two.system).selfMember().address());
+                assertThat(one.blobs.replicate()).as("beside a gateway").isEqualTo(ids.size());
+                one.gateways.clear();
+                assertThat(one.blobs.replicate()).isZero();
+                assertThat(held(two)).hasSameElementsAs(ids);
+
+                try (var three = new Node(directory.resolve("three"), one.system, two.system)) {
+                    awaitPeers(2, one);
+                    assertThat(one.blobs.replicate()).isZero();
+                    assertThat(held(three)).as("no third copies").isEmpty();
+
+                    two.kill();
+                    awaitPeers(1, one);
+                    assertThat(held(three)).as("before the pass").isEmpty();
+                    assertThat(one.blobs.replicate()).isZero();
+                    assertThat(held(three)).hasSameElementsAs(ids);
+                }
+            }
+        }
+    }
+
+    @Test
+    void blob15NodesThatStopTogetherHandOverToOneThatStays() throws Exception {
+        Duration time = Duration.ofSeconds(40);
+        try (var one = new Node(directory.resolve("one"));
+                var two = new Node(directory.resolve("two"), one.system);
+                var three = new Node(directory.resolve("three"), one.system, two.system)) {
+            awaitPeers(2, one, two, three);
+            List<BlobId> ids = putOnDisk(one, 0, 5);
+            assertThat(putOnDisk(two, 0, 5)).isEqualTo(ids);
+
+            assertThat(one.blobs.handOver(time)).isTrue();
+            assertThat(held(three)).isEmpty();
+            assertThat(two.blobs.handOver(time)).isTrue();
+            assertThat(held(three)).hasSameElementsAs(ids);
+            assertThat(three.blobs.handOver(time)).as("nobody stays").isFalse();
         }
     }
 
@@ -302,7 +373,7 @@ class PeerBlobsTest {
     void gate16ANodeThatIsNoMemberAcknowledgesNothing() throws Exception {
         var system = ActorSystem.create(Behaviors.<Void>empty(), "autonet", Node.config());
         try (var disk = DiskBlobs.open(directory.resolve("one"), 1 << 22, 2)) {
-            var blobs = new PeerBlobs(system, disk, PeerBlobsTest::name, Duration.ofSeconds(1));
+            var blobs = new PeerBlobs(system, disk, PeerBlobsTest::name, member -> true, Duration.ofSeconds(1));
             assertThatThrownBy(() -> await(blobs.put(new ByteArrayInputStream(content(1, 1_000)))))
                     .cause()
                     .isInstanceOfSatisfying(

@@ -1,0 +1,65 @@
+package computer.autonet.cli.audit;
+
+import computer.autonet.audit.StoredBlobs;
+import computer.autonet.base.BlobId;
+import computer.autonet.base.Hash;
+import computer.autonet.cli.storage.FileTransfer;
+import computer.autonet.client.RefusedException;
+import computer.autonet.codec.Ids;
+import computer.autonet.terminal.CliContext;
+import computer.autonet.terminal.GatewayOptions;
+import computer.autonet.terminal.OutputOptions;
+import computer.autonet.terminal.Session;
+import computer.autonet.v1.ListBlobsRequest;
+import computer.autonet.v1.SpreadBlob;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The erasure-coded blobs that were added to an export, with their owners' signed claims (AUDIT-14).
+ *
+ * @param included those whose bytes the export has
+ * @param absent those that the network lists and cannot deliver
+ */
+record UserFiles(int included, int absent) {
+    static UserFiles addTo(Path export, GatewayOptions gateway, CliContext equipment, OutputOptions output)
+            throws IOException {
+        var stored = new StoredBlobs(export);
+        return FileTransfer.run(gateway, equipment.connector(), output, (session, transfer) -> {
+            Map<BlobId, List<SpreadBlob>> listed = stored.listed(owner -> storedBy(session, owner));
+            int absent = 0;
+            for (Map.Entry<BlobId, List<SpreadBlob>> blob : listed.entrySet()) {
+                BlobId id = blob.getKey();
+                if (!stored.has(id) && !download(transfer, id, stored.file(id), output)) {
+                    absent++;
+                } else if (!stored.writeClaims(id, blob.getValue())) {
+                    output.progress("blob " + id + " is saved without its owners; upgrade the node to include them");
+                }
+            }
+            return new UserFiles(listed.size() - absent, absent);
+        });
+    }
+
+    private static boolean download(FileTransfer transfer, BlobId id, Path file, OutputOptions output)
+            throws IOException {
+        Files.createDirectories(file.resolveSibling(""));
+        try {
+            transfer.get(id, file, null);
+            return true;
+        } catch (RefusedException e) {
+            output.progress("blob " + id + " is left out: " + e.getMessage());
+            return false;
+        }
+    }
+
+    private static List<SpreadBlob> storedBy(Session session, Hash owner) {
+        var request = ListBlobsRequest.newBuilder()
+                .setOwner(Ids.bytes(owner))
+                .setWithKeeps(true)
+                .build();
+        return session.await(session.gateway().listBlobs(request)).getBlobsList();
+    }
+}

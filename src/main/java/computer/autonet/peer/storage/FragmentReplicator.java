@@ -1,0 +1,135 @@
+package computer.autonet.peer.storage;
+
+import computer.autonet.base.Hash;
+import computer.autonet.peer.overlay.Overlay;
+import computer.autonet.peer.storage.ShardIndex.Item;
+import computer.autonet.peer.storage.ShardLocations.Spread;
+import computer.autonet.protocol.overlay.Card;
+import computer.autonet.protocol.storage.Claim;
+import java.time.InstantSource;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ExecutionException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Makes each erasure-coded blob of this node survive the node's loss (STOR-20). It works on one blob at a time, and checks
+ * each blob once per membership. Not thread-safe.
+ */
+final class FragmentReplicator {
+    private static final Logger LOG = LoggerFactory.getLogger(FragmentReplicator.class);
+
+    private final ShardIndex index;
+    private final Directory directory;
+    private final Dispersal dispersal;
+    private final Overlay overlay;
+    private final InstantSource clock;
+
+    /** The roots of the manifests that were found safe under {@link #checkedFor}. */
+    private final Set<Hash> safe = new HashSet<>();
+
+    private Object checkedFor = List.of();
+
+    FragmentReplicator(
+            ShardIndex index, Directory directory, Dispersal dispersal, Overlay overlay, InstantSource clock) {
+        this.index = index;
+        this.directory = directory;
+        this.dispersal = dispersal;
+        this.overlay = overlay;
+        this.clock = clock;
+    }
+
+    /** Returns the number of blobs that still cannot be read without this node. */
+    long run(Object membership) throws InterruptedException {
+        if (!membership.equals(checkedFor)) {
+            safe.clear();
+            checkedFor = membership;
+        }
+        boolean alone = overlay.surroundings().all().size() == 1;
+        Set<Hash> held = new HashSet<>();
+        long atRisk = 0;
+        for (Item item : index.all()) {
+            if (item.shards().isEmpty() || liveClaim(item).isEmpty()) {
+                continue;
+            }
+            Hash root = item.manifest().root();
+            held.add(root);
+            if (safe.contains(root) || (!alone && secure(item))) {
+                safe.add(root);
+            } else {
+                atRisk++;
+            }
+        }
+        safe.retainAll(held);
+        return atRisk;
+    }
+
+    private Optional<Claim> liveClaim(Item item) {
+        return item.claims().values().stream()
+                .filter(claim -> !claim.endedBy(clock.millis()))
+                .findFirst();
+    }
+
+    private boolean secure(Item item) throws InterruptedException {
+        try {
+            Spread spread = locate(item);
+            Optional<Claim> claim = liveClaim(spread.item());
+            if (claim.isEmpty()) {
+                return true;
+            }
+            Card self = overlay.card();
+            if (!spread.canBeRead()) {
+                return false;
+            }
+            if (!spread.missing().isEmpty() && (shortfall(spread) > 0 || isFirstKeeper(spread, self))) {
+                spread = give(spread, claim.get(), spread.missing(), Set.of());
+            }
+            if (shortfall(spread) > 0) {
+                List<Integer> own = spread.onlyAt(self);
+                // A blob that was restored here, or put while this node was alone, gets its full spread.
+                int count = own.size() == spread.keepers().size() ? own.size() : shortfall(spread);
+                spread = give(spread, claim.get(), own.subList(0, count), Set.of(self));
+            }
+            return shortfall(spread) <= 0;
+        } catch (ExecutionException e) {
+            LOG.info("the fragments of blob {} are checked again later", item.manifest().blob(), e);
+            return false;
+        }
+    }
+
+    /** How many more fragments the other nodes need to reconstruct the blob. */
+    private int shortfall(Spread spread) {
+        int elsewhere = spread.keepers().size() - spread.onlyAt(overlay.card()).size();
+        return spread.manifest().layout().policy().data() - elsewhere;
+    }
+
+    /** While a blob is not in danger, one keeper rebuilds for all. */
+    private static boolean isFirstKeeper(Spread spread, Card self) {
+        return spread.nodes().stream()
+                .map(Card::id)
+                .min(Comparator.naturalOrder())
+                .filter(self.id()::equals)
+                .isPresent();
+    }
+
+    private Spread give(Spread spread, Claim claim, List<Integer> shards, Set<Card> without)
+            throws InterruptedException, ExecutionException {
+        dispersal.give(spread, claim, shards, without).toCompletableFuture().get();
+        return locate(spread.item());
+    }
+
+    private Spread locate(Item item) throws InterruptedException, ExecutionException {
+        return directory
+                .find(item.manifest().blob(), List.of(overlay.card()))
+                .thenApply(spreads -> spreads.stream()
+                        .filter(spread -> spread.manifest().equals(item.manifest()))
+                        .findFirst()
+                        .orElseThrow())
+                .toCompletableFuture()
+                .get();
+    }
+}
