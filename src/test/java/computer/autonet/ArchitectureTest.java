@@ -725,6 +725,8 @@ class ArchitectureTest {
                     "AutoidRules.MAX_DEPTH",
                     "AutoidRules.MAX_KEYS",
                     "AutoidRules.MAX_PAYMENTS",
+                    "AutoidRules.MAX_SWEPT_ROWS",
+                    "AutoidRules.MAX_WATCHERS",
                     "CommitteeRules.MAX_WAITING",
                     "Attesters.MOST",
                     "Attestation.MAX_ITEMS",
@@ -742,7 +744,10 @@ class ArchitectureTest {
                     "TrialRules.MAX_TEXT",
                     "DaoRules.MAX_APPROVED",
                     "DaoRules.MAX_NAME",
+                    "DaoRules.MAX_LINKS",
                     "DaoRules.MAX_NAMED",
+                    "DeploymentRules.MAX_BILLS",
+                    "MarketRules.MAX_DEBTS",
                     "DaoRules.MAX_OPEN",
                     "DaoRules.MAX_TEXT",
                     "DeploymentRules.MAX_REASON",
@@ -839,6 +844,8 @@ class ArchitectureTest {
                     "DeploymentRules.MARGIN_MILLIS",
                     "DeploymentRules.SILENT_PERIODS",
                     "MarketTerms.MARGIN_MILLIS",
+                    "MarketTerms.RETRIAL_MILLIS",
+                    "BridgeState.LOST_MILLIS",
                     "Plan.MOST_MILLIS",
                     "ProblemRules.AGAIN_MILLIS",
                     "ProjectRules.ASK_AGAIN_MILLIS",
@@ -934,6 +941,7 @@ class ArchitectureTest {
     private static final Map<String, String> REPORTS = Map.of(
             "task", "project", // a project creates a task and cannot await its end, which the clock or a signer brings
             "aggregator", "project", // the same, of a round's average
+            "autoid", "dao", // a key ends long after an organisation asked to be told
             "proposal", "dao", // members vote for days
             "trial", "court"); // so do jurors
 

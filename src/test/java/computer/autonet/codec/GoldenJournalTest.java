@@ -17,6 +17,7 @@ import computer.autonet.protocol.account.AccountState;
 import computer.autonet.protocol.bridge.WithdrawalFrontier;
 import computer.autonet.protocol.charter.Charter;
 import computer.autonet.protocol.crypto.Ed25519Key;
+import computer.autonet.protocol.dao.IdLinks;
 import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.law.Parameter;
 import computer.autonet.protocol.market.ContestedAnswer;
@@ -82,7 +83,8 @@ class GoldenJournalTest {
             MarketDebts.class,
             WithdrawalFrontier.class,
             ScalingTerms.class,
-            BestRound.class);
+            BestRound.class,
+            IdLinks.class);
 
     /** The other components that came with {@link Safeguards}, and their values in version 1. */
     private static final Map<String, Object> WITH_SAFEGUARDS = Map.of(
@@ -123,6 +125,17 @@ class GoldenJournalTest {
     /** The components that came with {@link BestRound}, and their earlier values. */
     private static final Map<String, Object> WITH_BEST_ROUND =
             Map.of("RoundReport.baseLossMicros", 0L, "ScalingState.losses", List.of());
+
+    /** The other components that came with {@link IdLinks}, and their earlier values. */
+    private static final Map<String, Object> WITH_ID_LINKS = Map.of(
+            "DaoCommand.Register.tree",
+            Optional.empty(),
+            "Motion.excluded",
+            List.of(),
+            "IdRow.watchers",
+            List.of(),
+            "AutoidState.sweep",
+            Optional.empty());
 
     private Optional<Type> extension = Optional.empty();
     private Asset asset = Asset.ATN;
@@ -404,6 +417,11 @@ class GoldenJournalTest {
             Object unranked = WITH_BEST_ROUND.get(name(c) + "." + component.getName());
             if (unranked != null && !isRanked()) {
                 values.add(unranked);
+                continue;
+            }
+            Object unlinked = WITH_ID_LINKS.get(name(c) + "." + component.getName());
+            if (unlinked != null && !extension.equals(Optional.of(IdLinks.class))) {
+                values.add(unlinked);
                 continue;
             }
             Object absent = WITH_SAFEGUARDS.get(name(c) + "." + component.getName());

@@ -123,7 +123,7 @@ final class TrainingEstimate {
         screen.line(
                 "network    about %s, with --gateway and %s like this one on 20/100 Mbit links%s",
                 duration(networkMillis()),
-                Report.count(machines(), "machine"),
+                Report.count(machines(), "solver machine"),
                 job.hasCheckers() ? "; half of their work is checking" : "");
         screen.line(
                 "cost       on a network at most %s ATN, of which a solver gets %s for each of %s%s",

@@ -12,7 +12,7 @@ public final class DistinctEntries {
 
     /** The refusal for the first repeat, with the list's name in the plural. Earlier rules versions accept repeats. */
     public static Optional<Refusal> refusal(Law law, String name, List<?> entries) {
-        if (!RulesFeature.DISTINCT_VETO_HOLDERS.isEnacted(law)) {
+        if (!RulesFeature.DISTINCT_ENTRIES.isEnacted(law)) {
             return Optional.empty();
         }
         Set<Object> seen = new HashSet<>();
