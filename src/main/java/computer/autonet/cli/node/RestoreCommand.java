@@ -15,7 +15,7 @@ import picocli.CommandLine.Parameters;
         mixinStandardHelpOptions = true,
         description = {
             "Verify a backup, and write it into the empty journal of a network whose nodes are all stopped.",
-            "Blobs and users' files are restored to the configured node, which copies them to other nodes when it runs.",
+            "Blobs and users' files are restored to the configured node, which copies them to other nodes.",
             "If it is interrupted, restore the same backup again.",
             "autonet import is the same command. Both also take an export of the whole network."
         },
