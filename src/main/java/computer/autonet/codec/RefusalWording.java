@@ -312,10 +312,13 @@ public final class RefusalWording {
             .map(pair -> new Rewording(pair.get(0), pair.get(1)))
             .toList();
 
-    private static final Pattern MILLIS = Pattern.compile("(?<![\\w.'-])([0-9]{4,18}) ms\\b");
+    /** A user's text, such as a lock's purpose. It is matched first and kept; an apostrophe in a word opens no quote. */
+    private static final String QUOTED = "(?<!\\w)'.*?'(?!\\w)|";
+
+    private static final Pattern MILLIS = Pattern.compile(QUOTED + "(?<![\\w.'-])([0-9]{4,18}) ms\\b");
 
     /** Thirteen digits are the years 2001 to 2286. */
-    private static final Pattern TIMESTAMP = Pattern.compile("\\b(at|earliest|from|now|until) ([0-9]{13})(?=$|[,;]| until| or )");
+    private static final Pattern TIMESTAMP = Pattern.compile(QUOTED + "\\b(at|earliest|from|now|until) ([0-9]{13})(?=$|[,;]| until| or )");
 
     private RefusalWording() {}
 
@@ -327,10 +330,14 @@ public final class RefusalWording {
     /** Returns the text as the table rewords it, with readable durations and dates in place of milliseconds (JOIN-10). */
     public static String plain(String text) {
         String durations =
-                MILLIS.matcher(reworded(text)).replaceAll(found -> Durations.format(Long.parseLong(found.group(1))));
+                MILLIS.matcher(reworded(text)).replaceAll(found -> found.group(1) == null
+                        ? "$0"
+                        : Durations.format(Long.parseLong(found.group(1))));
         return TIMESTAMP
                 .matcher(durations)
-                .replaceAll(found -> found.group(1) + " " + Instant.ofEpochMilli(Long.parseLong(found.group(2))));
+                .replaceAll(found -> found.group(1) == null
+                        ? "$0"
+                        : found.group(1) + " " + Instant.ofEpochMilli(Long.parseLong(found.group(2))));
     }
 
     private static String reworded(String text) {

@@ -49,6 +49,12 @@ class RefusalWordingTest {
     }
 
     @Test
+    void join10AUsersTextInQuotesIsShownAsWritten() {
+        assertThat(RefusalWording.plain("Bob's lock as '$1 in 5000 ms from 1800000000000, paid' until 1800000000000"))
+                .isEqualTo("Bob's lock as '$1 in 5000 ms from 1800000000000, paid' until 2027-01-15T08:00:00Z");
+    }
+
+    @Test
     void onlyAWholeTextIsReworded() {
         assertThat(RefusalWording.plain("nobody trains 7 steps in 2 ms"))
                 .isEqualTo("7 steps cannot be trained in 2 ms");

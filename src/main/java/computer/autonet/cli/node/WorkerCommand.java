@@ -351,11 +351,13 @@ public final class WorkerCommand implements Callable<Integer> {
             ProjectWork work, StakeReturn stakes, AtomicBoolean stopped, CompletableFuture<String> over, Console console) {
         SecondSignal.ends();
         TerminalLog.silenceLibraries();
+        // Read first: the project may complete during the last duties, and the program ends before the stake is returned.
+        boolean interrupted = !over.isDone();
         // Also if its project has just ended: the program ends with this hook, whatever else is under way.
         if (!over.isCompletedExceptionally()) {
             RunningNode.leave(work, console);
         }
-        if (!over.isDone()) {
+        if (interrupted) {
             // A node that does not answer must not hold up the stop.
             CompletableFuture.runAsync(stakes::reportLocked)
                     .orTimeout(REPORT_SECONDS, TimeUnit.SECONDS)

@@ -60,7 +60,8 @@ public final class StakeReturn {
     public void finish(ProcessId id, ProjectState.Founded project) {
         Map<Long, Lock> returned = stakes();
         leaveComplete(id, project);
-        boolean released = project.nonFinal().pending().isEmpty();
+        // CHAL-02: a pending round keeps only the members that are liable for it.
+        boolean released = project.nonFinal().pending().isEmpty() || !isMember(id);
         for (int look = 0; released && look < RELEASE_LOOKS && isHeldBy(id); look++) {
             CompletableFuture.runAsync(
                             () -> {}, CompletableFuture.delayedExecutor(RELEASE_PAUSE_MILLIS, TimeUnit.MILLISECONDS))
@@ -75,23 +76,25 @@ public final class StakeReturn {
 
     /** Leaves a complete project, and says so, with the pay that it still holds. */
     void leaveComplete(ProcessId id, ProjectState.Founded project) {
-        if (!project.nonFinal().pending().isEmpty()) {
-            Amount held = project.nonFinal().pending().stream()
-                    .flatMap(round -> round.earnings().stream())
-                    .filter(earning -> earning.member().equals(member()))
-                    .map(Earning::amount)
-                    .reduce(Amount.ZERO, Amount::plus);
+        Amount held = project.nonFinal().pending().stream()
+                .flatMap(round -> round.earnings().stream())
+                .filter(earning -> earning.member().equals(member()))
+                .map(Earning::amount)
+                .reduce(Amount.ZERO, Amount::plus);
+        boolean concerned = !held.isZero() || project.roster().containsKey(member());
+        if (concerned && !project.nonFinal().pending().isEmpty()) {
             console.say(
                     "held",
-                    held.toTokens(SHOWN_DECIMALS) + " ATN will be paid when the challenge windows close",
-                    event -> event.with("held", held));
+                    held.toTokens(SHOWN_DECIMALS) + " ATN will be paid when the challenge windows close, to " + name
+                            + " in " + id.hash().brief(),
+                    event -> event.with("held", held).with("who", name).with("project", id));
         }
         if (leave(id, project)) {
             String why = "the project is complete";
             console.say(
                     "left",
-                    id.hash().brief() + ": " + why,
-                    event -> event.with("project", id).with("why", why));
+                    id.hash().brief() + ": " + why + " (" + name + ")",
+                    event -> event.with("project", id).with("why", why).with("who", name));
         }
     }
 
@@ -183,6 +186,11 @@ public final class StakeReturn {
                 + (lock.holder().kind() == Kind.PROJECT
                         ? lock.purpose() + " in " + lock.holder().hash().brief()
                         : "a validator");
+    }
+
+    private boolean isMember(ProcessId project) {
+        return await(client.project(project)).state() instanceof ProjectState.Founded founded
+                && founded.roster().containsKey(member());
     }
 
     private boolean isHeldBy(ProcessId project) {

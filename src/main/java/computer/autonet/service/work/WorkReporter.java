@@ -59,7 +59,10 @@ public final class WorkReporter implements WorkListener {
             return;
         }
         if (event instanceof WorkEvent.Undrawable e) {
-            idle(name, e.project(), "it locks no stake, because " + e.why());
+            String validator = role == Role.COORDINATOR
+                    ? "; this does not affect its stake as a validator, which ends with committee leave"
+                    : "";
+            idle(name, e.project(), "it locks no stake in this project, because " + e.why() + validator);
             return;
         }
         if (event instanceof WorkEvent.Idle e) {

@@ -115,12 +115,26 @@ class StakeTransparencyTest {
         town.await(state -> state.roster().size() == 1);
 
         town.solver(engine, 1, Behaviour.HONEST);
-        awaitLine("it locks no stake, because its owner is a proposer in every round");
+        awaitLine("it locks no stake in this project, because its owner is a proposer in every round");
         assertThat(account(1).locks()).hasSize(1);
 
         town.proposer(engine, 2, Behaviour.HONEST);
         town.await(state -> state.roster()
                 .containsKey(new MemberKey(Role.SOLVER, Town.key(1).identity())));
+    }
+
+    @Test
+    void join06ACoordinatorThatCannotBeDrawnNamesItsStakeAsAValidator() {
+        town.proposer(engine, 1, Behaviour.HONEST);
+        town.await(state -> state.roster().size() == 1);
+
+        town.coordinator(engine, 1, Behaviour.HONEST);
+        awaitLine("never drawn as a coordinator");
+
+        assertThat(printed.toString()).containsPattern("no stake in this project, .* as a validator, .*committee leave");
+        assertThat(account(1).locks().values())
+                .extracting(lock -> lock.holder().kind())
+                .containsExactlyInAnyOrder(Kind.PROJECT, Kind.COMMITTEE);
     }
 
     @Test
