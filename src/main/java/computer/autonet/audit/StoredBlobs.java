@@ -101,9 +101,15 @@ public final class StoredBlobs {
                 .anyMatch(claim -> claim.getKeep().isEmpty())) {
             return false;
         }
-        Files.write(
-                Files.createDirectories(claims).resolve(id.toString()),
-                ListBlobsResponse.newBuilder().addAllBlobs(forms).build().toByteArray());
+        // An owner can sign a wrong size for any blob, and a restore would reject the whole backup for it.
+        long size = Files.size(content(id));
+        List<SpreadBlob> matching =
+                forms.stream().filter(form -> form.getSize() == size).toList();
+        if (!matching.isEmpty()) {
+            Files.write(
+                    Files.createDirectories(claims).resolve(id.toString()),
+                    ListBlobsResponse.newBuilder().addAllBlobs(matching).build().toByteArray());
+        }
         return true;
     }
 

@@ -118,9 +118,19 @@ public final class PeerBlobs implements Blobs {
                 Props.empty());
     }
 
-    /** A value that changes whenever another node comes, goes, restarts or stops answering. */
+    /**
+     * A value that changes whenever another node comes, goes, restarts or stops answering. It includes members that are
+     * joining or leaving, because one of them can hold one of the two copies of a put.
+     */
     public Object membership() {
-        return staying(member -> true);
+        return List.of(
+                staying(member -> true),
+                otherMembers().map(Member::uniqueAddress).collect(Collectors.toSet()));
+    }
+
+    /** The number of other members that are up, reachable and known to have a keeper. */
+    int stayingPeers() {
+        return staying(member -> true).size();
     }
 
     /** The keepers of the other members that are up and reachable. */

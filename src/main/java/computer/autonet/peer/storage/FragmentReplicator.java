@@ -29,8 +29,11 @@ final class FragmentReplicator {
     private final Overlay overlay;
     private final InstantSource clock;
 
-    /** The roots of the manifests that were found safe under {@link #checkedFor}. */
-    private final Set<Hash> safe = new HashSet<>();
+    /** A blob and its fragments on this node. A repair can add one while the membership stays the same. */
+    private record Holding(Hash root, Set<Integer> shards) {}
+
+    /** The holdings that were found safe under {@link #checkedFor}. */
+    private final Set<Holding> safe = new HashSet<>();
 
     private Object checkedFor = List.of();
 
@@ -50,16 +53,17 @@ final class FragmentReplicator {
             checkedFor = membership;
         }
         boolean alone = overlay.surroundings().all().size() == 1;
-        Set<Hash> held = new HashSet<>();
+        Set<Holding> held = new HashSet<>();
         long atRisk = 0;
         for (Item item : index.all()) {
             if (item.shards().isEmpty() || liveClaim(item).isEmpty()) {
                 continue;
             }
-            Hash root = item.manifest().root();
-            held.add(root);
-            if (safe.contains(root) || (!alone && secure(item))) {
-                safe.add(root);
+            var holding =
+                    new Holding(item.manifest().root(), Set.copyOf(item.shards().keySet()));
+            held.add(holding);
+            if (safe.contains(holding) || (!alone && secure(item))) {
+                safe.add(holding);
             } else {
                 atRisk++;
             }
@@ -93,6 +97,13 @@ final class FragmentReplicator {
                 // A blob that was restored here, or put while this node was alone, gets its full spread.
                 int count = own.size() == spread.keepers().size() ? own.size() : shortfall(spread);
                 spread = give(spread, claim.get(), own.subList(0, count), Set.of(self));
+            }
+            if (spread.item().claims().size() > 1) {
+                // A fragment travels with one claim, and its new keeper would delete it when that claim ends.
+                directory
+                        .tell(List.copyOf(spread.nodes()), spread.item())
+                        .toCompletableFuture()
+                        .get();
             }
             return shortfall(spread) <= 0;
         } catch (ExecutionException e) {

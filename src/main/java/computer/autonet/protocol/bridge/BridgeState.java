@@ -49,7 +49,7 @@ public record BridgeState(
         SortedMap<Hash, Integer> latestRounds,
         SortedMap<Long, AnchoredCheckpoint> checkpoints,
         Optional<WithdrawalFrontier> frontier) {
-    /** How long an inactive bridge may owe a checkpoint before it counts as lost. */
+    /** How long a bridge may owe a checkpoint before it counts as lost. Signers that have left cannot report its end. */
     private static final long LOST_MILLIS = Duration.ofDays(30).toMillis();
 
     public static final BridgeState NONE = new BridgeState(
@@ -134,9 +134,9 @@ public record BridgeState(
         return !deposits.isEmpty() && !discredited && !closed;
     }
 
-    /** BRIDGE-02: whether the bridge is not expected to take withdrawals again. */
+    /** BRIDGE-02: whether the bridge is not expected to pay out new withdrawals. */
     public boolean isLost(long nowMillis) {
-        return closed || (!isActive() && nowMillis >= dueMillis + LOST_MILLIS);
+        return closed || nowMillis >= dueMillis + LOST_MILLIS;
     }
 
     public boolean awaitsCheckpoint() {

@@ -160,7 +160,7 @@ class PeerBlobsTest {
 
     private static void awaitPeers(int count, Node... nodes) {
         for (Node node : nodes) {
-            Patience.await(count + " peers", 20, () -> ((Set<?>) node.blobs.membership()).size() == count);
+            Patience.await(count + " peers", 20, () -> node.blobs.stayingPeers() == count);
         }
     }
 

@@ -57,6 +57,21 @@ class FragmentReplicatorTest {
     }
 
     @Test
+    void stor20AllOwnersOfAFileSurviveTheReplacementOfEveryNode() throws Exception {
+        try (var net = new Storers(folder, 3)) {
+            byte[] file = content(600_000);
+            net.put(0, claim(ADA, file, "2+1"), file);
+            net.put(0, claim(Storers.BOB, file, "2+1"), file);
+            for (int number = 3; number < 6; number++) {
+                replaceOldest(net, number);
+                assertThat(replicate(net)).isZero();
+            }
+            var stored = net.all.get(0).peer().storage().stat(BlobId.of(file));
+            assertThat(stored.toCompletableFuture().get().get(0).claims()).hasSize(2);
+        }
+    }
+
+    @Test
     void stor20WithoutAPassTheSecondReplacementLosesAFile() throws Exception {
         try (var net = new Storers(folder, 3)) {
             byte[] file = content(600_000);

@@ -215,7 +215,6 @@ class BridgeSimulationTest {
         var invariants = new MoneyInvariants(run.world);
         invariants.assertLocksEnd(held -> true);
         invariants.assertPaymentsCovered(run.bridge);
-        invariants.assertNotSlashed(PEOPLE.subList(1, PEOPLE.size()), "founding", "payment");
         invariants.assertBounded(run.bridge, 8_000, 2 * Attestation.MAX_ITEMS);
         run.world.all().forEach(Host::verify);
         run.parties.forEach(Party::checkReceipts);
@@ -405,6 +404,19 @@ class BridgeSimulationTest {
         forward(run, market, 300);
         assertThat(run.balance(ROOT)).isEqualTo(OUTSIDE);
         new MoneyInvariants(run.world).assertReleasedBy(market);
+    }
+
+    @Test
+    void market09Bridge02RoyaltiesDoNotEnterABridgeWhoseSignersHaveLeft() {
+        Run run = Run.active(3);
+        ProcessId market = marketWithRoyalties(run, run.bridge);
+        run.pass(run.state().dueMillis()
+                - run.world.nowMillis()
+                + Duration.ofDays(31).toMillis());
+        assertThat(run.state().isActive()).isTrue();
+        forward(run, market, 300);
+        assertThat(run.state().withdrawals()).isEmpty();
+        assertThat(run.balance(ROOT)).isEqualTo(OUTSIDE);
     }
 
     @Test

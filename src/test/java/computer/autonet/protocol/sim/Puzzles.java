@@ -24,6 +24,7 @@ import computer.autonet.protocol.problem.Work;
 import computer.autonet.protocol.process.Event;
 import java.math.BigInteger;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -42,6 +43,11 @@ final class Puzzles {
     private final List<Party> people = new ArrayList<>();
     private final Set<ProcessId> problems = new TreeSet<>();
     private final int[] seen = new int[ASKING];
+    private final boolean faultless;
+
+    /** The teams that were silent or wrong on purpose. */
+    private final Set<Identity> atFault = new HashSet<>();
+
     private boolean calm;
 
     Puzzles(long seed) {
@@ -49,12 +55,13 @@ final class Puzzles {
         for (int i = 0; i < PEOPLE; i++) {
             identities.add(new Identity(Hash.digest("citizen " + i)));
         }
+        this.faultless = seed % 4 == 0;
         this.world = new World(
                 seed,
                 identities,
                 Amount.ofTokens(10_000),
                 identities.subList(0, 1),
-                seed % 4 == 0 ? World.Faults.NONE : World.Faults.MANY);
+                faultless ? World.Faults.NONE : World.Faults.MANY);
         identities.forEach(identity -> people.add(new Party(world, identity, Party.Vices.NONE)));
     }
 
@@ -137,7 +144,7 @@ final class Puzzles {
                     account,
                     new AccountCommand.Create(
                             new ProblemCommand.Pose(asking.identity, plan()),
-                            plan().cost().plus(Amount.ofTokens(world.random.nextInt(3))),
+                            plan().cost().plus(Amount.ofTokens(world.random.nextInt(3) / 2)),
                             Asset.ATN));
         }
     }
@@ -172,6 +179,9 @@ final class Puzzles {
                 .with(state.failures().getOrDefault(own.piece(), 0))
                 .hash();
         int mood = Math.floorMod(salt.hashCode(), 10);
+        if (mood <= 1) {
+            atFault.add(team.identity);
+        }
         if (mood == 0) {
             return;
         }
@@ -214,6 +224,16 @@ final class Puzzles {
                 invariants.assertPaymentsCovered(host.id);
                 invariants.assertBounded(host.id, 20_000, 100);
             }
+        }
+        // The rules cannot tell a lost message from silence (PROBLEM-05).
+        if (faultless) {
+            new MoneyInvariants(world)
+                    .assertNotSlashed(
+                            people.stream()
+                                    .map(person -> person.identity)
+                                    .filter(person -> !atFault.contains(person))
+                                    .toList(),
+                            ProblemCommand.Enter.PURPOSE);
         }
         assertThat(world.invariants.inFlight().values()).containsOnly(BigInteger.ZERO);
         assertThat(sums).isEqualTo(world.genesis.issued());

@@ -1,6 +1,7 @@
 package computer.autonet.engine.work.training;
 
 import computer.autonet.base.BlobId;
+import computer.autonet.base.Causes;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
 import computer.autonet.base.Tables;
@@ -23,6 +24,7 @@ import computer.autonet.protocol.task.Update;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletionException;
 import java.util.function.Function;
 
 /** Replays one accepted update for a challenger or a juror (CHAL-04). Its methods block. */
@@ -220,8 +222,18 @@ final class UpdateAudit {
         if (!BlobId.of(ciphertext).equals(update.ciphertext())) {
             return Optional.of(NOT_REVEALED);
         }
-        round.await(round.client().putBlob(round.reader(), ciphertext));
+        storeAgain(ciphertext);
         return faultOf(ciphertext);
+    }
+
+    /** The finding does not depend on the upload, so a node that refuses it must not keep a juror from voting. */
+    private void storeAgain(byte[] ciphertext) {
+        round.await(round.client().putBlob(round.reader(), ciphertext).handle((id, failure) -> {
+            if (failure != null && !(Causes.of(failure) instanceof RefusedException)) {
+                throw new CompletionException(failure);
+            }
+            return failure == null;
+        }));
     }
 
     /** The encoded update. A committed run ends in it, which spares the juror of one segment a whole replay. */
