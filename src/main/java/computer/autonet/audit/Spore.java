@@ -41,8 +41,8 @@ public final class Spore {
     private static final long MOST_NOTE = 1 << 20;
 
     /** The files that an export can have. */
-    private static final Pattern FILE =
-            Pattern.compile("(genesis|manifest)\\.json|log/[a-z]+(-[a-z]+)*-[0-9a-f]{64}|(blobs|stored|claims)/[0-9a-f]{64}");
+    private static final Pattern FILE = Pattern.compile(
+            "(genesis|manifest)\\.json|log/[a-z]+(-[a-z]+)*-[0-9a-f]{64}|(blobs|stored|claims)/[0-9a-f]{64}");
 
     private final ExportFolder folder;
     private final ExportManifest manifest;

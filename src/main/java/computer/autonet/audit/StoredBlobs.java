@@ -91,7 +91,9 @@ public final class StoredBlobs {
     }
 
     private Path content(BlobId id) {
-        return Files.isRegularFile(file(id)) ? file(id) : export.root().resolve("blobs").resolve(id.toString());
+        return Files.isRegularFile(file(id))
+                ? file(id)
+                : export.root().resolve("blobs").resolve(id.toString());
     }
 
     /** Saves a blob's claims. Returns false, and saves nothing, if an older node has listed them without signatures. */

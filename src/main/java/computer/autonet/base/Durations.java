@@ -49,7 +49,8 @@ public final class Durations {
             if (millis >= large.millis()) {
                 long parts = (millis - 1) / small.millis() + 1;
                 long perLarge = large.millis() / small.millis();
-                return large.count(parts / perLarge) + (parts % perLarge == 0 ? "" : " " + small.count(parts % perLarge));
+                return large.count(parts / perLarge)
+                        + (parts % perLarge == 0 ? "" : " " + small.count(parts % perLarge));
             }
         }
         return BigDecimal.valueOf(millis, 3).stripTrailingZeros().toPlainString()

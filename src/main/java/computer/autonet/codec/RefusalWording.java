@@ -318,7 +318,8 @@ public final class RefusalWording {
     private static final Pattern MILLIS = Pattern.compile(QUOTED + "(?<![\\w.'-])([0-9]{4,18}) ms\\b");
 
     /** Thirteen digits are the years 2001 to 2286. */
-    private static final Pattern TIMESTAMP = Pattern.compile(QUOTED + "\\b(at|earliest|from|now|until) ([0-9]{13})(?=$|[,;]| until| or )");
+    private static final Pattern TIMESTAMP =
+            Pattern.compile(QUOTED + "\\b(at|earliest|from|now|until) ([0-9]{13})(?=$|[,;]| until| or )");
 
     private RefusalWording() {}
 
@@ -329,10 +330,8 @@ public final class RefusalWording {
 
     /** Returns the text as the table rewords it, with readable durations and dates in place of milliseconds (JOIN-10). */
     public static String plain(String text) {
-        String durations =
-                MILLIS.matcher(reworded(text)).replaceAll(found -> found.group(1) == null
-                        ? "$0"
-                        : Durations.format(Long.parseLong(found.group(1))));
+        String durations = MILLIS.matcher(reworded(text))
+                .replaceAll(found -> found.group(1) == null ? "$0" : Durations.format(Long.parseLong(found.group(1))));
         return TIMESTAMP
                 .matcher(durations)
                 .replaceAll(found -> found.group(1) == null

@@ -175,7 +175,10 @@ class NodeReplacementTest {
             Local.await(
                     client.submit(owner, account, new AccountCommand.Transfer(project.hash(), REWARD.minus(left))),
                     SECONDS);
-            Patience.await("the escrow is credited", SECONDS, () -> escrow(client, project).compareTo(REWARD) >= 0);
+            Patience.await(
+                    "the escrow is credited",
+                    SECONDS,
+                    () -> escrow(client, project).compareTo(REWARD) >= 0);
         }
     }
 
@@ -186,10 +189,14 @@ class NodeReplacementTest {
     private static Set<BlobId> updates(NetworkClient client, RoundSummary round) {
         Set<BlobId> updates = ConcurrentHashMap.newKeySet();
         Local.await(
-                client.entries(round.task().orElseThrow(), () -> 0, entry -> entry.draft().events().stream()
-                        .filter(TaskEvent.SolutionRevealed.class::isInstance)
-                        .map(TaskEvent.SolutionRevealed.class::cast)
-                        .forEach(revealed -> updates.add(revealed.update().ciphertext()))),
+                client.entries(
+                        round.task().orElseThrow(),
+                        () -> 0,
+                        entry -> entry.draft().events().stream()
+                                .filter(TaskEvent.SolutionRevealed.class::isInstance)
+                                .map(TaskEvent.SolutionRevealed.class::cast)
+                                .forEach(revealed ->
+                                        updates.add(revealed.update().ciphertext()))),
                 SECONDS);
         return updates;
     }

@@ -6,16 +6,20 @@ import computer.autonet.base.Amount;
 import computer.autonet.base.Bytes;
 import computer.autonet.base.Hash;
 import computer.autonet.base.ProcessId;
+import computer.autonet.codec.KindCodec;
 import computer.autonet.codec.MessageCodec;
 import computer.autonet.port.Evaluators;
 import computer.autonet.protocol.account.AccountCommand;
 import computer.autonet.protocol.account.AccountState;
 import computer.autonet.protocol.crypto.SigningKey;
+import computer.autonet.protocol.law.Law;
+import computer.autonet.protocol.law.Parameter;
 import computer.autonet.protocol.message.DataItem;
 import computer.autonet.protocol.message.Tag;
 import computer.autonet.protocol.process.Code;
 import computer.autonet.protocol.process.Input;
 import computer.autonet.protocol.process.Outcome;
+import computer.autonet.protocol.process.RulesFeature;
 import computer.autonet.protocol.program.Answer;
 import computer.autonet.protocol.program.BondTerms;
 import computer.autonet.protocol.program.Claim;
@@ -28,12 +32,14 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Programs whose answers count once two of three people have computed the same (PROG-17), or nobody contests them (PROG-20). */
 class AttestedProgramsTest {
@@ -46,7 +52,7 @@ class AttestedProgramsTest {
     private static final SigningKey FRED = KernelNetwork.key("fred");
     private static final long HOUR = 3_600_000;
 
-    private final KernelNetwork network = new KernelNetwork(List.of(ALICE, EVE, FRED));
+    private KernelNetwork network = new KernelNetwork(List.of(ALICE, EVE, FRED));
     private int sent;
 
     @TempDir
@@ -346,6 +352,51 @@ class AttestedProgramsTest {
         network.pass(3 * HOUR);
         assertThat(state(program).answered()).isZero();
         assertThat(state(program).standsAtMillis().orElseThrow()).isGreaterThan(network.nowMillis + HOUR / 2);
+    }
+
+    /** Eve is always right. Fred sometimes contests her, and hosts fail for longer than the window. */
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2, 3})
+    void prog20EveryBondReturnsOnlyTheWrongPayAndTheStateStaysSmall(long seed) {
+        network = new KernelNetwork(
+                List.of(ALICE, EVE, FRED), Law.FIRST.with(Parameter.RULES_VERSION, RulesFeature.LATEST_VERSION));
+        var random = new Random(seed);
+        ProcessId program = bonded();
+        int contests = 0;
+        List<Integer> stateBytes = new ArrayList<>();
+        for (int answer = 1; answer <= 20; answer++) {
+            network.settle();
+            Hash truth = claimed(program);
+            vouch(EVE, program, truth);
+            if (random.nextInt(3) == 0) {
+                network.pass(3 * HOUR);
+            }
+            if (random.nextBoolean()) {
+                contests++;
+                vouch(FRED, program, Hash.digest("another"));
+                attest(BOB, program, truth);
+                attest(CAROL, program, truth);
+            }
+            network.elapse(2 * HOUR);
+            assertThat(state(program).answered()).isEqualTo(answer);
+            assertThat(worth(EVE)).isEqualTo(100_000 + 50 * contests);
+            assertThat(worth(FRED)).isEqualTo(100_000 - 100 * contests);
+            // Snapshots empty the inbox (PROG-12).
+            var encoded = KindCodec.of(program.kind()).stateToProto(state(program));
+            stateBytes.add(encoded.toBuilder()
+                    .clearField(encoded.getDescriptorForType().findFieldByName("inbox"))
+                    .build()
+                    .getSerializedSize());
+            network.offer(item(Optional.of(program), "", "Action", "Add").raw());
+        }
+        assertThat(contests).isPositive();
+        assertThat(stateBytes.get(19) - stateBytes.get(9))
+                .as("ten answers add only their rows in the index of answers")
+                .isLessThanOrEqualTo(10 * 16);
+        assertThat(network.log(program))
+                .allSatisfy(entry -> assertThat(entry.draft().events().size()
+                                + entry.draft().outbox().size())
+                        .isLessThanOrEqualTo(10));
     }
 
     @Test

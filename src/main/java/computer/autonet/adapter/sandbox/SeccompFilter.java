@@ -67,8 +67,11 @@ enum SeccompFilter {
     byte[] program() {
         var program = new Program();
         // Another ABI numbers its calls differently. It gets no error, because it could not even exit.
-        program.add(LOAD_WORD, ARCHITECTURE).jump(JUMP_IF_EQUAL, architecture, 1, 0).add(RETURN, KILL_PROCESS);
-        // Programs fall back from newer calls as on an older kernel. This also refuses x32, whose numbers have bit 30 set.
+        program.add(LOAD_WORD, ARCHITECTURE)
+                .jump(JUMP_IF_EQUAL, architecture, 1, 0)
+                .add(RETURN, KILL_PROCESS);
+        // Programs fall back from newer calls as on an older kernel. This also refuses x32, whose numbers have bit 30
+        // set.
         program.add(LOAD_WORD, NUMBER).returnIf(JUMP_IF_GREATER, SystemCall.LAST_KNOWN, ENOSYS);
         for (SystemCall call : SystemCall.values()) {
             if (number(call) >= 0) {

@@ -518,7 +518,12 @@ public final class DaoCommands implements Runnable {
                             description = "An address, an Auto ID or a name in the keystore.")
                     String person) {
         return IdLookup.isId(person)
-                ? act(output, gateway, signer, dao, (session, id) -> new MemberIds(session).register(id, person))
+                ? act(
+                        output,
+                        gateway,
+                        signer,
+                        dao,
+                        (session, id) -> new MemberIds(session).register(id, person, output))
                 : act(output, gateway, signer, dao, new DaoCommand.Register(identity(signer, person)));
     }
 
@@ -536,7 +541,7 @@ public final class DaoCommands implements Runnable {
             @Mixin SignerOptions signer,
             @Parameters(index = "0", paramLabel = "ID", description = "The organisation.") String dao,
             @Parameters(index = "1", paramLabel = "AUTOID", description = "The member's Auto ID.") String member) {
-        return act(output, gateway, signer, dao, (session, id) -> new MemberIds(session).link(id, member));
+        return act(output, gateway, signer, dao, (session, id) -> new MemberIds(session).link(id, member, output));
     }
 
     @Command(

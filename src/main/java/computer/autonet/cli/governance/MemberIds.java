@@ -7,18 +7,21 @@ import computer.autonet.protocol.autoid.AutoidState;
 import computer.autonet.protocol.autoid.IdLineage;
 import computer.autonet.protocol.autoid.IdRow;
 import computer.autonet.protocol.dao.DaoCommand;
+import computer.autonet.protocol.dao.DaoEvent;
 import computer.autonet.protocol.dao.DaoState;
 import computer.autonet.protocol.process.RulesFeature;
 import computer.autonet.protocol.proposal.ProposalEvent;
 import computer.autonet.terminal.CliException;
 import computer.autonet.terminal.IdLookup;
+import computer.autonet.terminal.OutputOptions;
 import computer.autonet.terminal.Report;
 import computer.autonet.terminal.Session;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 
 /** Relates the keys that organisations know to Auto IDs. */
 final class MemberIds {
@@ -31,7 +34,7 @@ final class MemberIds {
     }
 
     /** Registers the id's current key, unless a former key would give it a second vote. Links it if the rules can. */
-    DaoCommand register(ProcessId dao, String text) {
+    DaoCommand register(ProcessId dao, String text, OutputOptions output) {
         AutoId id = ids.exact(text);
         IdRow row = ids.active(id);
         if (row.credential().certificate().isEmpty()) {
@@ -40,21 +43,45 @@ final class MemberIds {
         }
         if (registeredKey(dao, id).isPresent()) {
             throw CliException.users(
-                    "ALREADY_JOINED", id + " is a member", "if it is one with a former key, run dao link or dao strike first");
+                    "ALREADY_JOINED",
+                    id + " is a member",
+                    "if it is one with a former key, run dao link or dao strike first");
         }
         boolean links = RulesFeature.REVOKED_VOTERS.isEnacted(
                 session.await(session.client().law()));
+        warnIfUnreported(dao, id, output);
         return new DaoCommand.Register(row.holder(), links ? Optional.of(id.tree()) : Optional.empty());
     }
 
-    /** Links the member that has, or had, this id. A key that has left but is still linked is checked again. */
-    DaoCommand link(ProcessId dao, String text) {
+    /** Links the member that has, or had, this id. A key that has left still votes on open proposals. */
+    DaoCommand link(ProcessId dao, String text, OutputOptions output) {
         session.require(RulesFeature.REVOKED_VOTERS);
         AutoId id = ids.exact(text);
         Identity key = registeredKey(dao, id)
-                .or(() -> keyOf(id, DaoCommands.founded(session, dao).linkedTrees().keySet()))
+                .or(() -> keyOf(
+                        id, DaoCommands.founded(session, dao).linkedTrees().keySet()))
+                .or(() -> keyOf(id, formerMembers(dao)))
                 .orElseThrow(() -> notAMember(text));
+        warnIfUnreported(dao, id, output);
         return new DaoCommand.Link(key, id.tree());
+    }
+
+    private void warnIfUnreported(ProcessId dao, AutoId id, OutputOptions output) {
+        if (!ids.lineage(id).row().canReportTo(dao)) {
+            output.progress("warning: too many organisations have linked " + id
+                    + ", so this one will not learn of a revocation; repeat dao link after one");
+        }
+    }
+
+    /** The keys that have left or were struck, the latest first. */
+    private List<Identity> formerMembers(ProcessId dao) {
+        List<Identity> keys = new ArrayList<>(session.entries(dao, 0).stream()
+                .flatMap(entry -> entry.draft().events().stream())
+                .filter(DaoEvent.Left.class::isInstance)
+                .map(event -> ((DaoEvent.Left) event).member())
+                .toList());
+        Collections.reverse(keys);
+        return keys;
     }
 
     DaoCommand strike(ProcessId dao, String text) {
@@ -70,12 +97,10 @@ final class MemberIds {
         return keyOf(id, ids.wholeState(dao, DaoState.Founded.class).members().keySet());
     }
 
-    private Optional<Identity> keyOf(AutoId id, Set<Identity> keys) {
+    private Optional<Identity> keyOf(AutoId id, Collection<Identity> keys) {
         Map<Identity, String> paths =
                 ids.wholeState(id.tree(), AutoidState.class).keys();
-        return keys.stream()
-                .filter(key -> id.path().equals(paths.get(key)))
-                .findFirst();
+        return keys.stream().filter(key -> id.path().equals(paths.get(key))).findFirst();
     }
 
     /** Adds the voters that have an Auto ID, and for whom they act. It reads the log, since a closed proposal keeps no ballots. */

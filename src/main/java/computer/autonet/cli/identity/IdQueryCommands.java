@@ -140,7 +140,7 @@ final class IdQueryCommands {
         @Option(
                 names = "--key",
                 paramLabel = "NAME",
-                description = 
+                description =
                         "Also write this private key, unencrypted (tls.key), and for an issuer a chain for SPIFFE peers (svid.crt).")
         @Nullable
         String name;

@@ -111,7 +111,10 @@ public final class WatchdogCommand implements Callable<Integer> {
             watchdog.missedRounds().stream()
                     .filter(round -> !known.contains(round))
                     .forEach(round -> new Console(output)
-                            .say("missed", "round " + round + " became final unchecked", fields -> fields.with("round", round)));
+                            .say(
+                                    "missed",
+                                    "round " + round + " became final unchecked",
+                                    fields -> fields.with("round", round)));
         }
     }
 

@@ -348,10 +348,15 @@ public final class WorkerCommand implements Callable<Integer> {
     }
 
     private static void stop(
-            ProjectWork work, StakeReturn stakes, AtomicBoolean stopped, CompletableFuture<String> over, Console console) {
+            ProjectWork work,
+            StakeReturn stakes,
+            AtomicBoolean stopped,
+            CompletableFuture<String> over,
+            Console console) {
         SecondSignal.ends();
         TerminalLog.silenceLibraries();
-        // Read first: the project may complete during the last duties, and the program ends before the stake is returned.
+        // Read first: the project may complete during the last duties, and the program ends before the stake is
+        // returned.
         boolean interrupted = !over.isDone();
         // Also if its project has just ended: the program ends with this hook, whatever else is under way.
         if (!over.isCompletedExceptionally()) {

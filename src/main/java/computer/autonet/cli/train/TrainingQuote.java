@@ -135,7 +135,8 @@ record TrainingQuote(TrainingOrder order, TrainingOffer offer, KnownWorkers work
     }
 
     private boolean pays(ProjectTerms terms, int trials, int solvers) {
-        Amount reward = offer.budget().share(1, offer.rewards(new SuccessiveHalving(trials, terms.rounds()).totalRounds()));
+        Amount reward =
+                offer.budget().share(1, offer.rewards(new SuccessiveHalving(trials, terms.rounds()).totalRounds()));
         Amount pay =
                 Payout.perUpdate(law, reward, RoundPolicies.verification(terms).paidTrainings(solvers));
         return !pay.isZero() && pay.covers(law.amount(Parameter.FIRST_PAYMENT));

@@ -271,8 +271,8 @@ final class Enrolment {
                 .now()
                 .map(root -> Hash.of(root.toArray()))
                 .orElse(context.me().address());
-        Optional<String> obstacle = new ProjectStaffing(situation.project())
-                .obstacle(new MemberKey(context.role(), context.me()), owner);
+        Optional<String> obstacle =
+                new ProjectStaffing(situation.project()).obstacle(new MemberKey(context.role(), context.me()), owner);
         if (obstacle.isPresent()) {
             // JOIN-06: no retry is needed, because the project's log shows when its members change.
             obstacle.filter(this::isNewReason)

@@ -29,7 +29,8 @@ final class IdleReason {
                     : Optional.of("the project waits for " + String.join(", ", missing));
         }
         return isPassedOver(project.stage(), who)
-                ? Optional.of("round " + project.round() + " drew other " + who.role().label() + "s")
+                ? Optional.of(
+                        "round " + project.round() + " drew other " + who.role().label() + "s")
                 : Optional.empty();
     }
 

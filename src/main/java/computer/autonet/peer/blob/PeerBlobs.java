@@ -233,7 +233,10 @@ public final class PeerBlobs implements Blobs {
         }
         List<ActorRef<KeeperRequest>> asked =
                 peers(id).stream().filter(this::isReachable).toList();
-        return settled(firstOf(asked.iterator(), peer -> hold(peer, id, own, TAKING)).toCompletableFuture(), asked)
+        return settled(
+                        firstOf(asked.iterator(), peer -> hold(peer, id, own, TAKING))
+                                .toCompletableFuture(),
+                        asked)
                 .thenCompose(done -> {
                     if (done) {
                         return CompletableFuture.completedFuture(true);

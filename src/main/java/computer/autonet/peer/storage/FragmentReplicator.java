@@ -107,7 +107,10 @@ final class FragmentReplicator {
             }
             return shortfall(spread) <= 0;
         } catch (ExecutionException e) {
-            LOG.info("the fragments of blob {} are checked again later", item.manifest().blob(), e);
+            LOG.info(
+                    "the fragments of blob {} are checked again later",
+                    item.manifest().blob(),
+                    e);
             return false;
         }
     }

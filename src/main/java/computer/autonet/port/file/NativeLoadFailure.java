@@ -14,7 +14,8 @@ public record NativeLoadFailure(String cause, String remedy) {
     /** The newest glibc that a bundled library needs, which is the tokenizer's. */
     private static final String SUPPORTED = "Linux with glibc 2.34 or later, such as Debian 12, Ubuntu 22.04 or RHEL 9";
 
-    private static final Pattern OLD_LIBRARY = Pattern.compile("version .((?:GLIBC|GLIBCXX|CXXABI|GCC)_[\\d.]+). not found");
+    private static final Pattern OLD_LIBRARY =
+            Pattern.compile("version .((?:GLIBC|GLIBCXX|CXXABI|GCC)_[\\d.]+). not found");
     private static final Pattern MUSL = Pattern.compile("Error relocating|Error loading shared library");
     private static final Pattern MISSING_LIBRARY = Pattern.compile("([^\\s:]+): cannot open shared object file");
     private static final Pattern FOLDER = Pattern.compile(

@@ -48,7 +48,8 @@ public final class WholeFile {
     }
 
     private static void removeAbandonedDrafts(Path file) throws IOException {
-        Pattern name = Pattern.compile(Pattern.quote(file.getFileName() + ".") + "[0-9a-f-]{36}" + Pattern.quote(DRAFT));
+        Pattern name =
+                Pattern.compile(Pattern.quote(file.getFileName() + ".") + "[0-9a-f-]{36}" + Pattern.quote(DRAFT));
         long before = System.currentTimeMillis() - ABANDONED.toMillis();
         try (DirectoryStream<Path> drafts = Files.newDirectoryStream(
                 file.resolveSibling(""),

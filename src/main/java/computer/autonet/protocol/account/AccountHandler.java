@@ -518,7 +518,8 @@ record AccountHandler(AccountState state, Context context) implements AccountCom
     public Decision<AccountEvent> on(AccountCommand.Pay command) {
         // The holder's time counts: this account's host may be the owner's, and stamp what it likes.
         long sent = context.origin() instanceof Origin.Process holder ? holder.sentMillis() : context.timestampMillis();
-        // An outage moves the holder's deadlines but not the lock's end, so the claim lasts until the lock is withdrawn.
+        // An outage moves the holder's deadlines but not the lock's end, so the claim lasts until the lock is
+        // withdrawn.
         Optional<Decision<AccountEvent>> foreign = RulesFeature.MARKET_REMEDIES.isEnacted(context.law())
                 ? unlessHolder(command.lock())
                 : unlessClaimant(command.lock(), sent);

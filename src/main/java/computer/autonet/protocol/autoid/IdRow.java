@@ -2,6 +2,7 @@ package computer.autonet.protocol.autoid;
 
 import computer.autonet.base.Bytes;
 import computer.autonet.base.Identity;
+import computer.autonet.base.ProcessId;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -70,11 +71,19 @@ public record IdRow(
     }
 
     IdRow withCredential(IdCredential next) {
-        return new IdRow(path, label, kind, issuer, next, revokedBy, recoveredSlot, allowance, authorizations, watchers);
+        return new IdRow(
+                path, label, kind, issuer, next, revokedBy, recoveredSlot, allowance, authorizations, watchers);
+    }
+
+    /** AUTOID-10: whether the organisation is told when the key ends, or can still ask for that. */
+    public boolean canReportTo(ProcessId organisation) {
+        return watchers.size() < AutoidRules.MAX_WATCHERS
+                || watchers.stream().anyMatch(watcher -> watcher.organisation().equals(organisation));
     }
 
     IdRow revoked(int rank) {
-        return new IdRow(path, label, kind, issuer, credential, rank, recoveredSlot, allowance, authorizations, watchers);
+        return new IdRow(
+                path, label, kind, issuer, credential, rank, recoveredSlot, allowance, authorizations, watchers);
     }
 
     IdRow recovered(long slot) {
@@ -83,7 +92,16 @@ public record IdRow(
 
     IdRow withAllowance(IdAllowance next) {
         return new IdRow(
-                path, label, kind, issuer, credential, revokedBy, recoveredSlot, Optional.of(next), authorizations, watchers);
+                path,
+                label,
+                kind,
+                issuer,
+                credential,
+                revokedBy,
+                recoveredSlot,
+                Optional.of(next),
+                authorizations,
+                watchers);
     }
 
     IdRow withWatchers(List<IdWatcher> next) {

@@ -26,7 +26,8 @@ record IdWatchHandler(AutoidState state, Context context) {
         if (!context.sentByKind(Kind.DAO)) {
             return Decision.refuse(Code.NOT_AUTHORISED, "only an organisation watches a key", "use dao link");
         }
-        Optional<IdLineage> found = Optional.ofNullable(state.keys().get(member)).flatMap(state::lineage);
+        Optional<IdLineage> found =
+                Optional.ofNullable(state.keys().get(member)).flatMap(state::lineage);
         if (found.isEmpty()) {
             return Decision.refuse(
                     Code.NOT_A_MEMBER, member.brief() + " never had an id in this tree", "list the tree with id show");

@@ -50,21 +50,27 @@ record IdLinkHandler(DaoTransition transition, Context context) {
         return transition.accepted();
     }
 
-    /** A member cannot replace its link, or a thief would move it to a tree of its own. */
+    /**
+     * A member cannot replace its link, or a thief would move it to a tree of its own. A registrar can link a key that is no
+     * member, or a thief would leave first and keep voting on the open proposals.
+     */
     private Optional<Refusal> againstNewLink(Identity member, ProcessId tree) {
         List<Identity> registrars = state().charter().electorate().registrars();
         if (registrars.isEmpty()) {
-            return DaoRules.refuse("only registered people are linked to Auto IDs", "see how members enter with dao show");
+            return DaoRules.refuse(
+                    "only registered people are linked to Auto IDs", "see how members enter with dao show");
         }
         if (tree.kind() != AutoidRules.KIND) {
             return DaoRules.refuse(tree.brief() + " is not a tree of Auto IDs", "name a tree from id list");
         }
+        if (registrars.contains(context.signer())) {
+            return Optional.empty();
+        }
         if (!state().members().containsKey(member)) {
             return Optional.of(
-                    new Refusal(Code.NOT_A_MEMBER, member.brief() + " is not a member", "have a registrar register it"));
+                    new Refusal(Code.NOT_A_MEMBER, member.brief() + " is not a member", "have a registrar link it"));
         }
-        return registrars.contains(context.signer())
-                        || (context.signedBy(member) && !state().linkedTrees().containsKey(member))
+        return context.signedBy(member) && !state().linkedTrees().containsKey(member)
                 ? Optional.empty()
                 : Optional.of(new Refusal(
                         Code.NOT_AUTHORISED,
@@ -86,7 +92,9 @@ record IdLinkHandler(DaoTransition transition, Context context) {
         }
         transition.record(new DaoEvent.DelegateRemoved(member));
         for (long number : state().authors().values()) {
-            transition.acts().send(Tables.at(state().proposals(), number).proposal(), new ProposalCommand.Exclude(member));
+            transition
+                    .acts()
+                    .send(Tables.at(state().proposals(), number).proposal(), new ProposalCommand.Exclude(member));
         }
         return transition.accepted();
     }

@@ -28,8 +28,8 @@ public record ProjectStaffing(ProjectState.Founded state) {
     public Optional<String> permanentObstacle(MemberKey who, Hash owner) {
         boolean proposes = drawnBefore(who.role()).contains(Role.PROPOSER)
                 && fixedProposers().stream()
-                        .anyMatch(proposer ->
-                                proposer.equals(who.identity()) || proposer.address().equals(owner));
+                        .anyMatch(proposer -> proposer.equals(who.identity())
+                                || proposer.address().equals(owner));
         return proposes ? Optional.of(conflict(Role.PROPOSER, who.role())) : Optional.empty();
     }
 
@@ -47,7 +47,8 @@ public record ProjectStaffing(ProjectState.Founded state) {
     }
 
     private static String conflict(Role earlier, Role role) {
-        return "its owner is a " + earlier.label() + " in every round, and is therefore never drawn as a " + role.label();
+        return "its owner is a " + earlier.label() + " in every round, and is therefore never drawn as a "
+                + role.label();
     }
 
     /** The roles that lack members, such as {@code solvers (1 of 2)}; empty if none does. */

@@ -55,7 +55,20 @@ public record Motion(
             Roll roll,
             long openedMillis,
             Optional<ProposalReview> review) {
-        this(dao, number, slot, author, title, text, topic, alternatives, charter, roll, openedMillis, review, List.of());
+        this(
+                dao,
+                number,
+                slot,
+                author,
+                title,
+                text,
+                topic,
+                alternatives,
+                charter,
+                roll,
+                openedMillis,
+                review,
+                List.of());
     }
 
     /** Before any review. */
@@ -108,18 +121,6 @@ public record Motion(
 
     private Motion with(Optional<ProposalReview> result, List<Identity> keys) {
         return new Motion(
-                dao,
-                number,
-                slot,
-                author,
-                title,
-                text,
-                topic,
-                alternatives,
-                charter,
-                roll,
-                openedMillis,
-                result,
-                keys);
+                dao, number, slot, author, title, text, topic, alternatives, charter, roll, openedMillis, result, keys);
     }
 }

@@ -30,7 +30,8 @@ class AppArmorTest {
 
     @ParameterizedTest
     @ValueSource(
-            strings = {"setting up uid map: Permission denied", "loopback: Failed RTM_NEWADDR: Operation not permitted"})
+            strings = {"setting up uid map: Permission denied", "loopback: Failed RTM_NEWADDR: Operation not permitted"
+            })
     void theRestrictionIsNamedWithAProfileForTheRealProgram(String output) throws IOException {
         refusal("1", output)
                 .hasMessageContainingAll(

@@ -48,7 +48,8 @@ class BubblewrapTest {
         String plain = "bwrap --unshare-all --unshare-user --disable-userns --ro-bind / / --proc /proc --dev /dev"
                 + " prlimit --core=0 true >/dev/null 2>&1; echo $?";
         assumeTrue(Subprocess.output(List.of("sh", "-c", plain)).equals("0\n"), "bubblewrap does not work here");
-        assertThat(Bubblewrap.withPrlimit(System.getenv().getOrDefault("PATH", "")).hasCgroups())
+        assertThat(Bubblewrap.withPrlimit(System.getenv().getOrDefault("PATH", ""))
+                        .hasCgroups())
                 .isFalse();
     }
 

@@ -127,7 +127,8 @@ class SeccompFilterTest {
             })
     void theDocumentedCallsAreRefused(SystemCall call) {
         for (SeccompFilter filter : SeccompFilter.values()) {
-            assertThat(run(filter, architecture(filter), filter.number(call), 0)).isEqualTo(EPERM);
+            assertThat(run(filter, architecture(filter), filter.number(call), 0))
+                    .isEqualTo(EPERM);
         }
     }
 

@@ -451,7 +451,8 @@ class CloudCommandsTest {
         Path work = folder.resolve("farm1");
         Path obsolete = work.resolve(ended.hash().toHex());
         Path needed = Files.createFile(work.resolve(active.hash().toHex()).resolve("marker"));
-        Path unknown = Files.createDirectory(work.resolve(Hash.digest("another network").toHex()));
+        Path unknown = Files.createDirectory(
+                work.resolve(Hash.digest("another network").toHex()));
 
         assertThat(firstEventWithoutStates(work)).startsWith("cannot list deployments");
         assertThat(obsolete).isNotEmptyDirectory();

@@ -19,7 +19,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** JOIN-11: several workers use one {@code --work-dir}. */
 class SharedWorkFolderTest {
-    private static final List<Hash> IDS = Stream.of("a", "b", "c", "d").map(Hash::digest).toList();
+    private static final List<Hash> IDS =
+            Stream.of("a", "b", "c", "d").map(Hash::digest).toList();
 
     @TempDir
     private Path folder;
@@ -46,7 +47,9 @@ class SharedWorkFolderTest {
                 certificate.write(id);
                 snapshot.replace(id.toArray());
                 assertThat(IDS)
-                        .contains(certificate.read().orElseThrow(), Hash.of(snapshot.load().orElseThrow()));
+                        .contains(
+                                certificate.read().orElseThrow(),
+                                Hash.of(snapshot.load().orElseThrow()));
             }
             return null;
         };

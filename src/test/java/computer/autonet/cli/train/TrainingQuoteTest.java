@@ -95,8 +95,7 @@ class TrainingQuoteTest {
 
         assertThat(terms(quote).scalingOrNone().checkers()).isTrue();
         assertThat(quote.cost())
-                .isEqualTo(ProjectBudget.needed(terms(quote), PenguinOrders.LAW)
-                        .plus(quote.reserve()))
+                .isEqualTo(ProjectBudget.needed(terms(quote), PenguinOrders.LAW).plus(quote.reserve()))
                 .isLessThan(Amount.ofTokens(500));
         assertThat(quote.solverStake()).isBetween(Amount.ofTokens(499), Amount.ofTokens(500));
         assertThat(terms(penguins.quote("300", KnownWorkers.NONE, "--rounds=2")).reward())

@@ -97,7 +97,8 @@ class PeerBlobsTest {
                 return true;
             });
             disk = DiskBlobs.open(directory, 1 << 22, 2);
-            blobs = new PeerBlobs(system, disk, PeerBlobsTest::name, member -> !gateways.contains(member.address()), search);
+            blobs = new PeerBlobs(
+                    system, disk, PeerBlobsTest::name, member -> !gateways.contains(member.address()), search);
         }
 
         static Config config() {

@@ -114,7 +114,9 @@ class FragmentReplicatorTest {
             net.awaitAllKnown();
             byte[] filler = content(900_000);
             net.put(1, claim(ADA, filler, "1+1"), filler);
-            assertThat(net.all.get(0).peer().replicate("two nodes")).as("no room").isEqualTo(1);
+            assertThat(net.all.get(0).peer().replicate("two nodes"))
+                    .as("no room")
+                    .isEqualTo(1);
 
             net.start(2);
             net.awaitAllKnown();

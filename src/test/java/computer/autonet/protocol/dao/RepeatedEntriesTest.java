@@ -35,7 +35,8 @@ class RepeatedEntriesTest {
     private static final Identity ANN = KernelNetwork.key("person 0").identity();
     private static final List<Identity> TWICE = List.of(ANN, ANN);
     private static final Electorate PEOPLE = new Electorate.People(List.of(ANN));
-    private static final Charter VETO = charter(PEOPLE, Optional.of(new VetoRight(TWICE, 2, 750_000)), List.of(), List.of());
+    private static final Charter VETO =
+            charter(PEOPLE, Optional.of(new VetoRight(TWICE, 2, 750_000)), List.of(), List.of());
 
     private static Charter charter(
             Electorate electorate, Optional<VetoRight> veto, List<String> topics, List<Identity> moderators) {

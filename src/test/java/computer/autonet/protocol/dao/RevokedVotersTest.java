@@ -19,6 +19,7 @@ import computer.autonet.protocol.autoid.AutoidEvent;
 import computer.autonet.protocol.autoid.AutoidRules;
 import computer.autonet.protocol.autoid.AutoidState;
 import computer.autonet.protocol.autoid.HolderKind;
+import computer.autonet.protocol.autoid.IdRow;
 import computer.autonet.protocol.autoid.KeyConsent;
 import computer.autonet.protocol.charter.Delegation;
 import computer.autonet.protocol.charter.Deposit;
@@ -34,6 +35,7 @@ import computer.autonet.protocol.proposal.ProposalCommand;
 import computer.autonet.protocol.proposal.ProposalState;
 import computer.autonet.testkit.Recounted;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -42,7 +44,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Person 0 is the registrar and the root of a tree, 1 is /ann, 2 is /ann/bot and 3 is /bob. The others have no id at first. */
 class RevokedVotersTest {
-    private static final List<Identity> REGISTRARS = List.of(KernelNetwork.key("person 0").identity());
+    private static final List<Identity> REGISTRARS =
+            List.of(KernelNetwork.key("person 0").identity());
     private static final Electorate PEOPLE = new Electorate.People(REGISTRARS);
 
     private static final class Club {
@@ -159,7 +162,11 @@ class RevokedVotersTest {
         assertThat(club.support(proposal)).isOne();
 
         var upgrade = new ConstitutionCommand.ProposeAmendment(
-                "Upgrade", "links", "", Tables.with(Tables.<String, Long>empty(), "rules-version", 3L), Optional.empty());
+                "Upgrade",
+                "links",
+                "",
+                Tables.with(Tables.<String, Long>empty(), "rules-version", 3L),
+                Optional.empty());
         club.send(0, club.assembly.constitution(), upgrade);
         club.send(0, club.assembly.constitution(), new ConstitutionCommand.GiveOpinion(1, true, ""));
         club.assembly.network.elapse(2 * Assembly.HOUR);
@@ -185,7 +192,10 @@ class RevokedVotersTest {
         club.cannotVote(1, proposal);
         club.cannotVote(2, proposal);
         club.assembly.refused(
-                2, proposal, new ProposalCommand.Post("hear me", 0, club.assembly.entry(2, proposal)), Code.NOT_A_MEMBER);
+                2,
+                proposal,
+                new ProposalCommand.Post("hear me", 0, club.assembly.entry(2, proposal)),
+                Code.NOT_A_MEMBER);
         club.assembly.vote(3, proposal);
         assertThat(club.assembly.closed(proposal).ending()).isEqualTo(ProposalState.Ending.REJECTED);
         club.recounts(folder, " 1 0 0 1 no");
@@ -203,7 +213,9 @@ class RevokedVotersTest {
         club.certify(7, "/ann/bot", 2);
         club.register(2, true);
         club.revoke("/bob");
-        assertThat(club.members()).as("an earlier recovery does not count again").containsExactly(2, 4, 5);
+        assertThat(club.members())
+                .as("an earlier recovery does not count again")
+                .containsExactly(2, 4, 5);
     }
 
     @Test
@@ -217,6 +229,23 @@ class RevokedVotersTest {
         club.send(3, club.dao, new DaoCommand.Leave());
         club.revoke("/bob");
         club.assembly.network.elapse(Assembly.DAY);
+        club.cannotVote(3, proposal);
+    }
+
+    @Test
+    void aKeyThatLeftBeforeItWasLinkedStillLosesItsBallot() {
+        var club = new Club(3, PEOPLE, Assembly.VOTE, 5);
+        club.register(3, false);
+        club.register(4, false);
+        ProcessId proposal = club.propose(4);
+        club.assembly.vote(3, proposal, 1);
+        club.send(3, club.dao, new DaoCommand.Leave());
+        club.revoke("/bob");
+        assertThat(club.support(proposal)).isOne();
+
+        club.send(0, club.dao, club.link(3));
+
+        assertThat(club.support(proposal)).isZero();
         club.cannotVote(3, proposal);
     }
 
@@ -277,7 +306,7 @@ class RevokedVotersTest {
         var elsewhere = new ProcessId(AutoidRules.KIND, club.dao.hash());
         club.assembly.refused(3, club.dao, new DaoCommand.Link(club.assembly.who(3), elsewhere), Code.NOT_AUTHORISED);
         club.assembly.refused(5, club.dao, club.link(4), Code.NOT_AUTHORISED);
-        club.assembly.refused(0, club.dao, club.link(6), Code.NOT_A_MEMBER);
+        club.assembly.refused(6, club.dao, club.link(6), Code.NOT_A_MEMBER);
         club.assembly.refused(0, club.dao, new DaoCommand.Link(club.assembly.who(4), club.dao), Code.INVALID_ARGUMENT);
         assertThat(club.assembly.bounced(elsewhere, new DaoCommand.EndKey(club.assembly.who(3))))
                 .isEqualTo(Code.NOT_AUTHORISED);
@@ -320,11 +349,37 @@ class RevokedVotersTest {
         club.revoke("/bob");
 
         assertThat(club.members()).isEmpty();
-        assertThat(club.assembly.network.state(club.tree, AutoidState.class).sweep()).isEmpty();
+        assertThat(club.assembly.network.state(club.tree, AutoidState.class).sweep())
+                .isEmpty();
         assertThat(club.assembly.network.log(club.tree))
                 .allMatch(entry -> entry.draft().events().stream()
                                 .filter(AutoidEvent.WatchersChanged.class::isInstance)
                                 .count()
                         <= 64);
+    }
+
+    @Test
+    void autoid10AnIdWithAFullListReportsOnlyToTheOrganisationsInIt() {
+        var club = new Club(3);
+        IdRow row = club.assembly
+                .network
+                .state(club.tree, AutoidState.class)
+                .lineage("/bob")
+                .orElseThrow()
+                .row();
+        assertThat(row.canReportTo(club.tree)).isTrue();
+        var full = new IdRow(
+                row.path(),
+                row.label(),
+                row.kind(),
+                row.issuer(),
+                row.credential(),
+                row.revokedBy(),
+                row.recoveredSlot(),
+                row.allowance(),
+                row.authorizations(),
+                Collections.nCopies(64, row.watchers().get(0)));
+        assertThat(full.canReportTo(club.dao)).isTrue();
+        assertThat(full.canReportTo(club.tree)).isFalse();
     }
 }

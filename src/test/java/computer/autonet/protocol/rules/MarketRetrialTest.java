@@ -59,12 +59,15 @@ class MarketRetrialTest {
         var terms = new MarketTerms(
                 Bench.process(Kind.PROJECT, "p"), COURT, 0, ALICE.address(), Optional.empty(), PRICE, WINDOW, WINDOW);
         accepted(market.ask(account(ALICE), new MarketCommand.Found(ALICE, terms, Optional.empty())));
-        var offer = new MarketOffer(PRICE, 1, 1, HybridKey.ofSeed(new byte[HybridKey.SEED_SIZE]).publicKey());
+        var offer = new MarketOffer(
+                PRICE, 1, 1, HybridKey.ofSeed(new byte[HybridKey.SEED_SIZE]).publicKey());
         accepted(market.ask(account(BOB), new MarketCommand.Join(offer, Optional.of(lock(BOB)))));
         long tab = market.slot;
         accepted(market.ask(account(ALICE), new MarketCommand.OpenTab(ALICE.address(), Optional.of(lock(ALICE)))));
         request = market.slot;
-        Bytes envelope = HybridKey.encapsulate(offer.key(), new byte[HybridKey.ENTROPY_SIZE]).orElseThrow().ciphertext();
+        Bytes envelope = HybridKey.encapsulate(offer.key(), new byte[HybridKey.ENTROPY_SIZE])
+                .orElseThrow()
+                .ciphertext();
         Hash saltHash = Hash.digest(SALT.toArray());
         accepted(market.ask(
                 ALICE, new MarketCommand.Ask(tab, BOB.address(), 1, PRICE, 1, envelope, Bytes.EMPTY, saltHash, SALT)));

@@ -62,7 +62,18 @@ class ProjectStaffingTest extends ProjectFixture {
     void join06TheSoleProposersKeysAreRuledOutBeforeAnybodyJoins() {
         ProjectTerms usual = Bench.terms();
         found(new ProjectTerms(
-                "p", usual.recipe(), usual.initialModel(), 1, usual.reward(), 1, 3, 1, List.of(), 1, usual.phases(), false));
+                "p",
+                usual.recipe(),
+                usual.initialModel(),
+                1,
+                usual.reward(),
+                1,
+                3,
+                1,
+                List.of(),
+                1,
+                usual.phases(),
+                false));
         var staffing = new ProjectStaffing(now());
 
         assertThat(staffing.permanentObstacle(new MemberKey(Role.SOLVER, ALICE), ALICE.address()))

@@ -84,11 +84,12 @@ class AgreementSimulationTest {
             assertThat(turn).as("seed %s", seed).isLessThan(10_000);
             network.parties.subList(3, 6).forEach(member -> member.sit(true));
             AgreementState.Standing now = standing(world, id);
-            now.beacon().ifPresent(beacon -> now.keepers().forEach((place, keeper) -> {
-                if (place + 1 != SILENT && !keeper.shown()) {
-                    network.parties.get(place + 1).act(id, proof(id, beacon, place));
-                }
-            }));
+            now.beacon()
+                    .ifPresent(beacon -> now.keepers().forEach((place, keeper) -> {
+                        if (place + 1 != SILENT && !keeper.shown()) {
+                            network.parties.get(place + 1).act(id, proof(id, beacon, place));
+                        }
+                    }));
             network.pass(1_000);
         }
         world.calm();

@@ -462,7 +462,8 @@ final class Debate {
             }
         }
         invariants.assertEveryLockEnds();
-        invariants.assertNotSlashed(people.stream().map(person -> person.identity).toList(), DaoCommand.Join.PURPOSE);
+        invariants.assertNotSlashed(
+                people.stream().map(person -> person.identity).toList(), DaoCommand.Join.PURPOSE);
         assertThat(world.invariants.inFlight().values()).containsOnly(BigInteger.ZERO);
         people.forEach(Party::checkReceipts);
     }

@@ -379,7 +379,8 @@ final class Lawsuits {
 
     /** Only a juror that was silent or voted against the last ruling loses a bond. Ended trials keep no lock. */
     private void assertMoneyInvariants(ProcessId id, CourtState.Founded state) {
-        var blameless = new ArrayList<>(people.stream().map(person -> person.identity).toList());
+        var blameless =
+                new ArrayList<>(people.stream().map(person -> person.identity).toList());
         var invariants = new MoneyInvariants(world);
         for (Docket docket : state.trials().values()) {
             TrialState.Opened trial =

@@ -46,7 +46,8 @@ class MarketOutageTest {
                     60_000,
                     60_000);
             market = network.create(0, new MarketCommand.Found(PEOPLE.get(0), terms, Optional.empty()), Amount.ZERO);
-            var offer = new MarketOffer(COST, 1, 1, HybridKey.ofSeed(new byte[HybridKey.SEED_SIZE]).publicKey());
+            var offer = new MarketOffer(
+                    COST, 1, 1, HybridKey.ofSeed(new byte[HybridKey.SEED_SIZE]).publicKey());
             network.send(PROVIDER, MarketCommand.Join.lock(market, Amount.ofTokens(200), offer));
             var ask = new MarketCommand.Ask(
                     openTab(BUYER, COST),
@@ -54,7 +55,9 @@ class MarketOutageTest {
                     1,
                     COST,
                     1,
-                    HybridKey.encapsulate(offer.key(), new byte[HybridKey.ENTROPY_SIZE]).orElseThrow().ciphertext(),
+                    HybridKey.encapsulate(offer.key(), new byte[HybridKey.ENTROPY_SIZE])
+                            .orElseThrow()
+                            .ciphertext(),
                     Bytes.EMPTY,
                     name,
                     Bytes.EMPTY);
@@ -102,7 +105,8 @@ class MarketOutageTest {
                     .forEach((number, tab) -> network.send(
                             PEOPLE.indexOf(new Identity(tab.buyer())), market, new MarketCommand.CloseTab(number)));
             network.send(PROVIDER, market, new MarketCommand.Leave());
-            assertThat(Stream.of(0, BUYER, PROVIDER).map(network::total)).map(Amount::toString)
+            assertThat(Stream.of(0, BUYER, PROVIDER).map(network::total))
+                    .map(Amount::toString)
                     .containsExactly("1002", "990", "1008");
             var invariants = new MoneyInvariants(network.world);
             invariants.assertReleasedBy(market);

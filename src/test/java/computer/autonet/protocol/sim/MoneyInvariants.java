@@ -132,7 +132,8 @@ record MoneyInvariants(World world) {
         KindCodec<?, ?, ?> codec = KindCodec.of(process.kind());
         Host<?, ?, ?> host = world.host(process);
         List<Integer> sizes = new ArrayList<>();
-        host.replay((state, next) -> sizes.add(codec.stateToProto(state.domain()).getSerializedSize()));
+        host.replay(
+                (state, next) -> sizes.add(codec.stateToProto(state.domain()).getSerializedSize()));
         sizes.add(codec.stateToProto(host.domain()).getSerializedSize());
         return sizes;
     }

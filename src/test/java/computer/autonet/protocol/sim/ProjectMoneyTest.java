@@ -53,8 +53,7 @@ class ProjectMoneyTest {
         workshop.privateData = mode == Mode.PRIVATE_DATA;
         workshop.solverData = mode == Mode.SOLVER_DATA || workshop.privateData;
         if (!workshop.privateData) {
-            workshop.duties.put(
-                    FORGER, mode == Mode.CHECKERS ? ShardCheat.RANDOM : new Collusion(1, segment -> true));
+            workshop.duties.put(FORGER, mode == Mode.CHECKERS ? ShardCheat.RANDOM : new Collusion(1, segment -> true));
         }
         return workshop.start().finish();
     }

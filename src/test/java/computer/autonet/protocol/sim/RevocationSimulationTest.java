@@ -54,13 +54,16 @@ class RevocationSimulationTest {
 
         Run(long seed, World.Faults faults) {
             Law law = Law.FIRST.with(Parameter.RULES_VERSION, 3);
-            world = new World(seed, PEOPLE, Amount.ofTokens(1_000), PEOPLE.subList(0, 1), World.Faults.NONE, law, false);
+            world = new World(
+                    seed, PEOPLE, Amount.ofTokens(1_000), PEOPLE.subList(0, 1), World.Faults.NONE, law, false);
             parties = PEOPLE.stream()
                     .map(who -> new Party(world, who, Party.Vices.NONE))
                     .toList();
             ProcessId account = world.account(PEOPLE.get(0));
             var root = new AutoidCommand.Found(KEYS.get(0).owner(), "acme", HolderKind.ORGANISATION, Optional.empty());
-            tree = send(0, account, new AccountCommand.Create(root)).created(account).get(0);
+            tree = send(0, account, new AccountCommand.Create(root))
+                    .created(account)
+                    .get(0);
             var charter = new Charter(
                     new Electorate.People(PEOPLE.subList(0, 1)),
                     new Procedure.Vote(0, VOTING_MILLIS, 1_000, 200_000, 500_001, false),
@@ -72,7 +75,9 @@ class RevocationSimulationTest {
                     List.of(),
                     List.of());
             var club = new DaoCommand.Found(PEOPLE.get(0), "club", "", charter, List.of());
-            dao = send(0, account, new AccountCommand.Create(club)).created(account).get(0);
+            dao = send(0, account, new AccountCommand.Create(club))
+                    .created(account)
+                    .get(0);
             certify(0, "", 0);
             send(0, dao, new DaoCommand.Register(PEOPLE.get(0)));
             admit(0, "", "ann", 1);
@@ -81,7 +86,10 @@ class RevocationSimulationTest {
             var motion = new DaoCommand.Propose("poll", "", "", List.of(new Alternative("", List.of())));
             proposal = send(3, dao, motion).created(dao).get(0);
             RollBook book = RollBook.of(
-                    world.read(proposal, ProposalState.Voting.class).orElseThrow().motion(), log(dao));
+                    world.read(proposal, ProposalState.Voting.class)
+                            .orElseThrow()
+                            .motion(),
+                    log(dao));
             for (int key = 1; key <= 3; key++) {
                 var row = book.entry(PEOPLE.get(key)).orElseThrow();
                 send(key, proposal, new ProposalCommand.Vote(List.of(key == 3 ? 0 : 1), row));
@@ -104,7 +112,10 @@ class RevocationSimulationTest {
         }
 
         void certify(int issuer, String path, int key) {
-            send(issuer, tree, new AutoidCommand.Certify(path, KEYS.get(key).owner(), Bytes.ofHex("01"), Long.MAX_VALUE));
+            send(
+                    issuer,
+                    tree,
+                    new AutoidCommand.Certify(path, KEYS.get(key).owner(), Bytes.ofHex("01"), Long.MAX_VALUE));
         }
 
         Draft send(int key, ProcessId target, Command command) {
@@ -135,14 +146,19 @@ class RevocationSimulationTest {
     void noFaultKeepsARevokedKeysBallot() {
         for (long seed = 1; seed <= 10; seed++) {
             var run = new Run(seed, World.Faults.MANY);
-            var closed = run.world.read(run.proposal, ProposalState.Closed.class).orElseThrow();
+            var closed =
+                    run.world.read(run.proposal, ProposalState.Closed.class).orElseThrow();
             assertThat(closed.count().support()).as("seed %s", seed).isEqualTo(Amount.ZERO);
             assertThat(closed.ending()).isEqualTo(ProposalState.Ending.REJECTED);
-            assertThat(run.world.read(run.dao, DaoState.Founded.class).orElseThrow().members())
+            assertThat(run.world
+                            .read(run.dao, DaoState.Founded.class)
+                            .orElseThrow()
+                            .members())
                     .containsOnlyKeys(PEOPLE.get(0), PEOPLE.get(3));
             assertThat(run.world.read(run.tree, AutoidState.class).orElseThrow().sweep())
                     .isEmpty();
-            assertThat(Recount.of(run.log(run.proposal), run.dao, run.log(run.dao)).orElseThrow())
+            assertThat(Recount.of(run.log(run.proposal), run.dao, run.log(run.dao))
+                            .orElseThrow())
                     .matches(Recount.Result::agrees);
             run.world.all().forEach(host -> host.verify());
         }

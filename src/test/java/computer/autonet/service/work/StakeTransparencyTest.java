@@ -131,7 +131,8 @@ class StakeTransparencyTest {
         town.coordinator(engine, 1, Behaviour.HONEST);
         awaitLine("never drawn as a coordinator");
 
-        assertThat(printed.toString()).containsPattern("no stake in this project, .* as a validator, .*committee leave");
+        assertThat(printed.toString())
+                .containsPattern("no stake in this project, .* as a validator, .*committee leave");
         assertThat(account(1).locks().values())
                 .extracting(lock -> lock.holder().kind())
                 .containsExactlyInAnyOrder(Kind.PROJECT, Kind.COMMITTEE);
@@ -141,7 +142,18 @@ class StakeTransparencyTest {
     void join06ARoleThatTheTermsRuleOutIsRefusedBeforeAnyLock() {
         ProjectTerms usual = town.state().terms();
         var terms = new ProjectTerms(
-                "p", usual.recipe(), usual.initialModel(), 1, usual.reward(), 2, 3, 1, List.of(), 1, usual.phases(), false);
+                "p",
+                usual.recipe(),
+                usual.initialModel(),
+                1,
+                usual.reward(),
+                2,
+                3,
+                1,
+                List.of(),
+                1,
+                usual.phases(),
+                false);
         var create = new AccountCommand.Create(
                 new ProjectCommand.Found(Town.key(0).identity(), terms), usual.reward(), Asset.ATN);
         ProcessId project = Town.get(town.client.submit(Town.key(0), accountId(0), create))
@@ -224,7 +236,12 @@ class StakeTransparencyTest {
         int newcomer = 99;
         try (var work = new ProjectWork(town.client, engine, KEYS, List.of(), town.executor, console);
                 var joiner = new AutoJoiner(
-                        town.client, work, KEYS, List.of(job(Role.SOLVER, newcomer)), JoinPolicy.parse("1", "500"), console)) {
+                        town.client,
+                        work,
+                        KEYS,
+                        List.of(job(Role.SOLVER, newcomer)),
+                        JoinPolicy.parse("1", "500"),
+                        console)) {
             joiner.scan(0);
             joiner.scan(60_000);
             assertThat(printed.toString().lines())
@@ -232,7 +249,10 @@ class StakeTransparencyTest {
                     .asString()
                     .contains("idle", "its balance is 0 ATN, and a solver stakes at least 50 ATN");
 
-            Town.get(town.client.submit(Town.key(0), accountId(0), new AccountCommand.Transfer(Town.key(newcomer).identity().address(), Amount.ofTokens(100))));
+            Town.get(town.client.submit(
+                    Town.key(0),
+                    accountId(0),
+                    new AccountCommand.Transfer(Town.key(newcomer).identity().address(), Amount.ofTokens(100))));
             town.await(state -> !account(newcomer).balance().isZero());
             joiner.scan(120_000);
         }
