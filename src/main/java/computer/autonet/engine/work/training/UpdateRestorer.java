@@ -4,6 +4,7 @@ import computer.autonet.base.Causes;
 import computer.autonet.base.ProcessId;
 import computer.autonet.protocol.project.Stage;
 import java.util.Optional;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -37,18 +38,24 @@ final class UpdateRestorer {
             averaged = task;
             long partMillis = view.project().terms().phases().aggregateMillis() / PHASE_PARTS;
             for (int part = 1; part < PHASE_PARTS; part++) {
-                context.network()
-                        .timer()
-                        .after(part * partMillis)
-                        .execute(() -> context.executor().execute(() -> restore(task)));
+                context.network().timer().after(part * partMillis).execute(() -> restoreIfOpen(task));
             }
         }
     }
 
-    private void restore(ProcessId task) {
+    private void restoreIfOpen(ProcessId task) {
         if (!task.equals(averaged) || !context.working().getAsBoolean()) {
             return;
         }
+        try {
+            context.executor().execute(() -> restore(task));
+        } catch (RejectedExecutionException stopped) {
+            // The timer has outlived the worker.
+            averaged = null;
+        }
+    }
+
+    private void restore(ProcessId task) {
         saved.apply(task).ifPresent(update -> {
             var unused = context.network()
                     .ensureBlob(context.key(), update.ciphertext())
