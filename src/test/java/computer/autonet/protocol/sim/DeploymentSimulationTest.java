@@ -64,6 +64,7 @@ class DeploymentSimulationTest {
         final ProcessId circle;
         final ProcessId id;
         final String founding;
+        Amount budget = BUDGET;
 
         Run(long seed, int rules) {
             world = new World(
@@ -131,7 +132,7 @@ class DeploymentSimulationTest {
                     2 * PERIOD,
                     Optional.of(PEOPLE.get(WATCHER)),
                     providers);
-            return DeploymentCommand.Approve.lock(id, number, terms, BUDGET, world.nowMillis() + LIFE);
+            return DeploymentCommand.Approve.lock(id, number, terms, budget, world.nowMillis() + LIFE);
         }
 
         /** Proposes, with the first of the two signatures. */
@@ -204,7 +205,7 @@ class DeploymentSimulationTest {
         void assertSettled() {
             assertThat(state().active()).isEmpty();
             assertThat(state().leases()).isEmpty();
-            assertThat(state().paid().plus(state().returned())).isEqualTo(BUDGET.share(state().version(), 1));
+            assertThat(state().paid().plus(state().returned())).isEqualTo(budget.share(state().version(), 1));
             assertThat(balance(new Identity(circle.hash()))).isEqualTo(TREASURY.minus(state().paid()));
             state().bills()
                     .forEach((provider, bill) ->
@@ -338,8 +339,10 @@ class DeploymentSimulationTest {
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5, 6})
     void underFaultsAndALyingWatcherEveryUnitIsAccountedFor(long seed) {
-        Run faulty = new Run(seed, 2 + (int) seed % 2).approved();
-        faulty.world.disturb(World.Faults.MANY);
+        Run faulty = new Run(seed, 2 + (int) seed % 2);
+        // Exactly twenty periods, with nothing to spare.
+        faulty.budget = Amount.ofTokens(20);
+        faulty.approved().world.disturb(World.Faults.MANY);
         for (int step = 0; step < 400 && faulty.state().active().isPresent(); step++) {
             int party = faulty.world.random.nextInt(4, PEOPLE.size());
             switch (faulty.world.random.nextInt(25)) {
