@@ -85,6 +85,12 @@ class StakeTransparencyTest {
         town.await(state -> printed.toString().contains(words));
     }
 
+    /** Waits for the engine's view of the project, which can lag behind the test's. */
+    private void joinAsOnlyProposer(int person) {
+        town.proposer(engine, person, Behaviour.HONEST);
+        awaitLine("the project waits for solvers");
+    }
+
     private static ParticipantConfig job(Role role, int person) {
         return new ParticipantConfig(role, String.valueOf(person), Stake.USUAL, Optional.empty());
     }
@@ -111,8 +117,7 @@ class StakeTransparencyTest {
 
     @Test
     void join06TheOnlyProposersSolverStakesOnceAnotherProposerHasJoined() {
-        town.proposer(engine, 1, Behaviour.HONEST);
-        town.await(state -> state.roster().size() == 1);
+        joinAsOnlyProposer(1);
 
         town.solver(engine, 1, Behaviour.HONEST);
         awaitLine("it locks no stake in this project, because its owner is a proposer in every round");
@@ -125,8 +130,7 @@ class StakeTransparencyTest {
 
     @Test
     void join06ACoordinatorThatCannotBeDrawnNamesItsStakeAsAValidator() {
-        town.proposer(engine, 1, Behaviour.HONEST);
-        town.await(state -> state.roster().size() == 1);
+        joinAsOnlyProposer(1);
 
         town.coordinator(engine, 1, Behaviour.HONEST);
         awaitLine("never drawn as a coordinator");
