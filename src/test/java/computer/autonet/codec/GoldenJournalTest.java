@@ -38,6 +38,7 @@ import computer.autonet.protocol.process.ProcessState;
 import computer.autonet.protocol.process.Receipts;
 import computer.autonet.protocol.process.Refusal;
 import computer.autonet.protocol.process.TimeMark;
+import computer.autonet.protocol.program.ProgramEvent;
 import computer.autonet.protocol.project.DeclaredModel;
 import computer.autonet.protocol.project.OwnerData;
 import computer.autonet.protocol.project.ProjectAccess;
@@ -88,7 +89,8 @@ class GoldenJournalTest {
             BestRound.class,
             IdLinks.class,
             ProjectAccess.class,
-            TaskProposers.class);
+            TaskProposers.class,
+            ProgramEvent.Spawned.class);
 
     /** The other components that came with {@link Safeguards}, and their values in version 1. */
     private static final Map<String, Object> WITH_SAFEGUARDS = Map.of(
@@ -148,6 +150,9 @@ class GoldenJournalTest {
     /** The components that came with {@link TaskProposers}. They are empty without it. */
     private static final List<String> WITH_PROPOSERS =
             List.of("OwnerData.taskProposers", "DataAssignment.hiddenTasks", "RoundReport.hiddenTasks");
+
+    /** The flags of PROG-24. They are false in programs of the released versions. */
+    private static final List<String> WITH_STRICT_MODULES = List.of("ProgramEvent.Spawned.strict", "Spawn.strict");
 
     private Optional<Type> extension = Optional.empty();
     private Asset asset = Asset.ATN;
@@ -446,6 +451,10 @@ class GoldenJournalTest {
             Object readable = WITH_CONFIDENTIALITY.get(name(c) + "." + component.getName());
             if (readable != null && !isConfidential()) {
                 values.add(readable);
+                continue;
+            }
+            if (WITH_STRICT_MODULES.contains(name(c) + "." + component.getName())) {
+                values.add(extension.equals(Optional.of(ProgramEvent.Spawned.class)));
                 continue;
             }
             if (WITH_PROPOSERS.contains(name(c) + "." + component.getName()) && !hasProposers()) {

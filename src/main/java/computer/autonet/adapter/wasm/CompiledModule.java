@@ -39,7 +39,12 @@ final class CompiledModule {
 
     /** Compiled to the JVM's own code; functions that are too long for that are interpreted. */
     static CompiledModule compiled(byte[] module, Optional<CompiledFiles> known) throws UnusableModule {
-        return of(module, Metering.PROGRAM, parsed -> {
+        return compiled(module, Metering.PROGRAM, known);
+    }
+
+    static CompiledModule compiled(byte[] module, Metering metering, Optional<CompiledFiles> known)
+            throws UnusableModule {
+        return of(module, metering, parsed -> {
             var compiler = MachineFactoryCompiler.builder(parsed).withInterpreterFallback(InterpreterFallback.SILENT);
             known.ifPresent(compiler::withCache);
             return compiler.compile();

@@ -115,7 +115,7 @@ final class FunctionMeter {
             int opcode = in.octet();
             int second = skipOperands(opcode);
             byte[] instruction = in.between(start, in.at());
-            if (metering == Metering.ENVIRONMENT) {
+            if (metering != Metering.LEGACY_PROGRAM) {
                 requireOwnIndices(new ModuleReader(instruction), depth);
             }
             cost += Opcode.gas(opcode);

@@ -25,6 +25,9 @@ final class Meter {
 
     private static final int MOST_ELEMENTS = 1 << 16;
 
+    /** Of all tables, with one more for each table. An instance allocates them at once, and each call copies them. */
+    private static final int MAX_TOTAL_ELEMENTS = 1 << 20;
+
     /** In an environment's type. A call or a branch moves this many values for a fixed amount of gas. */
     private static final int MAX_VALUES = 32;
 
@@ -314,6 +317,7 @@ final class Meter {
     }
 
     private byte @Nullable [] tables() throws UnusableModule {
+        long total = 0;
         for (int left = count(Section.TABLES); left > 0; left--) {
             in.skip(1);
             int limits = in.octet();
@@ -325,6 +329,12 @@ final class Meter {
                 throw new UnusableModule(
                         "a table has " + Integer.toUnsignedString(least) + " elements",
                         "take at most " + MOST_ELEMENTS);
+            }
+            total += 1L + least;
+            if (total > MAX_TOTAL_ELEMENTS && metering != Metering.LEGACY_PROGRAM) {
+                throw new UnusableModule(
+                        "the module's tables have more than " + MAX_TOTAL_ELEMENTS + " elements together",
+                        "use fewer or smaller tables");
             }
             if (limits == 1) {
                 in.skipNumber();

@@ -10,6 +10,7 @@ import computer.autonet.protocol.program.Letter;
 import computer.autonet.protocol.program.ProgramRequest;
 import computer.autonet.protocol.program.ProgramState;
 import computer.autonet.protocol.program.Run;
+import computer.autonet.protocol.program.Spawn;
 import computer.autonet.protocol.program.Trial;
 import computer.autonet.support.DaemonThreads;
 import java.nio.file.Path;
@@ -104,8 +105,14 @@ public final class Programs implements Evaluator {
     /** What was computed last for a program: hosts and auditors in one JVM ask the same. */
     private record Done(long from, Hash before, Object result, long sinceNanos) {}
 
+    private record MeteredModule(BlobId module, Metering metering) {
+        MeteredModule(Spawn spawn) {
+            this(spawn.module(), spawn.strict() ? Metering.PROGRAM : Metering.LEGACY_PROGRAM);
+        }
+    }
+
     /** Compiled for the whole JVM: a {@link CompiledModule}, or why there can be none. */
-    private static final Map<BlobId, CompletableFuture<Object>> CODES = new LinkedHashMap<>(16, 0.75f, true);
+    private static final Map<MeteredModule, CompletableFuture<Object>> CODES = new LinkedHashMap<>(16, 0.75f, true);
 
     /** Where compiled modules outlive the JVM. */
     private static volatile Optional<CompiledFiles> compiled = Optional.empty();
@@ -178,7 +185,7 @@ public final class Programs implements Evaluator {
     }
 
     private static CompletableFuture<Object> inTurn(Threads threads, ProgramState state, Shelf shelf, Turn turn) {
-        return code(state.spawn().orElseThrow().module(), shelf)
+        return code(new MeteredModule(state.spawn().orElseThrow()), shelf)
                 .thenCompose(code -> CompletableFuture.supplyAsync(
                                 () -> turn.with(code, LONG_MESSAGE_GAS), threads.forBrief())
                         .exceptionallyCompose(failure -> failure.getCause() instanceof TurnOver
@@ -322,7 +329,7 @@ public final class Programs implements Evaluator {
     // Code
 
     /** Compiled once; a module that cannot be used is remembered, too. */
-    private static CompletableFuture<Object> code(BlobId module, Shelf shelf) {
+    private static CompletableFuture<Object> code(MeteredModule module, Shelf shelf) {
         synchronized (CODES) {
             CompletableFuture<Object> known = CODES.get(module);
             if (known != null && !known.isCompletedExceptionally()) {
@@ -335,13 +342,14 @@ public final class Programs implements Evaluator {
         }
     }
 
-    private static Object compiled(BlobId module, Shelf shelf) {
+    private static Object compiled(MeteredModule metered, Shelf shelf) {
+        BlobId module = metered.module();
         Bytes bytes = shelf.blob(module)
                 .or(() -> ownLibrary(module, shelf))
                 .orElseThrow(() -> new AbsentException(
                         "the module " + module + " is not at hand: publish it with 'autonet program publish'"));
         try {
-            return CompiledModule.compiled(bytes.toArray(), compiled);
+            return CompiledModule.compiled(bytes.toArray(), metered.metering(), compiled);
         } catch (UnusableModule e) {
             return e;
         }

@@ -29,6 +29,7 @@ public enum RulesFeature {
     ROUND_REPORTS(2, "a report of a round's metric"),
     SAFEGUARDS(2, "forced errors, challenges, robust aggregation and consortia", Wording.PLURAL_TERMS),
     SCALING(3, "training with checkers, a quorum, early stopping or an outer optimiser"),
+    STRICT_MODULES(3, "strict validation of a program's module"),
     TASK_PROPOSERS(3, "training with proposers of tasks");
 
     /** The version of new networks. It is unreleased, so new features belong to it. */

@@ -10,8 +10,15 @@ public sealed interface ProgramEvent extends Event {
      * It exists, and the message that founded it is its first.
      *
      * @param model that it asks (PROG-22)
+     * @param strict whether its module must pass the checks of PROG-24
      */
-    record Spawned(BlobId module, long gas, long hourlyGas, Optional<BlobId> model) implements ProgramEvent {}
+    record Spawned(BlobId module, long gas, long hourlyGas, Optional<BlobId> model, boolean strict)
+            implements ProgramEvent {
+        /** A program of rules version 1 or 2. */
+        public Spawned(BlobId module, long gas, long hourlyGas, Optional<BlobId> model) {
+            this(module, gas, hourlyGas, model, false);
+        }
+    }
 
     /** The entry's message, what came back for one of its own, or that its clock has stopped, is the program's next. */
     record Assigned(long number, long gas) implements ProgramEvent {}

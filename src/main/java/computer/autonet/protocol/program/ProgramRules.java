@@ -28,6 +28,7 @@ import computer.autonet.protocol.process.Job;
 import computer.autonet.protocol.process.Origin;
 import computer.autonet.protocol.process.Refusal;
 import computer.autonet.protocol.process.Rules;
+import computer.autonet.protocol.process.RulesFeature;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
@@ -347,7 +348,8 @@ public final class ProgramRules implements Rules<ProgramState, ProgramCommand, P
                             module.get(),
                             context.law().get(Parameter.PROGRAM_GAS),
                             context.law().get(Parameter.PROGRAM_HOURLY_GAS),
-                            TrainedModel.of(tags).map(TrainedModel::blob)))
+                            TrainedModel.of(tags).map(TrainedModel::blob),
+                            RulesFeature.STRICT_MODULES.isEnacted(context.law())))
                     .accept();
         }
 

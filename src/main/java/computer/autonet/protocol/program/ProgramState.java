@@ -117,7 +117,7 @@ public record ProgramState(
         Letter first = Letter.of(self, entry, event.gas());
         return new ProgramState(
                         self,
-                        Optional.of(new Spawn(first.from(), event.module(), first.tags())),
+                        Optional.of(new Spawn(first.from(), event.module(), first.tags(), event.strict())),
                         next,
                         chain,
                         inbox,

@@ -13,8 +13,9 @@ import java.util.Set;
  * @param owner who signed for it, or the program that founded it
  * @param module its code, a blob
  * @param tags of the message that founded it
+ * @param strict whether its module must pass the checks of PROG-24
  */
-public record Spawn(Hash owner, BlobId module, List<Tag> tags) {
+public record Spawn(Hash owner, BlobId module, List<Tag> tags, boolean strict) {
     static final String ACCEPTED = "Accept-From";
 
     /** All programs, among the ids in {@link #accepted}. */
@@ -26,6 +27,11 @@ public record Spawn(Hash owner, BlobId module, List<Tag> tags) {
 
     public Spawn {
         tags = List.copyOf(tags);
+    }
+
+    /** A program of rules version 1 or 2. */
+    public Spawn(Hash owner, BlobId module, List<Tag> tags) {
+        this(owner, module, tags, false);
     }
 
     /** What the tag names: {@code programs}, and ids of senders. */
