@@ -633,7 +633,10 @@
             <ATEN_CPU_CAPABILITY>default</ATEN_CPU_CAPABILITY>
             <MKL_CBWR>COMPATIBLE</MKL_CBWR>
             <ONEDNN_MAX_CPU_ISA>SSE41</ONEDNN_MAX_CPU_ISA>
+            <!-- No test, and no program that it starts, may read the developer's profiles. -->
+            <AUTONET_PROFILES>${project.build.directory}/test-profiles</AUTONET_PROFILES>
           </environmentVariables>
+          <excludedEnvironmentVariables>AUTONET_PROFILE</excludedEnvironmentVariables>
         </configuration>
       </plugin>
       <plugin>

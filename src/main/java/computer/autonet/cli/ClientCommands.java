@@ -34,6 +34,7 @@ import computer.autonet.terminal.Errors;
 import computer.autonet.terminal.GivenFlags;
 import computer.autonet.terminal.HelpLayout;
 import computer.autonet.terminal.HyphenatedIds;
+import computer.autonet.terminal.ProfileOption;
 import computer.autonet.terminal.StandardOutput;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -123,6 +124,10 @@ public final class ClientCommands {
             throw new UnmatchedArgumentException(last, last.getUnmatchedArguments());
         }
         new GivenFlags(last.getCommandSpec()).requireNoConflicts();
+        if (parsed.asCommandLineList().stream()
+                .noneMatch(command -> command.isUsageHelpRequested() || command.isVersionHelpRequested())) {
+            ProfileOption.apply(last);
+        }
         return new RunLast().execute(parsed);
     }
 
@@ -132,6 +137,7 @@ public final class ClientCommands {
      * @return root
      */
     public static CommandLine shape(CommandLine root) {
+        ProfileOption.addTo(root);
         HelpLayout.apply(root);
         var errors = new Errors();
         return root.setExecutionStrategy(ClientCommands::run)

@@ -19,6 +19,8 @@ import picocli.CommandLine.Option;
 /** The gateway to connect to. From a comma-separated list, the first reachable one is used. */
 @Topic("Gateway")
 public final class GatewayAddress {
+    static final String VARIABLE = "AUTONET_GATEWAY";
+
     private static final int MAX_PEM_BYTES = 4 << 20;
 
     @Option(
@@ -46,6 +48,17 @@ public final class GatewayAddress {
             description = "For mutual TLS: a folder with your tls.crt and tls.key (AUTONET_CLIENT_CERTIFICATE).")
     String certificate = "";
 
+    private Optional<Profile> profile = Optional.empty();
+
+    /** Several gateways, tried in order. */
+    public static GatewayAddress of(List<HostPort> addresses, Optional<Path> authority, Optional<Path> certificate) {
+        var place = new GatewayAddress();
+        place.gateway = format(addresses);
+        place.authority = authority.map(Path::toString).orElse("");
+        place.certificate = certificate.map(Path::toString).orElse("");
+        return place;
+    }
+
     /** A gateway without TLS. */
     public static GatewayAddress of(HostPort address) {
         var place = new GatewayAddress();
@@ -60,13 +73,42 @@ public final class GatewayAddress {
         return place;
     }
 
+    /** Takes from the profile what neither a flag nor a variable sets. */
+    void fill(Profile saved, GivenFlags given) {
+        profile = Optional.of(saved);
+        if (!ProfileOption.isSet(given, "--gateway", VARIABLE)) {
+            gateway = format(saved.gateways());
+        }
+        if (!ProfileOption.isSet(given, "--ca", "AUTONET_CA")) {
+            authority = saved.authority().map(Path::toString).orElse("");
+        }
+        if (!ProfileOption.isSet(given, "--client-certificate", "AUTONET_CLIENT_CERTIFICATE")) {
+            certificate = saved.clientCertificate().map(Path::toString).orElse("");
+        }
+    }
+
+    /** The profile that applies to this command. */
+    public Optional<Profile> profile() {
+        return profile;
+    }
+
+    /** The file of CA certificates; empty without TLS. */
+    public Optional<Path> authorityFile() {
+        return authority.isEmpty() ? Optional.empty() : Optional.of(Path.of(authority));
+    }
+
+    /** The folder of the client's certificate, for mutual TLS. */
+    public Optional<Path> certificateFolder() {
+        return certificate.isEmpty() ? Optional.empty() : Optional.of(Path.of(certificate));
+    }
+
     /**
      * Whom to trust there, and what to show; nobody is asked who he is if no authority is named.
      *
      * @throws CliException if a file has no certificate or key
      */
-    Optional<SSLContext> tls() {
-        Optional<Path> own = certificate.isEmpty() ? Optional.empty() : Optional.of(Path.of(certificate));
+    public Optional<SSLContext> tls() {
+        Optional<Path> own = certificateFolder();
         if (authority.isEmpty()) {
             if (own.isPresent()) {
                 throw CliException.users(
@@ -118,11 +160,26 @@ public final class GatewayAddress {
         return another;
     }
 
-    private List<HostPort> addresses() {
-        String from = gateway.equals(System.getenv("AUTONET_GATEWAY")) ? "AUTONET_GATEWAY: " : "";
+    /** All gateways, in the order in which they are tried. */
+    public List<HostPort> addresses() {
+        return parse(gateway, gateway.equals(System.getenv(VARIABLE)) ? VARIABLE + ": " : "");
+    }
+
+    /** As {@code --gateway} takes them. */
+    public static String format(List<HostPort> addresses) {
+        return String.join(",", addresses.stream().map(HostPort::toString).toList());
+    }
+
+    /**
+     * Reads a comma-separated list of gateways.
+     *
+     * @param from begins the error's text, such as {@code "--address: "}
+     * @throws CliException GATEWAY_INVALID
+     */
+    public static List<HostPort> parse(String list, String from) {
         try {
             List<HostPort> addresses =
-                    Stream.of(gateway.split(",", -1)).map(HostPort::parse).toList();
+                    Stream.of(list.split(",", -1)).map(HostPort::parse).toList();
             if (addresses.stream().allMatch(address -> address.port() > 0)) {
                 return addresses;
             }

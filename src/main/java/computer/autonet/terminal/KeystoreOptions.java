@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -15,7 +16,8 @@ import picocli.CommandLine.Option;
 /** Flags that locate the user's keystore and its password. */
 @Topic("Keystore")
 public final class KeystoreOptions {
-    private static final String PASSWORD = "AUTONET_KEYSTORE_PASSWORD";
+    public static final String PASSWORD = "AUTONET_KEYSTORE_PASSWORD";
+
     private static final Pattern HEX = Pattern.compile("[0-9a-fA-F]{64}");
 
     @Option(
@@ -34,6 +36,25 @@ public final class KeystoreOptions {
     Path passwordFile;
 
     private KeyFiles.@Nullable Store opened;
+    private Optional<String> savedIdentity = Optional.empty();
+
+    /** Takes from the profile what neither a flag nor a variable sets. Its password and identity fit only its own keystore. */
+    void fill(Profile saved, GivenFlags given) {
+        if (!ProfileOption.isSet(given, "--keystore", "AUTONET_KEYSTORE")) {
+            keystore = saved.keystore().orElse(keystore);
+        } else if (!saved.keystore().equals(Optional.of(keystore.toAbsolutePath().normalize()))) {
+            return;
+        }
+        if (!ProfileOption.isSet(given, "--password-file", PASSWORD)) {
+            passwordFile = saved.passwordFile().orElse(null);
+        }
+        savedIdentity = saved.identity();
+    }
+
+    /** The identity that {@code --as} names, or else the profile's. */
+    public Optional<String> identity(@Nullable String named) {
+        return named == null ? savedIdentity : Optional.of(named);
+    }
 
     /** Once per command, however many identities it names: a user types the password once. */
     public KeyFiles.Store open(KeyFiles files) {

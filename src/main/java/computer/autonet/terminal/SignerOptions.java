@@ -3,6 +3,7 @@ package computer.autonet.terminal;
 import computer.autonet.base.Hash;
 import computer.autonet.port.keys.KeyFiles;
 import computer.autonet.protocol.crypto.SigningKey;
+import java.util.Optional;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
@@ -14,10 +15,16 @@ public final class SignerOptions {
 
     @Option(
             names = "--as",
-            required = true,
             paramLabel = "NAME",
-            description = "Keystore name of the signing identity.")
+            description = "Keystore name of the signing identity; required unless the profile names one.")
     String name = "";
+
+    /** Falls back on the profile's identity; false if there is no signer. */
+    boolean resolve(GivenFlags given) {
+        Optional<String> signer = keystore.identity(given.has("--as") ? name : null);
+        name = signer.orElse("");
+        return signer.isPresent();
+    }
 
     /** What signs. */
     public SigningKey key(KeyFiles files) {

@@ -67,7 +67,8 @@ public final class MarketInferOptions implements InferenceSource {
     String market;
 
     @Option(names = "--as", paramLabel = "NAME", description = "Keystore name of the buyer.")
-    String name = "";
+    @Nullable
+    String name;
 
     @Option(
             names = "--budget",
@@ -131,7 +132,8 @@ public final class MarketInferOptions implements InferenceSource {
             return OptionalInt.empty();
         }
         CommandLine line = call.output().command.commandLine();
-        if (name.isEmpty()
+        String signer = keystore.identity(name).orElse("");
+        if (signer.isEmpty()
                 || line.getParseResult().hasMatchedOption("--project")
                 || Stream.of("--input", "--prompt", "--request")
                                 .filter(line.getParseResult()::hasMatchedOption)
@@ -145,7 +147,7 @@ public final class MarketInferOptions implements InferenceSource {
                 Optional.ofNullable(maxPrice).map(Parse::amount),
                 MarketCommands.share("--check", check));
         Optional<JsonNode> request = call.file().isPresent() ? Optional.empty() : Optional.of(request());
-        SigningKey key = keystore.signer(context.keyFiles(), name);
+        SigningKey key = keystore.signer(context.keyFiles(), signer);
         Hash owner = mandate.owner(keystore, context.keyFiles())
                 .orElse(key.identity().address());
         try (Session session = call.gateway().open(context.connector())) {

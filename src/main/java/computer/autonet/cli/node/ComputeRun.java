@@ -50,9 +50,7 @@ record ComputeRun(ComputeOptions options, GatewayAddress gateway, SignerOptions 
         var unreliable = new LinkedBlockingQueue<String>();
         try (lock;
                 var past = new CertifiedPast(
-                        options.certificate == null
-                                ? seen.read()
-                                : Optional.of(KnownCertificate.parse("--certificate", options.certificate)),
+                        seen.trusted(options.certificate, gateway),
                         Timer.MACHINE::millis,
                         new CheckpointFindings(seen::write, unreliable::add, this::say));
                 var node = RemoteNode.connect(gateway, options.trustGateway ? Witness.NONE : past.witness());

@@ -4,11 +4,14 @@ import computer.autonet.base.Hash;
 import computer.autonet.port.file.IoFailure;
 import computer.autonet.port.file.WholeFile;
 import computer.autonet.service.settings.UserError;
+import computer.autonet.terminal.GatewayAddress;
+import computer.autonet.terminal.Profile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** The last certificate that a worker saw, in a file of its folder: a node that shows another past later is found out.
  * Workers may share the file (JOIN-11). */
@@ -17,6 +20,13 @@ record KnownCertificate(Path folder) {
 
     private Path file() {
         return folder.resolve("certificate");
+    }
+
+    /** The checkpoint to start from: that of {@code --certificate}, else the last one seen, else the profile's (INVITE-08). */
+    Optional<Hash> trusted(@Nullable String flag, GatewayAddress gateway) {
+        return flag != null
+                ? Optional.of(parse("--certificate", flag))
+                : read().or(() -> gateway.profile().flatMap(Profile::checkpoint));
     }
 
     Optional<Hash> read() {

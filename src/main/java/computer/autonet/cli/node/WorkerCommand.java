@@ -33,7 +33,9 @@ import computer.autonet.service.work.StakeReturn;
 import computer.autonet.service.work.WorkReporter;
 import computer.autonet.support.DaemonThreads;
 import computer.autonet.terminal.GatewayAddress;
+import computer.autonet.terminal.GivenFlags;
 import computer.autonet.terminal.OutputOptions;
+import computer.autonet.terminal.Profile;
 import computer.autonet.terminal.SignerOptions;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -64,7 +66,8 @@ import picocli.CommandLine.Spec;
         footer = {
             "Example: autonet worker --gateway 127.0.0.1:9090 --role solver --project project:HEX \\",
             "           --keystore me.p12 --password-file me.password --as me --data digits --share 6/7",
-            "         autonet worker --gateway 127.0.0.1:9090 --as bob --auto --min-pay 1 --max-stake 500"
+            "         autonet worker --gateway 127.0.0.1:9090 --as bob --auto --min-pay 1 --max-stake 500",
+            "After network join: autonet worker --auto"
         })
 public final class WorkerCommand implements Callable<Integer> {
     private static final int SHOWN_DECIMALS = 4;
@@ -149,14 +152,14 @@ public final class WorkerCommand implements Callable<Integer> {
             names = "--work-dir",
             paramLabel = "DIR",
             defaultValue = ".autonet/worker",
-            description = "Folder that stores unfinished work for crash recovery (default: ${DEFAULT-VALUE}).")
+            description = "Folder that stores unfinished work for crash recovery (default: the profile's, or ${DEFAULT-VALUE}).")
     Path workDir = Path.of(".autonet", "worker");
 
     @Option(
             names = "--certificate",
             paramLabel = "HEX",
             description = "Id of a checkpoint from a trusted source (committee show); the node's history must "
-                    + "contain it. Default: the last checkpoint seen with this --work-dir.")
+                    + "contain it. Default: the last checkpoint seen with this --work-dir, or the profile's.")
     @Nullable
     String certificate;
 
@@ -179,11 +182,12 @@ public final class WorkerCommand implements Callable<Integer> {
         var console = new Console(output, true);
         var doings = new WorkReporter(console, true);
         var ending = new Ending(console, new AtomicBoolean(), new CompletableFuture<>());
+        if (!new GivenFlags(spec).has("--work-dir")) {
+            workDir = gateway.profile().flatMap(Profile::workDir).orElse(workDir);
+        }
         var seen = new KnownCertificate(workDir);
         var past = new CertifiedPast(
-                certificate == null ? seen.read() : Optional.of(KnownCertificate.parse("--certificate", certificate)),
-                Timer.MACHINE::millis,
-                new Findings(seen, console, ending.over()));
+                seen.trusted(certificate, gateway), Timer.MACHINE::millis, new Findings(seen, console, ending.over()));
         try (var outside = RemoteNode.connect(gateway, past.witness());
                 past) {
             var client = outside.client();

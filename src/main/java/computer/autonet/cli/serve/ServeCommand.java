@@ -8,6 +8,7 @@ import computer.autonet.service.settings.UserError;
 import computer.autonet.terminal.GatewayOptions;
 import computer.autonet.terminal.GivenFlags;
 import computer.autonet.terminal.GrpcConnector;
+import computer.autonet.terminal.LocalByDefault;
 import computer.autonet.terminal.OutputOptions;
 import computer.autonet.terminal.Report;
 import computer.autonet.terminal.Session;
@@ -34,7 +35,7 @@ import picocli.CommandLine.Parameters;
             "         autonet serve --project HEX",
             "         autonet serve --market HEX --budget 5 --as alice"
         })
-public final class ServeCommand implements Callable<Integer> {
+public final class ServeCommand implements Callable<Integer>, LocalByDefault {
     /** One request is too small to keep more threads busy. */
     private static final int MAX_THREADS = 8;
 
@@ -92,6 +93,11 @@ public final class ServeCommand implements Callable<Integer> {
         output.line("listening  " + server.url(), new Report().with("listening", server.url()));
         server.awaitTermination();
         return 0;
+    }
+
+    @Override
+    public boolean usesNetwork() {
+        return project != null || market.id != null;
     }
 
     public ModelServer start() {

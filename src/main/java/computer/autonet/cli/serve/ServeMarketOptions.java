@@ -35,7 +35,8 @@ final class ServeMarketOptions {
     String id;
 
     @Option(names = "--as", paramLabel = "NAME", description = "Keystore name of the buyer.")
-    String buyerName = "";
+    @Nullable
+    String buyerName;
 
     @Option(
             names = "--budget",
@@ -52,12 +53,13 @@ final class ServeMarketOptions {
 
     /** Locks the budget. Call {@link #close} afterwards, also if this fails. */
     ServedModel open(String name, int round, GatewayOptions gateway, Consumer<String> progress) {
-        if (buyerName.isEmpty() || budget.isEmpty()) {
+        String signer = keystore.identity(buyerName).orElse("");
+        if (signer.isEmpty() || budget.isEmpty()) {
             throw new UserError("OPTIONS_INVALID", "--market needs a buyer and a budget", "give --as and --budget");
         }
         Amount amount = Parse.amount(budget);
         Optional<Amount> priceLimit = Optional.ofNullable(maxPrice).map(Parse::amount);
-        SigningKey key = keystore.signer(new Pkcs12KeyFiles(), buyerName);
+        SigningKey key = keystore.signer(new Pkcs12KeyFiles(), signer);
         session = gateway.open(new GrpcConnector());
         var market = MarketCommands.find(session, Objects.requireNonNull(id));
         RemoteModel published = RemoteModel.find(

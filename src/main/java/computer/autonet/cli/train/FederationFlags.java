@@ -33,6 +33,7 @@ final class FederationFlags {
             "--data-dir",
             "--threads",
             "--json",
+            "--profile",
             "--gateway",
             "--ca",
             "--client-certificate",
@@ -77,7 +78,7 @@ final class FederationFlags {
     }
 
     /** Refuses each flag that has no meaning for a member, by name. */
-    static void check(ParseResult given, boolean hasData, boolean hasGateway) {
+    static void check(ParseResult given, boolean hasData, boolean hasGateway, boolean hasSigner) {
         for (OptionSpec option : given.matchedOptions()) {
             String flag = option.longestName();
             if (SETTINGS.contains(flag)) {
@@ -93,11 +94,11 @@ final class FederationFlags {
                         "remove it: the study file decides the training, nobody is paid, and the same command resumes");
             }
         }
-        if (!hasData || !hasGateway || !given.hasMatchedOption("--as")) {
+        if (!hasData || !hasGateway || !hasSigner) {
             throw new UserError(
                     "FLAG_MISSING",
                     "--federation needs " + (!hasData ? "your data" : !hasGateway ? "--gateway" : "--as"),
-                    "write train DATA --federation FILE --gateway HOST:PORT --as NAME");
+                    "write train DATA --federation FILE --gateway HOST:PORT --as NAME, or --profile NAME for both");
         }
     }
 }

@@ -16,7 +16,9 @@ import computer.autonet.service.settings.UserError;
 import computer.autonet.terminal.GatewayOptions;
 import computer.autonet.terminal.GrpcConnector;
 import computer.autonet.terminal.KeystoreOptions;
+import computer.autonet.terminal.LocalByDefault;
 import computer.autonet.terminal.OutputOptions;
+import computer.autonet.terminal.ProfileOption;
 import computer.autonet.terminal.Program;
 import computer.autonet.terminal.Report;
 import computer.autonet.terminal.Session;
@@ -44,7 +46,7 @@ import picocli.CommandLine.Spec;
         abbreviateSynopsis = true,
         description = {
             "Train a model on your own table, text or images.",
-            "Without --gateway, this command runs a network with every role, and no data leaves the machine.",
+            "Without --gateway or --profile it runs every role itself, and no data leaves the machine.",
             "After an interruption, the same command continues."
         },
         footer = {
@@ -55,9 +57,9 @@ import picocli.CommandLine.Spec;
             "         autonet train photos/ --model auto --out photos-model",
             "         autonet train data.csv --label y --search 16 --estimate",
             "         autonet train rows.csv --federation study.conf --gateway HOST:PORT --as clinic",
-            "         autonet train data.csv --label y --gateway HOST:PORT --as alice --budget 500 --publish-data"
+            "         autonet train data.csv --label y --profile alice --budget 500 --publish-data"
         })
-public final class TrainCommand implements Callable<Integer> {
+public final class TrainCommand implements Callable<Integer>, LocalByDefault {
     private static final int INTERRUPTED = 130;
     private static final int MAX_THREADS = 64;
     private static final int MAX_DEFAULT_THREADS = 8;
@@ -148,6 +150,7 @@ public final class TrainCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws Exception {
+        network.owner = keystore.identity(network.owner).orElse(null);
         check();
         System.setProperty("autonet.terminal.level", "ERROR");
         var screen =
@@ -222,7 +225,8 @@ public final class TrainCommand implements Callable<Integer> {
 
     private String resumeCommand(ProcessId project) {
         var command = new StringBuilder(Program.called() + " train --resume " + project);
-        var flags = new ArrayList<>(List.of("--gateway", "--ca", "--client-certificate", "--test", "--probe", "--out"));
+        var flags = new ArrayList<>(
+                List.of("--profile", "--gateway", "--ca", "--client-certificate", "--test", "--probe", "--out"));
         if (network.confidential) {
             flags.addAll(List.of("--as", "--keystore", "--password-file"));
         }
@@ -246,18 +250,25 @@ public final class TrainCommand implements Callable<Integer> {
         return spec.commandLine().getParseResult().hasMatchedOption(flag);
     }
 
-    /** AUTONET_GATEWAY alone does not send data to a network. */
+    @Override
+    public boolean usesNetwork() {
+        return isRemote() || federation.isGiven();
+    }
+
+    /** Neither AUTONET_GATEWAY alone nor a profile that is not typed sends data to a network (INVITE-12). */
     private boolean isRemote() {
-        return isGiven("--gateway") || NETWORK_ONLY.stream().anyMatch(this::isGiven);
+        return isGiven("--gateway")
+                || ProfileOption.isNamed(spec)
+                || NETWORK_ONLY.stream().anyMatch(this::isGiven);
     }
 
     private boolean hasGateway() {
-        return isGiven("--gateway") || System.getenv("AUTONET_GATEWAY") != null;
+        return isGiven("--gateway") || ProfileOption.isNamed(spec) || System.getenv("AUTONET_GATEWAY") != null;
     }
 
     private void check() {
         if (federation.isGiven()) {
-            FederationFlags.check(spec.commandLine().getParseResult(), data != null, hasGateway());
+            FederationFlags.check(spec.commandLine().getParseResult(), data != null, hasGateway(), network.owner != null);
             RecipeFlags.requireRange("--threads", threads, 1, MAX_THREADS);
             ModelFolder.requireWritable(out);
             return;
@@ -281,7 +292,7 @@ public final class TrainCommand implements Callable<Integer> {
             throw new UserError(
                     "FLAG_INVALID",
                     NETWORK_ONLY.stream().filter(this::isGiven).findFirst().orElseThrow() + " needs a network",
-                    "add --gateway HOST:PORT; a local run needs no such flag, and continues when its command is repeated");
+                    "add --gateway HOST:PORT or --profile NAME; a local run needs no such flag, and continues when its command is repeated");
         }
         if (network.resume != null) {
             boolean changesProject = data != null
@@ -298,7 +309,7 @@ public final class TrainCommand implements Callable<Integer> {
                 throw new UserError(
                         "FLAG_INVALID",
                         "--resume follows a project whose data and options are fixed",
-                        "give only --gateway, --as, --out, --test and --probe with it");
+                        "give only --gateway, --profile, --as, --out, --test and --probe with it");
             }
         } else if (isRemote() && !estimate) {
             network.checkNewProject();
@@ -307,7 +318,7 @@ public final class TrainCommand implements Callable<Integer> {
             throw new UserError(
                     "FLAG_INVALID",
                     "--publish-data has no effect on a local run",
-                    "add --gateway HOST:PORT, or remove it");
+                    "add --gateway HOST:PORT or --profile NAME, or remove it");
         }
         recipe.check();
         recipe.rewards.check(spec.commandLine().getParseResult(), data != null);

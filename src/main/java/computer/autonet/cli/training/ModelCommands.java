@@ -248,7 +248,7 @@ public final class ModelCommands implements Runnable {
             return session.await(ProjectCiphers.unlock(
                             session.client(),
                             RoundPolicies.access(session.project(Ids.fromProto(model.getProject()))),
-                            () -> Optional.ofNullable(reader).map(name -> keystore.signer(equipment.keyFiles(), name)),
+                            () -> keystore.identity(reader).map(name -> keystore.signer(equipment.keyFiles(), name)),
                             ForkJoinPool.commonPool()))
                     .models();
         }

@@ -1,0 +1,31 @@
+package computer.autonet.terminal;
+
+import computer.autonet.base.Hash;
+import computer.autonet.base.HostPort;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Saved connection and key settings for one network, like a context of kubectl. All paths are absolute.
+ *
+ * @param gateways tried in this order; at least one
+ * @param authority the CA certificate, if the gateways use TLS
+ * @param identity the keystore name of the signer
+ * @param checkpoint trusted by a worker that has not yet seen a newer one
+ * @param workDir a worker's folder
+ */
+public record Profile(
+        String name,
+        List<HostPort> gateways,
+        Optional<Path> authority,
+        Optional<Path> clientCertificate,
+        Optional<Path> keystore,
+        Optional<Path> passwordFile,
+        Optional<String> identity,
+        Optional<Hash> checkpoint,
+        Optional<Path> workDir) {
+    public Profile {
+        gateways = List.copyOf(gateways);
+    }
+}
