@@ -41,6 +41,11 @@ public abstract sealed class DataPolicy permits OwnerDataPolicy, SolverDataPolic
     /** CERT-13, OWNED-16: no round begins without this role, but the running one can finish. */
     public abstract Role openingRole();
 
+    /** JOIN-03: whether a worker needs neither data of its own nor an invitation. */
+    boolean suppliesDataToAnybody() {
+        return false;
+    }
+
     /** The refusal for a participant that the terms exclude. */
     abstract Optional<Refusal> exclusion(MemberKey who);
 

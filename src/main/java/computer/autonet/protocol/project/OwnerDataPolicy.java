@@ -37,6 +37,11 @@ final class OwnerDataPolicy extends DataPolicy {
     }
 
     @Override
+    boolean suppliesDataToAnybody() {
+        return data.membership().isEmpty();
+    }
+
+    @Override
     public Optional<TaskProposers> taskProposers() {
         return data.taskProposers();
     }

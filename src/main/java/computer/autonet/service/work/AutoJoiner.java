@@ -23,6 +23,7 @@ import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.law.Parameter;
 import computer.autonet.protocol.project.MemberKey;
+import computer.autonet.protocol.project.OpenProjects;
 import computer.autonet.protocol.project.ProjectState;
 import computer.autonet.protocol.project.Stage;
 import computer.autonet.protocol.role.Role;
@@ -266,7 +267,7 @@ public final class AutoJoiner implements AutoCloseable {
         List<MemberKey> members = candidates.keySet().stream()
                 .filter(member -> project.roster().containsKey(member))
                 .toList();
-        boolean running = JoinPolicy.isRunning(project) || project.awaitsChecks();
+        boolean running = OpenProjects.isRunning(project) || project.awaitsChecks();
         if (part.started.isEmpty() || (!members.isEmpty() && (running || part.round != project.round()))) {
             part.activeMillis = nowMillis;
         }

@@ -8,9 +8,8 @@ import computer.autonet.engine.work.Stake;
 import computer.autonet.port.keys.Keys;
 import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.law.Parameter;
+import computer.autonet.protocol.project.OpenProjects;
 import computer.autonet.protocol.project.ProjectState;
-import computer.autonet.protocol.project.ProjectTerms;
-import computer.autonet.protocol.project.Stage;
 import computer.autonet.protocol.role.Role;
 import computer.autonet.service.settings.UserError;
 import computer.autonet.terminal.Parse;
@@ -96,19 +95,7 @@ public record JoinPolicy(Amount minPay, Optional<Amount> maxStake, Optional<Proc
 
     /** Why a project with this much unreserved money in its escrow is not worth joining. */
     Optional<String> objection(ProjectState.Founded project, Amount escrow, Law law) {
-        ProjectTerms terms = project.terms();
-        if (project.stage() instanceof Stage.Paused) {
-            return Optional.of("it is paused");
-        }
-        if (terms.reward().isZero() || !terms.updatePay(law).covers(minPay)) {
-            return Optional.of(
-                    "it pays " + terms.updatePay(law).toTokens(4) + " ATN per update, and --min-pay is " + minPay);
-        }
-        // A search funds its trials a few rounds at a time.
-        boolean continues = isRunning(project) && project.countedRounds() + 1 < terms.rounds();
-        return escrow.covers(terms.reward()) || continues
-                ? Optional.empty()
-                : Optional.of("its escrow does not cover another round");
+        return OpenProjects.objection(project, escrow, law, minPay);
     }
 
     /** The stake to try first in a project with this minimum. */
@@ -123,10 +110,6 @@ public record JoinPolicy(Amount minPay, Optional<Amount> maxStake, Optional<Proc
         // Doubling a bond could spend the whole limit on one project.
         Amount usual = Stake.USUAL.of(maxStake.isPresent() ? law.minimumStake(job.role()) : minimum);
         return usual.covers(minimum) ? usual : minimum;
-    }
-
-    static boolean isRunning(ProjectState.Founded project) {
-        return !(project.stage() instanceof Stage.Gathering || project.stage() instanceof Stage.Paused);
     }
 
     /** Whether this total stake is within the limit. */

@@ -36,6 +36,7 @@ import computer.autonet.protocol.genesis.Genesis;
 import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.learning.Parameters;
 import computer.autonet.protocol.project.OwnerData;
+import computer.autonet.protocol.project.OpenProjects;
 import computer.autonet.protocol.project.PhaseTimes;
 import computer.autonet.protocol.project.ProjectCommand;
 import computer.autonet.protocol.project.ProjectState;
@@ -337,7 +338,7 @@ class JoiningTest {
         stake(OWNER, running, Role.SOLVER);
         stake(OWNER, running, Role.AGGREGATOR);
         SEATS.forEach(seat -> stake(seat, running, Role.COORDINATOR));
-        Patience.await("an attempt", 10, () -> JoinPolicy.isRunning(state(running)));
+        Patience.await("an attempt", 10, () -> OpenProjects.isRunning(state(running)));
 
         joiner.scan(AutoJoiner.IDLE.toMillis() - MINUTE);
         joiner.scan(AutoJoiner.IDLE.toMillis() + MINUTE);
