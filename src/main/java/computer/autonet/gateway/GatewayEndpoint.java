@@ -129,6 +129,7 @@ public final class GatewayEndpoint implements GatewayService {
     private final Submissions submissions;
     private final Queries queries;
     private final NodeLocator whereabouts;
+    private final ConsoleApi console;
     private final Models models;
     private final Inference inference;
     private volatile boolean freeInference = true;
@@ -168,6 +169,7 @@ public final class GatewayEndpoint implements GatewayService {
         this.queries = new Queries(log, genesis.networkId());
         this.whereabouts = new NodeLocator(nodes, genesis.networkId(), clock);
         this.members = members;
+        this.console = new ConsoleApi(log, queries, () -> laws.get().at(clock.millis()), clock, materializer);
         this.models = new Models(queries);
         this.programs = new ProgramAnswers(log, sent, materializer);
         this.heights = new Heights(log, materializer, genesis.networkId());
@@ -309,6 +311,10 @@ public final class GatewayEndpoint implements GatewayService {
     /** What programs answer, for edges that speak another protocol. */
     public Heights heights() {
         return heights;
+    }
+
+    public ConsoleApi console() {
+        return console;
     }
 
     public ProgramAnswers programs() {

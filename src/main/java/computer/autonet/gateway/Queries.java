@@ -61,6 +61,12 @@ public final class Queries {
                         view.rows()));
     }
 
+    /** A state as its rules have it. */
+    <S> CompletionStage<S> domain(ProcessId id, Class<S> type) {
+        return state(id, Message.class)
+                .thenApply(found -> type.cast(KindCodec.of(id.kind()).stateFromProto(found.domain())));
+    }
+
     /** The nonce that a sender must use next with a process. */
     CompletionStage<Long> nextNonce(ProcessId id, Identity sender) {
         return view(id, Question.nonceOf(sender)).thenApply(ProcessView::nextNonce);

@@ -1,33 +1,69 @@
 package computer.autonet.gateway.http;
 
+import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.MethodDescriptor;
 import com.google.protobuf.Message;
+import computer.autonet.gateway.ConsoleApi;
+import computer.autonet.gateway.GatewayEndpoint;
 import computer.autonet.v1.GatewayService;
+import computer.autonet.v1.GetProjectStatusRequest;
+import computer.autonet.v1.ListProjectsRequest;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BiFunction;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.apache.pekko.NotUsed;
 import org.apache.pekko.stream.javadsl.Source;
 
 /**
- * One call of {@code gateway.proto}, found in its descriptor and asked by its generated interface, so that a call that is
- * added there is offered here (HTTP-01).
+ * One call of the HTTP API. Those of {@code gateway.proto} are found in its descriptor and asked by its generated interface, so that a
+ * call that is added there is offered here (HTTP-01).
+ *
+ * @param request its default instance
+ * @param handler returns a stage, or a source if the call streams
  */
-record Call(MethodDescriptor descriptor, Method method, Message request) {
+record Call(
+        String name,
+        Message request,
+        Descriptor response,
+        boolean streams,
+        BiFunction<GatewayEndpoint, Message, Object> handler) {
     private static final Pattern READS = Pattern.compile("(Get|List|Read|Watch)([A-Z].*)?");
 
     /** Blobs travel as bytes, on a route of their own; whoever submits hundreds of messages a second does so over gRPC. */
     private static final Pattern ELSEWHERE = Pattern.compile("(Get|Put)Blob|SubmitAll");
 
+    /** HTTP-13. */
+    private static final List<Call> CONSOLE = List.of(
+            console(ListProjectsRequest.getDefaultInstance(), ConsoleApi::listProjects),
+            console(GetProjectStatusRequest.getDefaultInstance(), ConsoleApi::getProjectStatus));
+
     /** Every call but those that are offered elsewhere. */
     static List<Call> all() {
-        return GatewayService.description.descriptor().findServiceByName("GatewayService").getMethods().stream()
-                .filter(call -> !ELSEWHERE.matcher(call.getName()).matches())
-                .map(Call::of)
-                .toList();
+        Stream<Call> gateway =
+                GatewayService.description.descriptor().findServiceByName("GatewayService").getMethods().stream()
+                        .filter(call -> !ELSEWHERE.matcher(call.getName()).matches())
+                        .map(Call::of);
+        return Stream.concat(gateway, CONSOLE.stream()).toList();
+    }
+
+    /** The call NAME, whose messages are NAMERequest and NAMEResponse. */
+    @SuppressWarnings("unchecked")
+    private static <R extends Message> Call console(
+            R request, BiFunction<ConsoleApi, R, CompletionStage<? extends Message>> method) {
+        Descriptor type = request.getDescriptorForType();
+        String name = type.getName().replaceFirst("Request$", "");
+        return new Call(
+                name,
+                request,
+                Objects.requireNonNull(type.getFile().findMessageTypeByName(name + "Response")),
+                false,
+                (gateway, message) -> method.apply(gateway.console(), (R) message));
     }
 
     private static Call of(MethodDescriptor descriptor) {
@@ -45,18 +81,15 @@ record Call(MethodDescriptor descriptor, Method method, Message request) {
             var request = (Message) method.getParameterTypes()[0]
                     .getMethod("getDefaultInstance")
                     .invoke(null);
-            return new Call(descriptor, method, request);
+            return new Call(
+                    descriptor.getName(),
+                    request,
+                    descriptor.getOutputType(),
+                    descriptor.isServerStreaming(),
+                    (gateway, message) -> ask(method, gateway, message));
         } catch (ReflectiveOperationException e) {
             throw new IllegalStateException(method + " takes no protobuf message", e);
         }
-    }
-
-    String name() {
-        return descriptor.getName();
-    }
-
-    boolean streams() {
-        return descriptor.isServerStreaming();
     }
 
     /** HTTP-01: a data item may be sent as any library of ANS-104 writes it. */
@@ -70,23 +103,23 @@ record Call(MethodDescriptor descriptor, Method method, Message request) {
     }
 
     @SuppressWarnings("unchecked")
-    CompletionStage<Message> answer(GatewayService gateway, Message request) {
-        return (CompletionStage<Message>) ask(gateway, request);
+    CompletionStage<Message> answer(GatewayEndpoint gateway, Message request) {
+        return (CompletionStage<Message>) handler.apply(gateway, request);
     }
 
     @SuppressWarnings("unchecked")
-    Source<Message, NotUsed> stream(GatewayService gateway, Message request) {
-        return (Source<Message, NotUsed>) ask(gateway, request);
+    Source<Message, NotUsed> stream(GatewayEndpoint gateway, Message request) {
+        return (Source<Message, NotUsed>) handler.apply(gateway, request);
     }
 
-    private Object ask(GatewayService gateway, Message request) {
+    private static Object ask(Method method, GatewayService gateway, Message request) {
         try {
             return method.invoke(gateway, request);
         } catch (InvocationTargetException e) {
             if (e.getCause() instanceof RuntimeException refused) {
                 throw refused;
             }
-            throw new IllegalStateException(name() + " failed", e);
+            throw new IllegalStateException(method.getName() + " failed", e);
         } catch (IllegalAccessException e) {
             throw new IllegalStateException("the generated interface is public", e);
         }

@@ -3,7 +3,7 @@ package computer.autonet.gateway.http;
 import com.google.protobuf.Message;
 import com.google.protobuf.UnsafeByteOperations;
 import computer.autonet.base.Hash;
-import computer.autonet.v1.GatewayService;
+import computer.autonet.gateway.GatewayEndpoint;
 import computer.autonet.v1.SubmitRequest;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
@@ -26,13 +26,13 @@ final class CallRoutes extends AllDirectives {
 
     private static final long MAX_BATCH_BODY = 8L << 20;
 
-    private final GatewayService gateway;
+    private final GatewayEndpoint gateway;
     private final Bodies bodies;
     private final Materializer materializer;
     private final Map<String, Call> calls =
             Call.all().stream().collect(Collectors.toUnmodifiableMap(Call::name, Function.identity()));
 
-    CallRoutes(GatewayService gateway, Bodies bodies, Materializer materializer) {
+    CallRoutes(GatewayEndpoint gateway, Bodies bodies, Materializer materializer) {
         this.gateway = gateway;
         this.bodies = bodies;
         this.materializer = materializer;

@@ -7,7 +7,8 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Pattern;
 import org.apache.pekko.http.javadsl.model.ContentType;
 import org.apache.pekko.http.javadsl.model.ContentTypes;
 import org.apache.pekko.http.javadsl.model.HttpCharsets;
@@ -41,23 +42,15 @@ final class ConsoleRoutes extends AllDirectives {
 
     private record Page(ContentType type, byte[] content, EntityTag tag) {}
 
-    private final Map<String, Page> pages = new TreeMap<>();
+    private static final Pattern SCRIPT_NAME = Pattern.compile("[a-z-]{1,40}[.]js");
+
+    /** Scripts are added on their first request. */
+    private final Map<String, Page> pages = new ConcurrentHashMap<>();
 
     ConsoleRoutes() {
         add(INDEX, "console/" + INDEX, ContentTypes.TEXT_HTML_UTF8);
         add("console.css", "console/console.css", ContentTypes.create(MediaTypes.TEXT_CSS, HttpCharsets.UTF_8));
         add("icon.svg", "console/icon.svg", ContentTypes.create(MediaTypes.IMAGE_SVG_XML));
-        for (String script : List.of(
-                "console.js",
-                "api.js",
-                "view.js",
-                "pages.js",
-                "bridge.js",
-                "deployment.js",
-                "identity.js",
-                "measure.js")) {
-            add(script, "console/" + script, SCRIPT);
-        }
         add("digits.gz", "/data/optdigits-1797.u8.gz", ContentTypes.APPLICATION_OCTET_STREAM);
     }
 
@@ -86,7 +79,16 @@ final class ConsoleRoutes extends AllDirectives {
                                 pathSingleSlash(() -> get(() -> page(INDEX))),
                                 path(
                                         PathMatchers.segment(),
-                                        name -> pages.containsKey(name) ? get(() -> page(name)) : reject()))));
+                                        name -> has(name) ? get(() -> page(name)) : reject()))));
+    }
+
+    private boolean has(String name) {
+        if (!pages.containsKey(name)
+                && SCRIPT_NAME.matcher(name).matches()
+                && ConsoleRoutes.class.getResource("console/" + name) != null) {
+            add(name, "console/" + name, SCRIPT);
+        }
+        return pages.containsKey(name);
     }
 
     private Route page(String name) {

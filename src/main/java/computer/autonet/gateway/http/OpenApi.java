@@ -108,18 +108,18 @@ final class OpenApi {
     private void answered(ObjectNode operation, Call call) {
         ObjectNode responses = operation.putObject("responses");
         ObjectNode answer = responses.putObject("200");
-        ObjectNode schema = reference(call.descriptor().getOutputType());
+        ObjectNode schema = reference(call.response());
         if (call.streams()) {
             answer.put(
                             "description",
                             "Events whose data are "
-                                    + call.descriptor().getOutputType().getName() + " in JSON")
+                                    + call.response().getName() + " in JSON")
                     .putObject("content")
                     .putObject("text/event-stream")
                     .putObject("schema")
                     .put("type", "string");
         } else {
-            answer.put("description", call.descriptor().getOutputType().getName())
+            answer.put("description", call.response().getName())
                     .putObject("content")
                     .putObject(JSON)
                     .set("schema", schema);

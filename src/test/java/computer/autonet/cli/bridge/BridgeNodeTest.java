@@ -11,7 +11,7 @@ import computer.autonet.base.Bytes;
 import computer.autonet.base.ProcessId;
 import computer.autonet.base.Tables;
 import computer.autonet.codec.GenesisCodec;
-import computer.autonet.gateway.http.ConsoleTest;
+import computer.autonet.gateway.http.Browser;
 import computer.autonet.protocol.bridge.AnchorStatus;
 import computer.autonet.protocol.bridge.BridgeMembers;
 import computer.autonet.protocol.bridge.BridgeState;
@@ -126,8 +126,8 @@ class BridgeNodeTest {
         terminal.passDays(8);
         host.awaitWithdrawal(bridge, AnchorStatus.FINAL);
         restartEachInTurn();
-        if (ConsoleTest.hasBrowser()) {
-            assertThat(ConsoleTest.views(
+        if (Browser.isInstalled()) {
+            assertThat(Browser.views(
                             "bridge",
                             host.node().await("http", 1).strip(),
                             "#/process/" + bridge,

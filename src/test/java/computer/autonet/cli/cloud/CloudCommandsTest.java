@@ -24,7 +24,7 @@ import computer.autonet.cli.train.InitialModel;
 import computer.autonet.client.GatewayApi;
 import computer.autonet.client.NetworkClient;
 import computer.autonet.client.Trust;
-import computer.autonet.gateway.http.ConsoleTest;
+import computer.autonet.gateway.http.Browser;
 import computer.autonet.ml.data.NamedImages;
 import computer.autonet.protocol.charter.Alternative;
 import computer.autonet.protocol.charter.Charter;
@@ -354,8 +354,8 @@ class CloudCommandsTest {
                         .get("balance")
                         .asText()
                         .equals("1000"));
-        Assumptions.assumeTrue(ConsoleTest.hasBrowser(), "left out: there is no browser");
-        assertThat(ConsoleTest.views(
+        Assumptions.assumeTrue(Browser.isInstalled(), "left out: there is no browser");
+        assertThat(Browser.views(
                         "deployment",
                         "http://127.0.0.1:" + cloud.node().http().orElseThrow().getPort(),
                         "#/process/" + id,

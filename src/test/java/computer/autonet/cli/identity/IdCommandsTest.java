@@ -18,7 +18,7 @@ import computer.autonet.cli.ClientCommands;
 import computer.autonet.cli.Shell;
 import computer.autonet.cli.train.InitialModel;
 import computer.autonet.codec.KnownVersions;
-import computer.autonet.gateway.http.ConsoleTest;
+import computer.autonet.gateway.http.Browser;
 import computer.autonet.ml.data.NamedImages;
 import computer.autonet.ml.training.DispatchingTrainer;
 import computer.autonet.protocol.autoid.AutoId;
@@ -410,8 +410,8 @@ class IdCommandsTest {
 
     @Test
     void theConsoleShowsTheTree() throws Exception {
-        assumeTrue(ConsoleTest.hasBrowser(), "left out: there is no browser");
-        assertThat(ConsoleTest.views(
+        assumeTrue(Browser.isInstalled(), "left out: there is no browser");
+        assertThat(Browser.views(
                         "identity",
                         "http://127.0.0.1:" + node.http().orElseThrow().getPort(),
                         "#/process/" + acme,

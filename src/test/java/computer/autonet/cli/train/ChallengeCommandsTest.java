@@ -22,7 +22,7 @@ import computer.autonet.engine.work.Town;
 import computer.autonet.engine.work.WorkEngine;
 import computer.autonet.engine.work.training.Duties;
 import computer.autonet.engine.work.training.WorkListener;
-import computer.autonet.gateway.http.ConsoleTest;
+import computer.autonet.gateway.http.Browser;
 import computer.autonet.ml.training.DispatchingTrainer;
 import computer.autonet.port.keys.KeyFiles;
 import computer.autonet.port.training.Trainer;
@@ -178,8 +178,8 @@ class ChallengeCommandsTest {
             engine.aggregator(Town.key(7), project, Stake.USUAL, Duties.OWED);
             await(node, project, ProjectEvent.Completed.class, 1);
             assertWithdrawn(project, challenge(project));
-            if (ConsoleTest.hasBrowser()) {
-                assertThat(ConsoleTest.views(
+            if (Browser.isInstalled()) {
+                assertThat(Browser.views(
                                 "withdrawn",
                                 "http://127.0.0.1:" + node.http().orElseThrow().getPort(),
                                 "#/process/" + project,

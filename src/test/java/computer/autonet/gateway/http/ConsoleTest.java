@@ -3,8 +3,9 @@ package computer.autonet.gateway.http;
 import static computer.autonet.gateway.Settlers.ADA;
 import static computer.autonet.gateway.Settlers.EVE;
 import static computer.autonet.gateway.Settlers.account;
+import static computer.autonet.gateway.http.Browser.run;
+import static computer.autonet.gateway.http.Browser.views;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import computer.autonet.base.Amount;
@@ -38,23 +39,16 @@ import computer.autonet.testkit.Local;
 import computer.autonet.testkit.PacedRounds;
 import computer.autonet.testkit.TinyProject;
 import computer.autonet.testkit.WorkingNode;
-import java.io.BufferedReader;
-import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStream;
 import java.net.URI;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.apache.pekko.stream.Materializer;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -64,27 +58,13 @@ import picocli.CommandLine;
 
 /** What people see of a network in their browser. */
 @Tag("integration")
-public class ConsoleTest {
-    private static final Path LIBRARIES = Path.of("contracts");
-    private static final Path SCREENSHOTS = Path.of("target", "console").toAbsolutePath();
-
+class ConsoleTest {
     @TempDir
     private Path directory;
 
-    private static Optional<Path> browser() {
-        return Stream.of(System.getenv("PATH").split(File.pathSeparator, -1))
-                .flatMap(folder -> Stream.of("chromium", "google-chrome").map(name -> Path.of(folder, name)))
-                .filter(Files::isExecutable)
-                .findFirst();
-    }
-
-    public static boolean hasBrowser() {
-        return browser().isPresent() && Files.isDirectory(LIBRARIES.resolve("node_modules/playwright-core"));
-    }
-
     @BeforeAll
     static void requireBrowser() {
-        assumeTrue(hasBrowser(), "left out: there is no Chromium on the PATH, or npm ci was not run in contracts/");
+        Browser.assumeInstalled();
     }
 
     @Test
@@ -278,42 +258,5 @@ public class ConsoleTest {
                                 new ProblemCommand.Pose(ADA.identity(), plan), plan.cost(), Asset.ATN))
                 .toCompletableFuture()
                 .join();
-    }
-
-    /**
-     * @param name of the folder for the screenshots
-     * @param pages each with the texts that must stand on it, between them |
-     */
-    public static String views(String name, String address, String... pages) throws Exception {
-        var arguments =
-                new ArrayList<>(List.of(address, SCREENSHOTS.resolve(name).toString()));
-        arguments.addAll(List.of(pages));
-        return run("/console.mjs", () -> {}, arguments.toArray(String[]::new));
-    }
-
-    /** @param next done when the script says so */
-    private static String run(String script, Runnable next, String... arguments) throws Exception {
-        var command = new ArrayList<>(List.of("node", "--input-type=module", "-"));
-        command.add(browser().orElseThrow().toString());
-        command.addAll(List.of(arguments));
-        Process reader = new ProcessBuilder(command)
-                .directory(LIBRARIES.toFile())
-                .redirectErrorStream(true)
-                .start();
-        try (OutputStream in = reader.getOutputStream();
-                InputStream source = Objects.requireNonNull(ConsoleTest.class.getResourceAsStream(script))) {
-            source.transferTo(in);
-        }
-        var said = new StringBuilder();
-        try (BufferedReader lines = reader.inputReader(StandardCharsets.UTF_8)) {
-            for (String line = lines.readLine(); line != null; line = lines.readLine()) {
-                if (line.equals("next")) {
-                    next.run();
-                } else {
-                    said.append(line).append('\n');
-                }
-            }
-        }
-        return said.toString();
     }
 }

@@ -8,7 +8,7 @@ async function answer(response) {
   throw new Refusal(`${problem.code ?? response.status}: ${problem.detail}${problem.remedy ? `; ${problem.remedy}` : ''}`);
 }
 
-const query = fields => new URLSearchParams(Object.entries(fields).map(([name, value]) => [name, String(value)]));
+const query = fields => new URLSearchParams(Object.entries(fields).flatMap(([name, value]) => [value].flat().map(each => [name, String(each)])));
 
 export async function get(call, fields = {}) {
   return (await answer(await fetch(`/v1/${call}?${query(fields)}`))).json();

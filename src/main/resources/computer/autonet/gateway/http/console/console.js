@@ -11,6 +11,7 @@ let shown = 0;
 let settled = false;
 let waiting;
 let changed = false;
+let refresh;
 
 /** The page that the address names, with what follows it. */
 function route() {
@@ -42,6 +43,7 @@ function inPlace(change) {
 /** @param moved whether the reader has come to another page */
 async function show(moved) {
   if (moved) {
+    clearTimeout(refresh);
     leave();
     leave = () => {};
     settled = false;
@@ -68,9 +70,11 @@ async function show(moved) {
     content = { title: 'This cannot be shown', body: [el('p', { class: 'error', role: 'alert' }, failure.message)] };
   }
   if (mine !== shown) return;
+  clearTimeout(refresh);
+  if (content.refreshMillis) refresh = setTimeout(soon, content.refreshMillis);
   document.title = `${content.title} – Autonet`;
   const now = main.cloneNode(false);
-  now.append(el('h1', {}, content.title), ...content.body.flat().filter(Boolean));
+  now.append(el('h1', {}, content.title), ...content.body.flat(Infinity).filter(Boolean));
   if (!moved) {
     inPlace(() => renew(main, now));
     return;

@@ -1,13 +1,17 @@
 // Has published models answer examples whose labels are public, and says how often each is right.
 
 import { all, hex, post, processId } from './api.js';
-import { chart, el, section } from './view.js';
+import { ROUNDS, lineChart } from './chart.js';
+import { el, section } from './view.js';
 
 /** As many inputs, and values of them, as a node takes at a time. */
 const BATCH = 1000;
 const BATCH_VALUES = 1e6;
 
 const known = new Map();
+
+const chart = (caption, values, format) =>
+  lineChart({ caption, points: values.map((y, at) => ({ x: at + 1, y })), x: ROUNDS, y: { label: caption.split(' ')[0], format } });
 
 /** docs/data.md: magic, count, rows, columns; then the pixels and the label of each image. */
 async function images() {

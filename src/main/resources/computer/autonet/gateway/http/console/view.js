@@ -65,29 +65,6 @@ export function tree(value, name = '') {
 
 const told = value => typeof value === 'string' && /^[A-Za-z0-9+/]{43}=$/.test(value) ? el('code', {}, hex(value)) : String(value);
 
-/** A line over the numbers 1, 2, 3, ...; its values stand in a table for those who do not see it. */
-export function chart(caption, values, write) {
-  const [low, high] = [Math.min(...values), Math.max(...values)];
-  const span = high - low || 1;
-  const x = at => 46 + at * (340 / Math.max(1, values.length - 1));
-  const y = value => 12 + (high - value) * (130 / span);
-  const svg = (name, attributes, ...children) => {
-    const element = document.createElementNS('http://www.w3.org/2000/svg', name);
-    Object.entries(attributes).forEach(([key, value]) => element.setAttribute(key, value));
-    element.append(...children);
-    return element;
-  };
-  return el('figure', {}, el('figcaption', {}, caption),
-    svg('svg', { class: 'chart', viewBox: '0 0 400 170', role: 'img', 'aria-label': `${caption}: ${values.map(write).join(', ')}` },
-      svg('path', { class: 'axis', d: 'M40 8V150H392' , fill: 'none' }),
-      svg('text', { x: 36, y: 16, 'text-anchor': 'end' }, write(high)),
-      svg('text', { x: 36, y: 146, 'text-anchor': 'end' }, write(low)),
-      svg('polyline', { class: 'line', points: values.map((value, at) => `${x(at)},${y(value)}`).join(' ') }),
-      ...values.map((value, at) => svg('circle', { class: 'dot', cx: x(at), cy: y(value), r: 3 }, svg('title', {}, `${at + 1}: ${write(value)}`))),
-      svg('text', { x: 46, y: 164 }, '1'),
-      svg('text', { x: x(values.length - 1), y: 164, 'text-anchor': 'middle' }, values.length > 1 ? String(values.length) : '')));
-}
-
 /** By what a part is found again among its neighbours: rows, sections and what can be opened by how they begin, others by their order. */
 function nameOf(node) {
   let first = node;
@@ -101,6 +78,8 @@ export function renew(old, now) {
     if (old.data !== now.data) old.data = now.data;
     return;
   }
+  // What the reader has filled in stays as long as its key is the same.
+  if (now.dataset?.keep && now.dataset.keep === old.dataset.keep) return;
   const names = new Set([...old.getAttributeNames(), ...now.getAttributeNames()]);
   names.delete('open');
   for (const name of names) {

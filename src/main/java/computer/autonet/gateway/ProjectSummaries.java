@@ -1,0 +1,102 @@
+package computer.autonet.gateway;
+
+import computer.autonet.base.Hash;
+import computer.autonet.base.Identity;
+import computer.autonet.base.Kind;
+import computer.autonet.base.ProcessId;
+import computer.autonet.codec.EntryCodec;
+import computer.autonet.codec.Ids;
+import computer.autonet.port.training.ProjectName;
+import computer.autonet.protocol.account.AccountState;
+import computer.autonet.protocol.law.Law;
+import computer.autonet.protocol.project.OpenProjects;
+import computer.autonet.protocol.project.ProjectStaffing;
+import computer.autonet.protocol.project.ProjectState;
+import computer.autonet.protocol.project.ProjectTerms;
+import computer.autonet.protocol.project.Stage;
+import computer.autonet.protocol.role.Role;
+import computer.autonet.v1.GetProjectStatusResponse;
+import computer.autonet.v1.ProjectPhase;
+import computer.autonet.v1.ProjectSummary;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.concurrent.CompletionStage;
+import org.apache.pekko.stream.Materializer;
+import org.apache.pekko.stream.javadsl.Sink;
+
+/** Reads a project and its escrow, and condenses them to a summary (HTTP-14). */
+record ProjectSummaries(Queries queries, ProcessAccess log, Materializer materializer) {
+    /** No key has this address, so no owner names it as a member. */
+    private static final Identity STRANGER = new Identity(Hash.digest("autonet/stranger"));
+
+    record Summarised(ProjectState.Founded state, ProjectSummary summary) {}
+
+    ProcessId escrowOf(ProcessId project) {
+        return queries.owned(Kind.ACCOUNT, project.hash());
+    }
+
+    CompletionStage<Summarised> read(ProcessId project, Law law) {
+        return queries.domain(project, ProjectState.Founded.class)
+                .thenCompose(state -> queries.domain(escrowOf(project), AccountState.class)
+                        .thenCombine(
+                                createdMillis(project),
+                                (escrow, created) ->
+                                        new Summarised(state, summary(project, state, escrow, created, law))));
+    }
+
+    /** HTTP-15. */
+    CompletionStage<GetProjectStatusResponse> status(ProcessId project, Law law, InstantSource clock) {
+        return read(project, law)
+                .thenCompose(read -> new ProjectWaits(queries)
+                        .of(project, read.state(), read.summary().getMissingList())
+                        .thenApply(wait -> {
+                            var status = GetProjectStatusResponse.newBuilder()
+                                    .setSummary(read.summary())
+                                    .setNowMillis(clock.millis());
+                            wait.ifPresent(status::setWait);
+                            return status.build();
+                        }));
+    }
+
+    private CompletionStage<Long> createdMillis(ProcessId project) {
+        return log.entries(project, 0)
+                .runWith(Sink.head(), materializer)
+                .thenApply(first -> EntryCodec.read(project, first).draft().timestampMillis());
+    }
+
+    private static ProjectSummary summary(
+            ProcessId project, ProjectState.Founded state, AccountState escrow, long createdMillis, Law law) {
+        ProjectTerms terms = state.terms();
+        List<String> missing =
+                state.stage() instanceof Stage.Gathering ? new ProjectStaffing(state).missing(law) : List.of();
+        return ProjectSummary.newBuilder()
+                .setProject(Ids.toProto(project))
+                .setName(ProjectName.display(terms.name()))
+                .setOwner(Ids.bytes(state.owner().address()))
+                .setCreatedMillis(createdMillis)
+                .setPhase(phase(state, missing))
+                .setRounds(terms.rounds())
+                .setRoundsDone(state.countedRounds())
+                .setModel(terms.recipe().model())
+                .setReward(terms.reward().units().toString())
+                .setEscrow(escrow.total().units().toString())
+                .setUpdatePay(terms.updatePay(law).units().toString())
+                .setSolverStake(terms.minimumStake(Role.SOLVER, law).units().toString())
+                .setOpen(OpenProjects.isOpen(state, escrow.balance(), law))
+                .addAllMissing(missing)
+                .setMembersOnly(!terms.admits(Role.SOLVER, STRANGER))
+                .build();
+    }
+
+    private static ProjectPhase phase(ProjectState.Founded state, List<String> missing) {
+        if (state.stage() instanceof Stage.Complete) {
+            return state.hasRoundsLeft() ? ProjectPhase.PROJECT_PHASE_CLOSED : ProjectPhase.PROJECT_PHASE_COMPLETE;
+        }
+        if (state.stage() instanceof Stage.Paused) {
+            return ProjectPhase.PROJECT_PHASE_PAUSED;
+        }
+        return missing.isEmpty() || state.awaitsChecks()
+                ? ProjectPhase.PROJECT_PHASE_TRAINING
+                : ProjectPhase.PROJECT_PHASE_WAITING;
+    }
+}
