@@ -29,6 +29,7 @@ import computer.autonet.cli.training.InferCommand;
 import computer.autonet.cli.training.ModelCommands;
 import computer.autonet.cli.training.ProjectCommands;
 import computer.autonet.cli.training.TaskCommands;
+import computer.autonet.terminal.AttachedValues;
 import computer.autonet.terminal.CliContext;
 import computer.autonet.terminal.Errors;
 import computer.autonet.terminal.GivenFlags;
@@ -151,6 +152,7 @@ public final class ClientCommands {
 
     /** Runs a line that a user has typed. */
     public static int execute(CommandLine command, String... arguments) {
+        AttachedValues.allow(command, arguments);
         return StandardOutput.checked(command, command.execute(HyphenatedIds.protect(command, arguments)));
     }
 }

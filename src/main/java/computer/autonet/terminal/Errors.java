@@ -132,6 +132,11 @@ public final class Errors implements IExecutionExceptionHandler, IParameterExcep
                             .map(like -> ", but " + like)
                             .orElse("");
         }
+        if (misuse instanceof UnmatchedArgumentException unmatched
+                && unmatched.isUnknownOption()
+                && !unmatched.getSuggestions().isEmpty()) {
+            what += " (did you mean " + String.join(" or ", unmatched.getSuggestions()) + "?)";
+        }
         command.getErr().println("USAGE: " + TerminalText.escape(what) + "; see " + called(command) + " --help");
         return CliException.USERS;
     }

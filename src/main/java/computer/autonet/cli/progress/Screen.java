@@ -17,6 +17,7 @@ public final class Screen {
 
     private final PrintStream out;
     private final boolean live;
+    private final boolean json;
     private final Runnable unread;
 
     /** The living line must fit in one row, else clearing it would leave a part behind. */
@@ -35,10 +36,26 @@ public final class Screen {
 
     /** @param columns of the terminal */
     public Screen(PrintStream out, boolean live, Runnable unread, int columns) {
+        this(out, live, false, unread, columns);
+    }
+
+    private Screen(PrintStream out, boolean live, boolean json, Runnable unread, int columns) {
         this.out = out;
+        this.json = json;
         this.live = live;
         this.unread = unread;
         this.width = columns - 1;
+    }
+
+    /** The screen of a command: on {@code out}, or as JSON on standard error if {@code AUTONET_PROGRESS} asks for it. */
+    public static Screen forCommand(PrintStream out) {
+        return JsonProgress.isRequested()
+                ? json(System.err, JsonProgress::exitUnread)
+                : new Screen(out, Boolean.getBoolean("autonet.terminal"), () -> {});
+    }
+
+    static Screen json(PrintStream out, Runnable unread) {
+        return new Screen(out, false, true, unread, COLUMNS);
     }
 
     /** A screen that shows nothing. */
@@ -54,8 +71,16 @@ public final class Screen {
         }
         quietSeconds = 0;
         clear();
-        out.println(escaped(format, values));
+        if (json) {
+            JsonProgress.line(out, escaped(format, values));
+        } else {
+            out.println(escaped(format, values));
+        }
         redraw();
+        checkReader();
+    }
+
+    private void checkReader() {
         if (out.checkError()) {
             closed = true;
             unread.run();
@@ -90,6 +115,12 @@ public final class Screen {
 
     /** Called once a second: advances the clock on a terminal, and elsewhere reports the activity to {@code log} after a silence. */
     synchronized void tick(PrintStream log) {
+        if (json && !closed) {
+            // Also without an activity, so that a reader that has ended is noticed.
+            JsonProgress.status(out, activity);
+            checkReader();
+            return;
+        }
         if (closed || activity.isEmpty()) {
             return;
         }

@@ -19,6 +19,9 @@ import picocli.CommandLine.Option;
 
 /** The flags that say how training data is read. */
 public final class ReadingFlags {
+    /** Separates columns, unless a backslash makes the comma part of a name. */
+    private static final String COMMA = "(?<!\\\\),";
+
     @Option(names = "--label", paramLabel = "COLUMN", description = "The column of a table to predict.")
     @Nullable
     String label;
@@ -39,20 +42,27 @@ public final class ReadingFlags {
     @Nullable
     LearningTask task;
 
-    @Option(names = "--ignore", paramLabel = "COLUMN", split = ",", description = "Columns to leave out.")
+    @Option(
+            names = "--ignore",
+            paramLabel = "COLUMN",
+            split = COMMA,
+            splitSynopsisLabel = ",",
+            description = "Columns to leave out.")
     List<String> ignored = new ArrayList<>();
 
     @Option(
             names = "--categorical",
             paramLabel = "COLUMN",
-            split = ",",
+            split = COMMA,
+            splitSynopsisLabel = ",",
             description = "Columns to read as categories, such as postal codes.")
     List<String> categorical = new ArrayList<>();
 
     @Option(
             names = "--numeric",
             paramLabel = "COLUMN",
-            split = ",",
+            split = COMMA,
+            splitSynopsisLabel = ",",
             description = "Columns whose numbers are used as they are, even if they look like identifiers or outliers.")
     List<String> numeric = new ArrayList<>();
 
@@ -106,8 +116,8 @@ public final class ReadingFlags {
                 Optional.ofNullable(label),
                 Optional.ofNullable(text),
                 Optional.ofNullable(task),
-                List.copyOf(ignored),
-                List.copyOf(categorical),
+                columns(ignored),
+                columns(categorical),
                 Optional.ofNullable(decimal),
                 inRange("--image-size", imageSize, PixelGrid.MIN_TRAINING_SIDE, PixelGrid.MAX_SIDE),
                 inRange(
@@ -116,8 +126,12 @@ public final class ReadingFlags {
                         TextTokenizer.MIN_TOKENS,
                         label == null ? ExampleSchema.MAX_TOKENS : TextTokenizer.MAX_TOKENS),
                 FileOptions.of(Optional.ofNullable(encoding), Optional.ofNullable(sheet)),
-                List.copyOf(numeric),
+                columns(numeric),
                 Optional.ofNullable(dateOrder));
+    }
+
+    private static List<String> columns(List<String> escaped) {
+        return escaped.stream().map(name -> name.replace("\\,", ",")).toList();
     }
 
     /** The options for a new project's sample, with the same checks. */

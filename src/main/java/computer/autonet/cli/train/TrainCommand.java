@@ -153,8 +153,7 @@ public final class TrainCommand implements Callable<Integer>, LocalByDefault {
         network.owner = keystore.identity(network.owner).orElse(null);
         check();
         System.setProperty("autonet.terminal.level", "ERROR");
-        var screen =
-                new Screen(output.json() ? System.err : System.out, Boolean.getBoolean("autonet.terminal"), () -> {});
+        Screen screen = Screen.forCommand(output.json() ? System.err : System.out);
         PrintStream errors = System.err;
         try (var ticker = new ProgressTicker(screen, errors);
                 var stopping = new Stopping(errors, () -> {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
 /** What a demo draws on a terminal. */
@@ -53,5 +54,31 @@ class ScreenTest {
         assertThat(drawn.toString(StandardCharsets.UTF_8))
                 .contains("[2J\\nforged")
                 .doesNotContain("\033[2J");
+    }
+
+    @Test
+    void cli20AProgramGetsLinesWarningsAndTheActivityAsJson() {
+        var bytes = new ByteArrayOutputStream();
+        var out = new PrintStream(bytes, true, StandardCharsets.UTF_8);
+        var unread = new AtomicInteger();
+        Screen screen = Screen.json(out, unread::incrementAndGet);
+        screen.note("label      \"warning: no\"");
+        screen.note("warning    training diverged");
+        screen.note("warning: a column leaks");
+        screen.status("round %d", 2);
+        screen.tick(out);
+        assertThat(bytes.toString(StandardCharsets.UTF_8).lines())
+                .containsExactly(
+                        "{\"type\":\"line\",\"text\":\"label      \\\"warning: no\\\"\"}",
+                        "{\"type\":\"warning\",\"text\":\"training diverged\"}",
+                        "{\"type\":\"warning\",\"text\":\"a column leaks\"}",
+                        "{\"type\":\"status\",\"text\":\"round 2\"}");
+        assertThat(unread).hasValue(0);
+
+        out.close();
+        screen.endStatus();
+        screen.tick(out);
+        screen.tick(out);
+        assertThat(unread).hasValue(1);
     }
 }

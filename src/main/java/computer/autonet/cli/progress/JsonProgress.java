@@ -1,0 +1,38 @@
+package computer.autonet.cli.progress;
+
+import static computer.autonet.support.JsonMappers.JSON;
+
+import computer.autonet.support.DaemonThreads;
+import computer.autonet.terminal.OutputOptions;
+import java.io.PrintStream;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Progress for a program that drives the command: one JSON object per line, with a type and a text (CLI-20). */
+final class JsonProgress {
+    private static final Pattern WARNING = Pattern.compile("(?s)warning(?:: | {2,})(.*)");
+
+    private JsonProgress() {}
+
+    static boolean isRequested() {
+        return "json".equals(System.getenv("AUTONET_PROGRESS"));
+    }
+
+    static void line(PrintStream out, String text) {
+        Matcher warning = WARNING.matcher(text);
+        out.println(warning.matches() ? event("warning", warning.group(1)) : event("line", text));
+    }
+
+    static void status(PrintStream out, String text) {
+        out.println(event("status", text));
+    }
+
+    private static String event(String type, String text) {
+        return JSON.createObjectNode().put("type", type).put("text", text).toString();
+    }
+
+    /** Exits from another thread, because the caller holds the screen's lock, which a shutdown hook needs. */
+    static void exitUnread() {
+        DaemonThreads.start("autonet-unread", () -> System.exit(OutputOptions.UNREAD));
+    }
+}
