@@ -17,6 +17,7 @@ import computer.autonet.protocol.law.LawSchedule;
 import computer.autonet.protocol.storage.Alignment;
 import computer.autonet.protocol.storage.Claim;
 import computer.autonet.protocol.storage.Policy;
+import computer.autonet.protocol.storage.Zones;
 import computer.autonet.v1.ListBlobsResponse;
 import computer.autonet.v1.SpreadBlob;
 import java.io.IOException;
@@ -66,7 +67,7 @@ public final class StoredBlobs {
     }
 
     /**
-     * The blobs of all account owners, each under every policy by which it is stored.
+     * The blobs of all account owners, each under every policy and confinement with which it is stored.
      *
      * @param storedBy the blobs that the network stores for an address
      */
@@ -77,12 +78,20 @@ public final class StoredBlobs {
                 List<SpreadBlob> forms =
                         listed.computeIfAbsent(new BlobId(Ids.hash(form.getId())), id -> new ArrayList<>());
                 // Each owner's listing has the claims of all.
-                if (forms.stream().noneMatch(known -> known.getRoot().equals(form.getRoot()))) {
+                if (forms.stream().noneMatch(known -> known.getRoot().equals(form.getRoot())
+                        && known.getZonesList().equals(form.getZonesList()))) {
                     forms.add(form.toBuilder().clearKeepers().clearSurvives().build());
                 }
             }
         }
         return listed;
+    }
+
+    /** STOR-25: the forms of a blob that may be copied to a zone. */
+    public static List<SpreadBlob> allowedIn(String zone, List<SpreadBlob> forms) {
+        return forms.stream()
+                .filter(form -> new Zones(form.getZonesList()).allows(zone))
+                .toList();
     }
 
     /** Whether the export has this blob's bytes. */
@@ -154,7 +163,8 @@ public final class StoredBlobs {
             if (StorageCodec.claim(Ids.bytes(listed.getKeep()), network) instanceof Read.Valid<Claim> claim
                     && claim.value().blob().equals(id)
                     && claim.value().size() == size
-                    && claim.value().policy().equals(policy)) {
+                    && claim.value().policy().equals(policy)
+                    && claim.value().zones().equals(new Zones(form.getZonesList()))) {
                 valid.add(claim.value());
             }
         }

@@ -6,6 +6,7 @@ import computer.autonet.base.BlobId;
 import computer.autonet.base.Bytes;
 import computer.autonet.base.Hash;
 import computer.autonet.protocol.crypto.SigningKey;
+import computer.autonet.protocol.message.Message;
 import computer.autonet.protocol.process.Code;
 import computer.autonet.protocol.process.Refusal;
 import computer.autonet.protocol.storage.Alignment;
@@ -14,6 +15,7 @@ import computer.autonet.protocol.storage.Layout;
 import computer.autonet.protocol.storage.Manifest;
 import computer.autonet.protocol.storage.Policy;
 import computer.autonet.protocol.storage.Release;
+import computer.autonet.protocol.storage.Zones;
 import computer.autonet.v1.KeepBlob;
 import computer.autonet.v1.ReleaseBlob;
 import java.util.List;
@@ -22,6 +24,10 @@ import java.util.Optional;
 /** Manifests, and what owners of blobs sign. */
 public final class StorageCodec {
     private static final String KEEP = "KeepBlob";
+
+    /** A claim with zones has its own action, so that a node that would ignore them refuses it (STOR-21). */
+    private static final String KEEP_IN_ZONES = "KeepBlobInZones";
+
     private static final String RELEASE = "ReleaseBlob";
 
     /** As long as a message may live: whoever is sent one may have to ask others first. */
@@ -43,6 +49,7 @@ public final class StorageCodec {
      * @param policy absent: whole on two nodes, for good
      * @param agreement the hash of the one that pays those who keep it
      * @param cuts offsets that start a new segment (STOR-19)
+     * @param zones where its fragments may be stored; a confined blob needs a policy
      */
     public record Wish(
             Optional<Hash> account,
@@ -51,9 +58,21 @@ public final class StorageCodec {
             Optional<Policy> policy,
             long untilMillis,
             Optional<Hash> agreement,
-            List<Long> cuts) {
+            List<Long> cuts,
+            Zones zones) {
         public Wish {
             cuts = List.copyOf(cuts);
+        }
+
+        public Wish(
+                Optional<Hash> account,
+                BlobId blob,
+                long size,
+                Optional<Policy> policy,
+                long untilMillis,
+                Optional<Hash> agreement,
+                List<Long> cuts) {
+            this(account, blob, size, policy, untilMillis, agreement, cuts, Zones.ANY);
         }
 
         public Wish(
@@ -79,16 +98,20 @@ public final class StorageCodec {
 
         /** On behalf of another, who has given the signer a mandate. */
         public Wish forAccount(Hash owner) {
-            return new Wish(Optional.of(owner), blob, size, policy, untilMillis, agreement, cuts);
+            return new Wish(Optional.of(owner), blob, size, policy, untilMillis, agreement, cuts, zones);
         }
 
         public Wish cutAt(List<Long> offsets) {
-            return new Wish(account, blob, size, policy, untilMillis, agreement, offsets);
+            return new Wish(account, blob, size, policy, untilMillis, agreement, offsets, zones);
+        }
+
+        public Wish confinedTo(Zones allowed) {
+            return new Wish(account, blob, size, policy, untilMillis, agreement, cuts, allowed);
         }
 
         /** Those who keep it are paid by an agreement. */
         public Wish paidBy(Hash process) {
-            return new Wish(account, blob, size, policy, untilMillis, Optional.of(process), cuts);
+            return new Wish(account, blob, size, policy, untilMillis, Optional.of(process), cuts, zones);
         }
     }
 
@@ -100,12 +123,14 @@ public final class StorageCodec {
                 .setData(wish.policy().map(Policy::data).orElse(0))
                 .setParity(wish.policy().map(Policy::parity).orElse(0))
                 .addAllCuts(wish.cuts())
+                .addAllZones(wish.zones().names())
                 .setUntilMillis(wish.untilMillis());
         wish.account()
                 .filter(owner -> !owner.equals(key.identity().address()))
                 .ifPresent(owner -> body.setAccount(Ids.bytes(owner)));
         wish.agreement().ifPresent(process -> body.setAgreement(Ids.bytes(process)));
-        return Statement.sign(key, network, KEEP, Bytes.of(body.build().toByteArray()), nowMillis + LIFE_MILLIS);
+        String action = wish.zones().isConfined() ? KEEP_IN_ZONES : KEEP;
+        return Statement.sign(key, network, action, Bytes.of(body.build().toByteArray()), nowMillis + LIFE_MILLIS);
     }
 
     /** Signs that a blob need not be kept any more. */
@@ -116,21 +141,30 @@ public final class StorageCodec {
 
     /** One that was signed just now. */
     public static Read<Claim> freshClaim(Bytes signed, Hash network, long nowMillis) {
-        return read(signed, network, KEEP, Optional.of(nowMillis), StorageCodec::claim);
+        return claim(signed, network, Optional.of(nowMillis));
     }
 
     /** One that others took when it was fresh, and pass on. */
     public static Read<Claim> claim(Bytes signed, Hash network) {
-        return read(signed, network, KEEP, Optional.empty(), StorageCodec::claim);
+        return claim(signed, network, Optional.empty());
     }
 
-    private static Claim claim(Statement.Signed statement) throws InvalidProtocolBufferException {
+    private static Read<Claim> claim(Bytes signed, Hash network, Optional<Long> nowMillis) {
+        boolean confined = Message.read(signed.toArray()) instanceof Message message
+                && message.action().equals(KEEP_IN_ZONES);
+        return read(signed, network, confined ? KEEP_IN_ZONES : KEEP, nowMillis, statement -> claim(statement, confined));
+    }
+
+    private static Claim claim(Statement.Signed statement, boolean confined) throws InvalidProtocolBufferException {
         var body = KeepBlob.parseFrom(statement.body().toArray());
         Optional<Policy> policy = body.getData() == 0 && body.getParity() == 0
                 ? Optional.empty()
                 : Optional.of(policy(body.getData(), body.getParity()));
         if (body.getSize() < 0) {
             throw new CodecException("a blob of " + body.getSize() + " bytes");
+        }
+        if (confined != (body.getZonesCount() > 0) || (confined && policy.isEmpty())) {
+            throw new CodecException("zones need a policy and the action " + KEEP_IN_ZONES + ", which needs zones");
         }
         return new Claim(
                 statement.signer(),
@@ -142,7 +176,16 @@ public final class StorageCodec {
                 hash(body.getAgreement()),
                 statement.expiresMillis(),
                 statement.raw(),
-                cuts(body));
+                cuts(body),
+                zones(body));
+    }
+
+    private static Zones zones(KeepBlob body) {
+        try {
+            return new Zones(body.getZonesList());
+        } catch (IllegalArgumentException e) {
+            throw new CodecException(String.valueOf(e.getMessage()), e);
+        }
     }
 
     private static List<Long> cuts(KeepBlob body) {
@@ -216,6 +259,7 @@ public final class StorageCodec {
                                 ? 0
                                 : manifest.layout().size())
                 .addAllCuts(manifest.cuts())
+                .addAllZones(manifest.zones().names())
                 .setData(manifest.layout().policy().data())
                 .setParity(manifest.layout().policy().parity());
         manifest.shards().forEach(shard -> proto.addShards(Ids.bytes(shard)));
@@ -232,7 +276,8 @@ public final class StorageCodec {
                             proto.getPacked() == 0 ? proto.getSize() : proto.getPacked(),
                             policy(proto.getData(), proto.getParity())),
                     proto.getShardsList().stream().map(Ids::hash).toList(),
-                    proto.getCutsList());
+                    proto.getCutsList(),
+                    new Zones(proto.getZonesList()));
         } catch (IllegalArgumentException | ArithmeticException e) {
             throw new CodecException("no manifest: " + e.getMessage(), e);
         }

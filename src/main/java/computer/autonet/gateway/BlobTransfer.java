@@ -26,11 +26,17 @@ public final class BlobTransfer {
         this.blobs = blobs;
     }
 
-    /** How many bytes it has. */
-    CompletionStage<Long> size(BlobId id) {
+    /**
+     * What an edge must know of a blob before it sends the bytes.
+     *
+     * @param confined whether no cache may keep it (STOR-22)
+     */
+    public record Header(long size, boolean confined) {}
+
+    CompletionStage<Header> header(BlobId id) {
         return blobs.get(id).thenApply(content -> {
             close(content);
-            return content.size();
+            return new Header(content.size(), content.confined());
         });
     }
 

@@ -595,7 +595,7 @@ public final class GatewayEndpoint implements GatewayService {
 
     @Override
     public CompletionStage<GetOverlayResponse> getOverlay(GetOverlayRequest request) {
-        return CompletableFuture.completedFuture(spread.overlay());
+        return spread.overlay(request);
     }
 
     @Override
@@ -605,7 +605,12 @@ public final class GatewayEndpoint implements GatewayService {
 
     /** How many bytes a blob has, for edges that tell it before they send them. */
     public CompletionStage<Long> blobSize(BlobId id) {
-        return transfers.bounded(() -> blobs.size(id));
+        return blobHeader(id).thenApply(BlobTransfer.Header::size);
+    }
+
+    /** A blob's size, and whether caches may keep it. */
+    public CompletionStage<BlobTransfer.Header> blobHeader(BlobId id) {
+        return transfers.bounded(() -> blobs.header(id));
     }
 
     @Override

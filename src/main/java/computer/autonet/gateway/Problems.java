@@ -112,6 +112,14 @@ public final class Problems {
                         "retry when more of its storage providers are back; blob stat shows how many"
                                 + " fragments are available");
             case NO_ROOM -> Problem.of(Code.FULL, detail, "release unused blobs, or add storage providers");
+            case UNKNOWN_ZONE ->
+                Problem.of(Status.Code.INVALID_ARGUMENT, "UNKNOWN_ZONE", detail, "name only zones that have nodes");
+            case ZONES_TOO_SMALL ->
+                Problem.of(
+                        Status.Code.FAILED_PRECONDITION,
+                        "ZONES_TOO_SMALL",
+                        detail,
+                        "choose a policy that fits, name more zones, or add nodes to these");
             case NO_QUOTA ->
                 Problem.of(
                         Status.Code.FAILED_PRECONDITION,

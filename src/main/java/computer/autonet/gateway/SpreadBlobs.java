@@ -17,6 +17,7 @@ import computer.autonet.port.storage.StoredBlob;
 import computer.autonet.protocol.overlay.OverlayId;
 import computer.autonet.protocol.process.Code;
 import computer.autonet.protocol.storage.Claim;
+import computer.autonet.v1.GetOverlayRequest;
 import computer.autonet.v1.GetOverlayResponse;
 import computer.autonet.v1.ListBlobsRequest;
 import computer.autonet.v1.ListBlobsResponse;
@@ -34,6 +35,7 @@ import computer.autonet.v1.StatBlobRequest;
 import computer.autonet.v1.StatBlobResponse;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.regex.Pattern;
 
@@ -127,6 +129,7 @@ final class SpreadBlobs {
                 .setData(stored.manifest().layout().policy().data())
                 .setParity(stored.manifest().layout().policy().parity())
                 .addAllCuts(stored.manifest().cuts())
+                .addAllZones(stored.manifest().zones().names())
                 .setSurvives(stored.survives())
                 .setRoot(Ids.bytes(stored.manifest().root()));
         stored.claims()
@@ -139,17 +142,25 @@ final class SpreadBlobs {
                 .forEach(keeper -> blob.addKeepers(SpreadBlob.Keeper.newBuilder()
                         .setShard(keeper.shard())
                         .setNode(keeper.node().toString())
+                        .setZone(keeper.zone())
                         .setAddress(keeper.address().toString())));
         return blob.build();
     }
 
-    GetOverlayResponse overlay() {
-        return GetOverlayResponse.newBuilder()
+    CompletionStage<GetOverlayResponse> overlay(GetOverlayRequest request) {
+        var overlay = GetOverlayResponse.newBuilder()
                 .setSelf(toProto(nodes.self()))
                 .addAllNodes(
                         nodes.neighbours().stream().map(SpreadBlobs::toProto).toList())
-                .addAllMembers(nodes.members().stream().map(HostPort::toString).toList())
-                .build();
+                .addAllMembers(nodes.members().stream().map(HostPort::toString).toList());
+        if (!request.getWithZones()) {
+            return CompletableFuture.completedFuture(overlay.build());
+        }
+        return storage.zones().thenApply(zones -> {
+            zones.forEach((name, count) -> overlay.addZones(
+                    GetOverlayResponse.Zone.newBuilder().setName(name).setNodes(count)));
+            return overlay.build();
+        });
     }
 
     CompletionStage<RouteKeyResponse> route(RouteKeyRequest request) {

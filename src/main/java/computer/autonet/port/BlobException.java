@@ -29,7 +29,11 @@ public final class BlobException extends IOException {
         /** The bytes are not those that their owner signed for. */
         NOT_AS_CLAIMED,
         /** The disk, or the giver of the bytes, failed. */
-        FAILED
+        FAILED,
+        /** No node is in one of the zones to which the blob is to be confined. */
+        UNKNOWN_ZONE,
+        /** The blob's zones lack a node for each fragment. */
+        ZONES_TOO_SMALL
     }
 
     private final Reason reason;

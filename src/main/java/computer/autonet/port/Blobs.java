@@ -56,6 +56,11 @@ public interface Blobs {
      * @param size its bytes
      * @param stream throws a {@link BlobException} in place of its end if the bytes are not those of the id (BLOB-02): what was
      *     read counts only when the end was reached. It blocks on the disk.
+     * @param confined whether its owner has confined it to zones, so that no cache may keep it (STOR-22)
      */
-    record Content(long size, InputStream stream) {}
+    record Content(long size, InputStream stream, boolean confined) {
+        public Content(long size, InputStream stream) {
+            this(size, stream, false);
+        }
+    }
 }

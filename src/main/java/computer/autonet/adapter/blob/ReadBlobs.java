@@ -65,6 +65,11 @@ public final class ReadBlobs implements BlobCache {
     }
 
     @Override
+    public synchronized List<BlobId> ids() {
+        return List.copyOf(all.keySet());
+    }
+
+    @Override
     public Optional<Content> find(BlobId id, long firstByte) throws IOException {
         Kept kept;
         synchronized (this) {

@@ -65,6 +65,9 @@ public final class BackupCommand implements Callable<Integer> {
                     + "password elsewhere.")
     List<Path> keystores = List.of();
 
+    @Mixin
+    LocalZone zone = new LocalZone();
+
     public BackupCommand(CliContext equipment) {
         this.equipment = equipment;
     }
@@ -87,14 +90,15 @@ public final class BackupCommand implements Callable<Integer> {
             Files.move(unfinished, whole);
             output.print(Reports.exported(out, exported)
                     .with("files", files.included())
-                    .with("absent files", files.absent()));
+                    .with("absent files", files.absent())
+                    .with("files of other zones", files.confined()));
         }
         return 0;
     }
 
     private UserFiles addFiles(Path unfinished) throws IOException {
         try {
-            return UserFiles.addTo(unfinished, gateway, equipment, output);
+            return UserFiles.addTo(unfinished, zone, gateway, equipment, output);
         } catch (IOException | RuntimeException e) {
             Folders.delete(unfinished);
             throw e;

@@ -71,6 +71,7 @@ public final class SporeCommands implements Runnable {
                             names = "--whole",
                             description = "Include all logs and blobs, so that restoring needs no running node.")
                     boolean whole,
+            @Mixin LocalZone zone,
             @Option(
                             names = "--seed",
                             paramLabel = "HOST:PORT",
@@ -106,7 +107,7 @@ public final class SporeCommands implements Runnable {
             var stored = new StoredBlobs(export);
             int absent = exported.absent();
             if (whole && program == null) {
-                absent += UserFiles.addTo(export, gateway, equipment, output).absent();
+                absent += UserFiles.addTo(export, zone, gateway, equipment, output).absent();
             }
             Spore.write(export, out, List.copyOf(known), Program.hash(), whole);
             if (whole && absent > 0) {

@@ -6,6 +6,7 @@ import computer.autonet.base.Hash;
 import computer.autonet.cli.storage.FileTransfer;
 import computer.autonet.client.RefusedException;
 import computer.autonet.codec.Ids;
+import computer.autonet.protocol.storage.Zones;
 import computer.autonet.terminal.CliContext;
 import computer.autonet.terminal.GatewayOptions;
 import computer.autonet.terminal.OutputOptions;
@@ -23,23 +24,32 @@ import java.util.Map;
  *
  * @param included those whose bytes the export has
  * @param absent those that the network lists and cannot deliver
+ * @param confined those left out because their owners confined them to other zones (STOR-25)
  */
-record UserFiles(int included, int absent) {
-    static UserFiles addTo(Path export, GatewayOptions gateway, CliContext equipment, OutputOptions output)
+record UserFiles(int included, int absent, int confined) {
+    static UserFiles addTo(
+            Path export, LocalZone zone, GatewayOptions gateway, CliContext equipment, OutputOptions output)
             throws IOException {
         var stored = new StoredBlobs(export);
         return FileTransfer.run(gateway, equipment.connector(), output, (session, transfer) -> {
             Map<BlobId, List<SpreadBlob>> listed = stored.listed(owner -> storedBy(session, owner));
             int absent = 0;
+            int confined = 0;
             for (Map.Entry<BlobId, List<SpreadBlob>> blob : listed.entrySet()) {
                 BlobId id = blob.getKey();
-                if (!stored.has(id) && !download(transfer, id, stored.file(id), output)) {
+                List<SpreadBlob> forms = StoredBlobs.allowedIn(zone.name, blob.getValue());
+                if (forms.isEmpty()) {
+                    confined++;
+                    output.progress("blob " + id + " is left out: it is confined to "
+                            + new Zones(blob.getValue().get(0).getZonesList())
+                            + "; run this command on a machine there, with --zone");
+                } else if (!stored.has(id) && !download(transfer, id, stored.file(id), output)) {
                     absent++;
-                } else if (!stored.writeClaims(id, blob.getValue())) {
+                } else if (!stored.writeClaims(id, forms)) {
                     output.progress("blob " + id + " is saved without its owners; upgrade the node to include them");
                 }
             }
-            return new UserFiles(listed.size() - absent, absent);
+            return new UserFiles(listed.size() - absent - confined, absent, confined);
         });
     }
 

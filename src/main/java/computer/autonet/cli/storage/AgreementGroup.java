@@ -5,6 +5,7 @@ import computer.autonet.protocol.agreement.AgreementTerms;
 import computer.autonet.protocol.agreement.KeptBlob;
 import computer.autonet.protocol.storage.Layout;
 import computer.autonet.protocol.storage.Policy;
+import computer.autonet.protocol.storage.Zones;
 import computer.autonet.v1.SpreadBlob;
 import java.util.ArrayList;
 import java.util.List;
@@ -43,6 +44,10 @@ final class AgreementGroup {
 
     static Policy policy(SpreadBlob blob) {
         return new Policy(blob.getData(), blob.getParity());
+    }
+
+    static Zones zones(SpreadBlob blob) {
+        return new Zones(blob.getZonesList());
     }
 
     private static List<String> keepers(SpreadBlob blob, int shard) {

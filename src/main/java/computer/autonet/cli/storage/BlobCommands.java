@@ -13,6 +13,7 @@ import computer.autonet.port.file.UnusableFileException;
 import computer.autonet.protocol.agreement.AgreementTerms;
 import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.storage.Policy;
+import computer.autonet.protocol.storage.Zones;
 import computer.autonet.terminal.CliContext;
 import computer.autonet.terminal.CliException;
 import computer.autonet.terminal.FileIds;
@@ -38,7 +39,8 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.BiFunction;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -135,11 +137,15 @@ public final class BlobCommands implements Runnable {
             description = {
                 "Upload a file and distribute it across nodes.",
                 "With --policy K+M it is erasure-coded into K+M fragments, any K of which restore it.",
-                "Putting a file again never shortens the time for which it is kept.",
+                "With --zone, only nodes in those zones store it, also after a repair.",
+                "Putting a file again never shortens the time for which it is kept, or lifts its zones.",
                 "Run the same command again to resume an interrupted upload.",
                 "If --gateway is a comma-separated list and one gateway fails, the upload restarts at the next."
             },
-            footer = "Example: autonet blob put model.bin --as alice --policy 4+1 --keep 30d")
+            footer = {
+                "Example: autonet blob put model.bin --as alice --policy 4+1 --keep 30d",
+                "         autonet blob put records.csv --as alice --zone paris,berlin"
+            })
     int put(
             @Mixin OutputOptions output,
             @Mixin GatewayOptions gateway,
@@ -166,6 +172,7 @@ public final class BlobCommands implements Runnable {
                             defaultValue = "30d",
                             description = "For how long, such as 12h, 30d or 2y (default: ${DEFAULT-VALUE}).")
                     String keep,
+            @Mixin ZoneOption zone,
             @Option(
                             names = "--encrypt-to",
                             paramLabel = "OWNER",
@@ -177,8 +184,7 @@ public final class BlobCommands implements Runnable {
         Parse.readable(file);
         Optional<Policy> wanted = Optional.ofNullable(policy).map(Parse::policy);
         Duration time = Parse.time("--keep", keep);
-        BiFunction<Session, Long, Policy> spread = (session, size) -> wanted.orElseGet(() -> Policy.usual(
-                size, time, (long) small << 20, ProviderCommands.nodes(session).count()));
+        var spread = new Spreading(wanted, (long) small << 20, zone.zones());
         try {
             if (readers == null || readers.isEmpty()) {
                 output.print(put(output, gateway, signer, file, spread, time));
@@ -205,6 +211,13 @@ public final class BlobCommands implements Runnable {
         return 0;
     }
 
+    /**
+     * How the user wants a file stored.
+     *
+     * @param smallBytes below this size the default policy is two copies
+     */
+    private record Spreading(Optional<Policy> policy, long smallBytes, Zones zones) {}
+
     private List<Bytes> keys(GatewayOptions gateway, SignerOptions signer, List<String> readers) {
         try (Session session = gateway.open(equipment.connector())) {
             return readers.stream()
@@ -218,7 +231,7 @@ public final class BlobCommands implements Runnable {
             GatewayOptions gateway,
             SignerOptions signer,
             Path file,
-            BiFunction<Session, Long, Policy> spread,
+            Spreading spread,
             Duration time)
             throws IOException {
         BlobId id = FileIds.of(file);
@@ -228,9 +241,35 @@ public final class BlobCommands implements Runnable {
             BlobOwner who = BlobOwner.of(session, key);
             List<SpreadBlob> forms = forms(session, id);
             long until = keepUntil(output, who, forms, time, false);
-            Bytes signed = who.keep(id, size, spread.apply(session, size), until, forms);
-            return BlobReport.of(transfer.put(id, file, size, signed).getSpread());
+            Zones zones = spread.zones().isConfined() ? spread.zones() : who.confinement(forms);
+            if (!zones.equals(spread.zones())) {
+                output.progress("it stays confined to " + zones + "; blob delete and a new put lift that");
+            }
+            long nodes = ZoneOption.nodesIn(session, zones);
+            Policy policy = spread.policy().orElseGet(() -> Policy.usual(size, time, spread.smallBytes(), nodes));
+            Bytes signed = who.keep(id, size, policy, zones, until, forms);
+            SpreadBlob stored = transfer.put(id, file, size, signed).getSpread();
+            return zones.isConfined()
+                    ? confine(output, who, stored, forms)
+                    : BlobReport.of(stored);
         });
+    }
+
+    /** Releases the owner's copies in other zones, now that the confined one is stored, and reports those of other owners. */
+    private static Report confine(OutputOptions output, BlobOwner who, SpreadBlob stored, List<SpreadBlob> before) {
+        Zones zones = AgreementGroup.zones(stored);
+        Predicate<SpreadBlob> elsewhere = form -> !AgreementGroup.zones(form).equals(zones);
+        if (before.stream().filter(elsewhere).anyMatch(who::claims)) {
+            who.keepOnly(stored);
+            output.progress("your earlier copy is released: the blob is now confined to " + zones);
+        }
+        List<SpreadBlob> others = forms(who.session(), new BlobId(Ids.hash(stored.getId()))).stream()
+                .filter(elsewhere)
+                .toList();
+        if (!others.isEmpty()) {
+            output.progress("other owners keep the same bytes, and your zones do not bind their copies");
+        }
+        return BlobReport.of(Stream.concat(Stream.of(stored), others.stream()).toList());
     }
 
     @Command(
@@ -341,7 +380,7 @@ public final class BlobCommands implements Runnable {
     @Command(
             name = "stat",
             mixinStandardHelpOptions = true,
-            description = "Show a blob's fragment locations, owners and expiry.",
+            description = "Show a blob's fragment locations, zones, owners and expiry.",
             footer = "Example: autonet blob stat HEX")
     int stat(
             @Mixin OutputOptions output,
@@ -437,8 +476,7 @@ public final class BlobCommands implements Runnable {
             List<SpreadBlob> own = forms.stream().filter(who::claims).toList();
             output.print(BlobReport.of((own.isEmpty() ? forms.subList(0, 1) : own)
                     .stream()
-                            .map(form -> who.prolong(
-                                    who.keep(id, form.getSize(), AgreementGroup.policy(form), until, forms)))
+                            .map(form -> who.prolong(who.keep(form, until, forms)))
                             .toList()));
         }
         return 0;

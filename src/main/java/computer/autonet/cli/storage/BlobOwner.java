@@ -10,11 +10,13 @@ import computer.autonet.codec.StorageCodec.Wish;
 import computer.autonet.protocol.agreement.AgreementTerms;
 import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.storage.Policy;
+import computer.autonet.protocol.storage.Zones;
 import computer.autonet.terminal.Session;
 import computer.autonet.v1.ProlongBlobRequest;
 import computer.autonet.v1.ReleaseBlobRequest;
 import computer.autonet.v1.SpreadBlob;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -28,15 +30,49 @@ record BlobOwner(Session session, SigningKey key, NetworkInfo network) {
     }
 
     /** Signs a claim. It replaces the owner's claim in {@code forms}, so it names the same agreement (CLI-13). */
-    Bytes keep(BlobId blob, long size, Policy policy, long untilMillis, List<SpreadBlob> forms) {
-        Wish wish = Wish.spread(blob, size, policy, untilMillis);
-        return sign(forms.stream()
-                .filter(form -> AgreementGroup.policy(form).equals(policy))
+    Bytes keep(BlobId blob, long size, Policy policy, Zones zones, long untilMillis, List<SpreadBlob> forms) {
+        return sign(withAgreement(Wish.spread(blob, size, policy, untilMillis).confinedTo(zones), forms));
+    }
+
+    private Wish withAgreement(Wish wish, List<SpreadBlob> forms) {
+        return forms.stream()
+                .filter(form -> wish.policy().equals(Optional.of(AgreementGroup.policy(form))))
                 .flatMap(this::ownClaims)
                 .filter(claim -> !claim.getAgreement().isEmpty())
                 .findFirst()
                 .map(claim -> wish.paidBy(Ids.hash(claim.getAgreement())))
-                .orElse(wish));
+                .orElse(wish);
+    }
+
+    /** Signs a claim on a form of a blob that is already stored. */
+    Bytes keep(SpreadBlob form, long untilMillis, List<SpreadBlob> forms) {
+        return sign(withAgreement(wish(form, untilMillis), forms));
+    }
+
+    private static Wish wish(SpreadBlob form, long untilMillis) {
+        return Wish.spread(new BlobId(Ids.hash(form.getId())), form.getSize(), AgreementGroup.policy(form), untilMillis)
+                .confinedTo(AgreementGroup.zones(form));
+    }
+
+    /** The zones to which this owner has confined a blob; any zone if it has not. */
+    Zones confinement(List<SpreadBlob> forms) {
+        return forms.stream()
+                .filter(this::claims)
+                .map(AgreementGroup::zones)
+                .filter(Zones::isConfined)
+                .findFirst()
+                .orElse(Zones.ANY);
+    }
+
+    /**
+     * STOR-21: ends this owner's claims on all other forms of the blob. A release ends every earlier claim, so the form that
+     * stays is first claimed again, a millisecond after the release.
+     */
+    void keepOnly(SpreadBlob form) {
+        Wish wish = withAgreement(wish(form, claimedUntil(form)), List.of(form));
+        long now = network.nowMillis();
+        var unused = prolong(StorageCodec.sign(key, network.id(), wish, now + 1));
+        release(wish.blob(), now);
     }
 
     private Bytes sign(Wish wish) {
@@ -57,11 +93,7 @@ record BlobOwner(Session session, SigningKey key, NetworkInfo network) {
         ProcessId agreement = payer.found(terms);
         try {
             for (SpreadBlob blob : group.blobs()) {
-                Wish wish = Wish.spread(
-                                new BlobId(Ids.hash(blob.getId())),
-                                blob.getSize(),
-                                AgreementGroup.policy(blob),
-                                Math.max(claimedUntil(blob), untilMillis + terms.periodMillis()))
+                Wish wish = wish(blob, Math.max(claimedUntil(blob), untilMillis + terms.periodMillis()))
                         .paidBy(agreement.hash());
                 var unused = prolong(sign(wish));
             }
@@ -94,7 +126,11 @@ record BlobOwner(Session session, SigningKey key, NetworkInfo network) {
     }
 
     void release(BlobId blob) {
-        Bytes signed = StorageCodec.signRelease(key, network.id(), blob, network.nowMillis());
+        release(blob, network.nowMillis());
+    }
+
+    private void release(BlobId blob, long nowMillis) {
+        Bytes signed = StorageCodec.signRelease(key, network.id(), blob, nowMillis);
         var unused = session.await(session.gateway()
                 .releaseBlob(ReleaseBlobRequest.newBuilder()
                         .setRelease(Ids.bytes(signed))

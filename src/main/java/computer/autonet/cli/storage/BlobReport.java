@@ -12,6 +12,7 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
@@ -22,7 +23,7 @@ final class BlobReport {
 
     private BlobReport() {}
 
-    /** The first form of a blob in full, and a row for each claim under another policy. */
+    /** The first form of a blob in full, and a row for each claim under another policy or in other zones. */
     static Report of(List<SpreadBlob> forms) {
         List<Report> others = forms.stream()
                 .skip(1)
@@ -30,6 +31,7 @@ final class BlobReport {
                         .map(claim -> new Report()
                                 .with("policy", form.getData() + "+" + form.getParity())
                                 .with("shards", shards(form).size() + " of " + (form.getData() + form.getParity()))
+                                .with("zones", zoneNames(form))
                                 .with("owner", new Identity(Ids.hash(claim.getOwner())))
                                 .with("until", Instant.ofEpochMilli(claim.getUntilMillis()))))
                 .toList();
@@ -41,7 +43,7 @@ final class BlobReport {
     static Report of(SpreadBlob blob) {
         var id = new BlobId(Ids.hash(blob.getId()));
         Map<Integer, List<SpreadBlob.Keeper>> shards = shards(blob);
-        return new Report()
+        Report report = new Report()
                 .with("blob", id)
                 .with("cid", Cid.of(id))
                 .with("cid kind", RAW)
@@ -64,8 +66,27 @@ final class BlobReport {
                                 .map(keeper -> new Report()
                                         .with("shard", keeper.getShard())
                                         .with("node", keeper.getNode())
-                                        .with("address", keeper.getAddress()))
+                                        .with("address", keeper.getAddress())
+                                        .with("zone", Optional.of(keeper.getZone()).filter(zone -> !zone.isEmpty())))
                                 .toList());
+        return blob.getZonesCount() == 0 ? report : report.with("allowed zones", allowedZones(blob));
+    }
+
+    /** The zones to which a blob is confined, each with the number of fragments that it has. */
+    private static List<Report> allowedZones(SpreadBlob blob) {
+        return blob.getZonesList().stream()
+                .map(zone -> new Report()
+                        .with("zone", zone)
+                        .with(
+                                "shards",
+                                blob.getKeepersList().stream()
+                                        .filter(keeper -> keeper.getZone().equals(zone))
+                                        .count()))
+                .toList();
+    }
+
+    private static Optional<String> zoneNames(SpreadBlob blob) {
+        return Optional.of(String.join(",", blob.getZonesList())).filter(names -> !names.isEmpty());
     }
 
     /** Its line in the list of one owner's blobs. */
@@ -76,6 +97,7 @@ final class BlobReport {
                 .with("bytes", blob.getSize())
                 .with("policy", blob.getData() + "+" + blob.getParity())
                 .with("shards", shards(blob).size())
+                .with("zones", zoneNames(blob))
                 .with("until", until(blob, owner.address()));
     }
 

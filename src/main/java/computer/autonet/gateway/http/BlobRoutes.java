@@ -36,7 +36,7 @@ import org.apache.pekko.http.javadsl.server.Route;
 import org.apache.pekko.stream.javadsl.Source;
 import org.apache.pekko.util.ByteString;
 
-/** {@code /v1/blobs}: bytes under their SHA-256, which never change and so are cached for ever (HTTP-06). */
+/** {@code /v1/blobs}: bytes under their SHA-256, which never change and so are cached for ever, unless confined (HTTP-06). */
 final class BlobRoutes extends AllDirectives {
     static final String PATH = "blobs";
 
@@ -62,24 +62,26 @@ final class BlobRoutes extends AllDirectives {
 
     private Route read(BlobId id) {
         return onSuccess(
-                gateway.blobSize(id),
-                size -> conditional(
+                gateway.blobHeader(id),
+                blob -> conditional(
                         EntityTag.create(id.hash().toHex(), false),
                         // An empty blob has no range to give, and RFC 9110 lets a server ignore Range.
-                        () -> size == 0
-                                ? complete(answer(id, new Part(0, -1), 0))
-                                : optionalHeaderValueByType(
-                                        Range.class,
-                                        range -> range.flatMap(asked -> part(asked, size))
-                                                .map(part -> complete(answer(id, part, size)
-                                                        .withStatus(StatusCodes.PARTIAL_CONTENT)
-                                                        .addHeader(ContentRange.create(
-                                                                RangeUnits.BYTES,
-                                                                org.apache.pekko.http.javadsl.model.ContentRange.create(
-                                                                        part.first(), part.last(), size)))))
-                                                // Several parts are rare, and are cut out of the whole.
-                                                .orElseGet(() -> withRangeSupport(
-                                                        () -> complete(answer(id, new Part(0, size - 1), size)))))));
+                        () -> blob.size() == 0
+                                ? complete(answer(id, new Part(0, -1), blob))
+                                : optionalHeaderValueByType(Range.class, range -> read(id, range, blob))));
+    }
+
+    private Route read(BlobId id, Optional<Range> range, BlobTransfer.Header blob) {
+        long size = blob.size();
+        return range.flatMap(asked -> part(asked, size))
+                .<Route>map(part -> complete(answer(id, part, blob)
+                        .withStatus(StatusCodes.PARTIAL_CONTENT)
+                        .addHeader(ContentRange.create(
+                                RangeUnits.BYTES,
+                                org.apache.pekko.http.javadsl.model.ContentRange.create(
+                                        part.first(), part.last(), size)))))
+                // Several parts are rare, and are cut out of the whole.
+                .orElseGet(() -> withRangeSupport(() -> complete(answer(id, new Part(0, size - 1), blob))));
     }
 
     private record Part(long first, long last) {
@@ -102,10 +104,16 @@ final class BlobRoutes extends AllDirectives {
         return first <= last ? Optional.of(new Part(first, last)) : Optional.empty();
     }
 
-    private HttpResponse answer(BlobId id, Part part, long size) {
+    private HttpResponse answer(BlobId id, Part part, BlobTransfer.Header blob) {
+        long size = blob.size();
         return HttpResponse.create()
-                .addHeader(CacheControl.create(
-                        CacheDirectives.PUBLIC, CacheDirectives.MAX_AGE(YEAR_SECONDS), CacheDirectives.IMMUTABLE))
+                .addHeader(
+                        blob.confined()
+                                ? CacheControl.create(CacheDirectives.NO_STORE)
+                                : CacheControl.create(
+                                        CacheDirectives.PUBLIC,
+                                        CacheDirectives.MAX_AGE(YEAR_SECONDS),
+                                        CacheDirectives.IMMUTABLE))
                 .withEntity(
                         size == 0
                                 ? HttpEntities.create(ContentTypes.APPLICATION_OCTET_STREAM, new byte[0])

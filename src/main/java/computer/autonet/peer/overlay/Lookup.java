@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 /** One {@link Search} under way: asks whom it names, and remembers the cards that come. */
 final class Lookup {
     /** As many as a node that keeps to the rules names; each costs a check of its signature. */
-    private static final int MOST_NAMED = 16;
+    static final int MOST_NAMED = 16;
 
     private final BiFunction<Card, Question, CompletionStage<Answer>> ask;
     private final Predicate<Card> holds;

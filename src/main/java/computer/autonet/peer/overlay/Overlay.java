@@ -18,7 +18,9 @@ import computer.autonet.v1.Question;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -39,6 +41,9 @@ public final class Overlay implements OverlayService, Neighbourhood {
     /** More than any route has. */
     private static final int MOST_HOPS = 40;
 
+    /** How long the result of a census is reused. */
+    private static final long CENSUS_MILLIS = 30_000;
+
     private final Self self;
     private final SignedRpc letters;
     private final PeerAdmission admission;
@@ -48,6 +53,9 @@ public final class Overlay implements OverlayService, Neighbourhood {
     private final UnresponsivePeers silences = new UnresponsivePeers();
 
     private volatile Set<HostPort> contacts = Set.of();
+
+    private @Nullable CompletableFuture<List<Card>> census;
+    private volatile long censusMillis;
 
     private volatile OverlayHandler service = (asker, question) ->
             CompletableFuture.failedFuture(NodeException.refusal("NO_SERVICE", "this node is not a storage provider"));
@@ -174,6 +182,33 @@ public final class Overlay implements OverlayService, Neighbourhood {
         return now.knowsAll()
                 ? CompletableFuture.completedFuture(now.nearest(key, count))
                 : Lookup.run(key, count, now.nearest(key, Math.max(count, Search.PATHS)), this::askNamed, this::holds);
+    }
+
+    /** All live nodes, this one included, each with its newest known card (OVER-17). */
+    public CompletionStage<List<Card>> census() {
+        RoutingSnapshot now = surroundings();
+        if (now.knowsAll()) {
+            return CompletableFuture.completedFuture(now.all());
+        }
+        return recentCensus(now).thenApply(counted -> {
+            Map<OverlayId, Card> all = new HashMap<>();
+            Stream.concat(surroundings().all().stream(), counted.stream())
+                    .forEach(node -> all.merge(
+                            node.id(), node, (one, other) -> other.issuedMillis() > one.issuedMillis() ? other : one));
+            return List.copyOf(all.values());
+        });
+    }
+
+    private synchronized CompletionStage<List<Card>> recentCensus(RoutingSnapshot now) {
+        CompletableFuture<List<Card>> last = census;
+        if (last != null && (!last.isDone() || clock.millis() - censusMillis < CENSUS_MILLIS)) {
+            return last;
+        }
+        CompletableFuture<List<Card>> next = Census.run(now.all(), this::askNamed, this::holds)
+                .whenComplete((all, failure) -> censusMillis = clock.millis())
+                .toCompletableFuture();
+        census = next;
+        return next;
     }
 
     /** The way that a message for a key takes from this node on, which comes first (OVER-05). */

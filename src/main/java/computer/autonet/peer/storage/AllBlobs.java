@@ -16,9 +16,13 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Flow;
 import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The blobs that nodes of a cluster have whole, and behind them those that are spread over nodes. */
 public final class AllBlobs implements Blobs {
+    private static final Logger LOG = LoggerFactory.getLogger(AllBlobs.class);
+
     private final Blobs whole;
     private final Storage spread;
     private final BlobCache read;
@@ -78,8 +82,9 @@ public final class AllBlobs implements Blobs {
                 .thenCompose(kept -> kept.isPresent()
                         ? CompletableFuture.completedFuture(kept.get())
                         : spread.get(id, firstByte, most)
-                                .thenApply(
-                                        content -> firstByte == 0 && most == 0 ? read.keeping(id, content) : content));
+                                .thenApply(content -> firstByte == 0 && most == 0 && !content.confined()
+                                        ? read.keeping(id, content)
+                                        : content));
     }
 
     /** STOR-16: what was read before counts as long as somebody wants the blob kept. */
@@ -87,19 +92,44 @@ public final class AllBlobs implements Blobs {
         if (!read.has(id)) {
             return CompletableFuture.completedFuture(Optional.empty());
         }
-        return spread.stat(id)
+        return evictUnlessClaimed(id)
                 .thenApplyAsync(
-                        known -> {
+                        claimed -> {
                             try {
-                                if (known.isEmpty()) {
-                                    read.forget(id);
-                                }
-                                return read.find(id, firstByte);
+                                return claimed ? read.find(id, firstByte) : Optional.empty();
                             } catch (IOException e) {
                                 return Optional.empty();
                             }
                         },
                         executor);
+    }
+
+    /** Whether the cached copy stays. Only a claim without zones justifies one (STOR-22). */
+    private CompletionStage<Boolean> evictUnlessClaimed(BlobId id) {
+        return spread.stat(id)
+                .thenApplyAsync(
+                        forms -> {
+                            if (forms.stream()
+                                    .anyMatch(form -> !form.manifest().zones().isConfined())) {
+                                return true;
+                            }
+                            try {
+                                read.forget(id);
+                            } catch (IOException e) {
+                                LOG.warn("the cached copy of blob {} stays until the next start", id, e);
+                            }
+                            return false;
+                        },
+                        executor);
+    }
+
+    /** Deletes the cached blobs that have since been released or confined to zones, one at a time. */
+    public CompletionStage<Void> sweepCache() {
+        CompletionStage<Boolean> swept = CompletableFuture.completedFuture(true);
+        for (BlobId id : read.ids()) {
+            swept = swept.thenCompose(previous -> evictUnlessClaimed(id)).exceptionally(failure -> true);
+        }
+        return swept.thenAccept(last -> {});
     }
 
     @Override

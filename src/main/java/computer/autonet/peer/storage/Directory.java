@@ -70,7 +70,28 @@ final class Directory {
                 .thenCompose(heard -> hear(question, found, others))
                 .thenCompose(heard -> hearOfMissing(question, found, blob, policy -> KEEPING))
                 .thenCompose(heard -> hearOfMissing(question, found, blob, Placement::candidates))
+                .thenCompose(heard -> hear(question, found, formerMembersOfZones(found.spreads(blob))))
                 .thenApply(heard -> found.spreads(blob));
+    }
+
+    /** The holders of one manifest, of which this node has a record. */
+    CompletionStage<Spread> locate(Manifest manifest) {
+        return find(manifest.blob(), List.of(overlay.card()))
+                .thenApply(spreads -> spreads.stream()
+                        .filter(spread -> spread.manifest().equals(manifest))
+                        .findFirst()
+                        .orElseThrow());
+    }
+
+    /** All peers, if a confined blob cannot be read from its zones: its holders may have restarted in another one. */
+    private List<Card> formerMembersOfZones(List<Spread> spreads) {
+        return spreads.stream().anyMatch(spread -> isConfinedAndClaimed(spread) && !spread.canBeRead())
+                ? overlay.surroundings().all()
+                : List.of();
+    }
+
+    private static boolean isConfinedAndClaimed(Spread spread) {
+        return spread.manifest().zones().isConfined() && !spread.item().claims().isEmpty();
     }
 
     /** Asks so many nodes near the key of each shard that nobody has said to have. */
@@ -79,7 +100,11 @@ final class Directory {
         return all(found.spreads(blob).stream().flatMap(spread -> {
             Policy policy = spread.manifest().layout().policy();
             return spread.missing().stream()
-                    .map(shard -> overlay.nearest(Manifest.keyOf(blob, policy, shard), count.applyAsInt(policy))
+                    .map(shard -> ZoneNodes.nearest(
+                                    overlay,
+                                    spread.manifest().zones(),
+                                    Manifest.keyOf(blob, policy, shard),
+                                    count.applyAsInt(policy))
                             .thenCompose(near -> hear(question, found, near)));
         }));
     }

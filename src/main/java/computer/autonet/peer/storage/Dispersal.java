@@ -31,6 +31,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
@@ -119,10 +120,14 @@ final class Dispersal implements Storage {
         List<Integer> shards = IntStream.range(0, claim.policy().orElseThrow().shards())
                 .boxed()
                 .toList();
-        return uploads.drop(claim)
+        return ZoneNodes.requireFit(overlay, claim.zones(), claim.policy().orElseThrow())
+                .thenCompose(fits -> uploads.drop(claim))
                 .thenCompose(dropped -> Outbound.open(overlay, claim, claim.layout(), shards, List.of(), Set.of()))
                 .thenCompose(outbound -> {
                     try {
+                        if (claim.zones().isConfined()) {
+                            outbound.requireNodePerFragment();
+                        }
                         outbound.requireEnough();
                     } catch (CompletionException e) {
                         return outbound.abandon().thenCompose(done -> CompletableFuture.failedFuture(e));
@@ -137,6 +142,11 @@ final class Dispersal implements Storage {
     @Override
     public long received(BlobId id) {
         return uploads.received(id);
+    }
+
+    @Override
+    public CompletionStage<SortedMap<String, Integer>> zones() {
+        return ZoneNodes.count(overlay);
     }
 
     private static int ahead(Policy policy) {
@@ -157,16 +167,17 @@ final class Dispersal implements Storage {
             Manifest manifest = reading.manifest();
             long from = Math.min(manifest.size(), firstByte);
             long to = most == 0 || most > manifest.size() - from ? manifest.size() : from + most;
+            boolean confined = manifest.zones().isConfined();
             if (from == to) {
-                return CompletableFuture.completedFuture(new Content(0, InputStream.nullInputStream()));
+                return CompletableFuture.completedFuture(new Content(0, InputStream.nullInputStream(), confined));
             }
             if (manifest.isPacked()) {
-                return unpacked(id, reading, from, to).thenApply(stream -> new Content(to - from, stream));
+                return unpacked(id, reading, from, to).thenApply(stream -> new Content(to - from, stream, confined));
             }
             Source<byte[], NotUsed> bytes = bytes(reading, from, to);
             boolean unchecked = to - from < manifest.size() || isComputed(manifest);
             return CompletableFuture.completedFuture(
-                    new Content(to - from, stream(unchecked ? bytes : checked(id, reading.layout(), bytes))));
+                    new Content(to - from, stream(unchecked ? bytes : checked(id, reading.layout(), bytes)), confined));
         });
     }
 
@@ -308,7 +319,7 @@ final class Dispersal implements Storage {
                             .orElseThrow(() -> new CompletionException(new BlobException(
                                     Reason.ABSENT,
                                     "blob " + claim.blob() + " is not kept as "
-                                            + claim.policy().orElseThrow())));
+                                            + claim.policy().orElseThrow() + " in " + claim.zones())));
                     return directory.note(spread.manifest(), claim, spread.nodes());
                 })
                 .thenCompose(noted -> stat(claim.blob()))
@@ -347,9 +358,7 @@ final class Dispersal implements Storage {
                 .thenCompose(spreads -> CompletableFuture.allOf(spreads.stream()
                                 .filter(spread ->
                                         spread.canBeRead() && !spread.missing().isEmpty())
-                                .flatMap(spread -> spread.item().claims().values().stream()
-                                        .filter(claim -> !claim.endedBy(clock.millis()))
-                                        .limit(1)
+                                .flatMap(spread -> spread.item().liveClaim(clock.millis()).stream()
                                         .map(claim -> rebuild(spread, claim).toCompletableFuture()))
                                 .toArray(CompletableFuture<?>[]::new))
                         .thenCompose(done -> stat(id)));
@@ -366,9 +375,7 @@ final class Dispersal implements Storage {
      */
     CompletionStage<Integer> handOver(ShardIndex.Item item) {
         Card self = overlay.card();
-        Optional<Claim> wanted = item.claims().values().stream()
-                .filter(claim -> !claim.endedBy(clock.millis()))
-                .findFirst();
+        Optional<Claim> wanted = item.liveClaim(clock.millis());
         if (wanted.isEmpty()) {
             return CompletableFuture.completedFuture(0);
         }

@@ -32,7 +32,7 @@ public final class FragmentImport {
     /**
      * Stores one blob under one policy. Repeating it changes nothing.
      *
-     * @param claims at least one, all for the same blob and policy
+     * @param claims at least one, all for the same blob, policy and zones; the caller checks that the node is in them
      * @param cuts those of the original upload, which a later claim need not repeat (STOR-19)
      */
     public void add(List<Claim> claims, List<Long> cuts, InputStream content) throws IOException {
@@ -91,6 +91,7 @@ public final class FragmentImport {
                 claim.agreement(),
                 claim.saidMillis(),
                 claim.signed(),
-                cuts);
+                cuts,
+                claim.zones());
     }
 }

@@ -1,6 +1,5 @@
 package computer.autonet.peer.storage;
 
-import computer.autonet.base.Hash;
 import computer.autonet.peer.overlay.Overlay;
 import computer.autonet.peer.storage.ShardIndex.Item;
 import computer.autonet.peer.storage.ShardLocations.Spread;
@@ -26,11 +25,12 @@ final class FragmentReplicator {
     private final ShardIndex index;
     private final Directory directory;
     private final Dispersal dispersal;
+    private final ZoneMonitor zones;
     private final Overlay overlay;
     private final InstantSource clock;
 
     /** A blob and its fragments on this node. A repair can add one while the membership stays the same. */
-    private record Holding(Hash root, Set<Integer> shards) {}
+    private record Holding(String name, Set<Integer> shards) {}
 
     /** The holdings that were found safe under {@link #checkedFor}. */
     private final Set<Holding> safe = new HashSet<>();
@@ -38,7 +38,13 @@ final class FragmentReplicator {
     private Object checkedFor = List.of();
 
     FragmentReplicator(
-            ShardIndex index, Directory directory, Dispersal dispersal, Overlay overlay, InstantSource clock) {
+            ShardIndex index,
+            Directory directory,
+            Dispersal dispersal,
+            ZoneMonitor zones,
+            Overlay overlay,
+            InstantSource clock) {
+        this.zones = zones;
         this.index = index;
         this.directory = directory;
         this.dispersal = dispersal;
@@ -56,32 +62,41 @@ final class FragmentReplicator {
         Set<Holding> held = new HashSet<>();
         long atRisk = 0;
         for (Item item : index.all()) {
-            if (item.shards().isEmpty() || liveClaim(item).isEmpty()) {
+            if (item.shards().isEmpty() || item.liveClaim(clock.millis()).isEmpty()) {
                 continue;
             }
             var holding =
-                    new Holding(item.manifest().root(), Set.copyOf(item.shards().keySet()));
+                    new Holding(ShardIndex.name(item.manifest()), Set.copyOf(item.shards().keySet()));
             held.add(holding);
-            if (safe.contains(holding) || (!alone && secure(item))) {
+            if (safe.contains(holding)) {
+                continue;
+            }
+            if (!alone && secure(item)) {
                 safe.add(holding);
             } else {
                 atRisk++;
             }
+            checkZones(item);
         }
         safe.retainAll(held);
         return atRisk;
     }
 
-    private Optional<Claim> liveClaim(Item item) {
-        return item.claims().values().stream()
-                .filter(claim -> !claim.endedBy(clock.millis()))
-                .findFirst();
+    private void checkZones(Item item) throws InterruptedException {
+        try {
+            zones.check(item.manifest()).toCompletableFuture().get();
+        } catch (ExecutionException e) {
+            LOG.info(
+                    "the zones of blob {} are checked again in the next sweep",
+                    item.manifest().blob(),
+                    e);
+        }
     }
 
     private boolean secure(Item item) throws InterruptedException {
         try {
             Spread spread = locate(item);
-            Optional<Claim> claim = liveClaim(spread.item());
+            Optional<Claim> claim = spread.item().liveClaim(clock.millis());
             if (claim.isEmpty()) {
                 return true;
             }
@@ -137,13 +152,6 @@ final class FragmentReplicator {
     }
 
     private Spread locate(Item item) throws InterruptedException, ExecutionException {
-        return directory
-                .find(item.manifest().blob(), List.of(overlay.card()))
-                .thenApply(spreads -> spreads.stream()
-                        .filter(spread -> spread.manifest().equals(item.manifest()))
-                        .findFirst()
-                        .orElseThrow())
-                .toCompletableFuture()
-                .get();
+        return directory.locate(item.manifest()).toCompletableFuture().get();
     }
 }

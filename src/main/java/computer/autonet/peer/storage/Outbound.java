@@ -121,7 +121,7 @@ final class Outbound {
     private CompletionStage<Void> place(int shard) {
         Policy policy = claim.policy().orElseThrow();
         var key = Manifest.keyOf(claim.blob(), policy, shard);
-        return overlay.nearest(key, Placement.candidates(policy)).thenCompose(near -> {
+        return ZoneNodes.nearest(overlay, claim.zones(), key, Placement.candidates(policy)).thenCompose(near -> {
             List<Card> willing =
                     near.stream().filter(card -> !unwilling.contains(card)).toList();
             Optional<Card> best = placement
@@ -209,6 +209,20 @@ final class Outbound {
                             + " needs at least" + said));
         }
         return open();
+    }
+
+    /** STOR-23: a new confined blob needs a node of its own for each fragment. */
+    void requireNodePerFragment() {
+        Policy policy = claim.policy().orElseThrow();
+        int nodes = (int) lines.stream().map(line -> line.to.id()).distinct().count();
+        if (nodes < policy.shards()) {
+            String said = String.join(", ", refusals.values());
+            // If all refusals were for quota or load, other zones or another policy would not help.
+            throw new CompletionException(
+                    why() == Reason.NO_ROOM
+                            ? ZoneNodes.tooSmall(claim.zones(), policy, nodes, said)
+                            : new BlobException(why(), said));
+        }
     }
 
     /** What would help: room, unless all say that it is something else. */

@@ -29,18 +29,24 @@ import org.slf4j.LoggerFactory;
 public final class PeerStorage {
     private static final Logger LOG = LoggerFactory.getLogger(PeerStorage.class);
 
+    /** Between checks of the confined blobs that lack redundancy (STOR-24). */
+    private static final Duration ZONE_RETRY = Duration.ofMinutes(1);
+
     private final Dispersal dispersal;
+    private final ZoneMonitor zones;
     private final Scrubber sweep;
     private final FragmentReplicator replicator;
     private final ShardIndex shelf;
     private final Overlay overlay;
     private final ShardKeeper keeper;
     private final AtomicBoolean sweeping = new AtomicBoolean();
+    private final AtomicBoolean retrying = new AtomicBoolean();
 
     private final Offer offer;
 
     private PeerStorage(
             Dispersal dispersal,
+            ZoneMonitor zones,
             Scrubber sweep,
             FragmentReplicator replicator,
             ShardIndex shelf,
@@ -50,6 +56,7 @@ public final class PeerStorage {
         this.replicator = replicator;
         this.offer = offer;
         this.dispersal = dispersal;
+        this.zones = zones;
         this.sweep = sweep;
         this.shelf = shelf;
         this.keeper = keeper;
@@ -89,6 +96,7 @@ public final class PeerStorage {
         var dispersal = new Dispersal(system, overlay, directory, network, compression, executor, clock);
         var keeper = new ShardKeeper(
                 overlay.card().identity(),
+                overlay.card().zone(),
                 network,
                 shelf,
                 offer.disk(),
@@ -98,10 +106,12 @@ public final class PeerStorage {
                 clock,
                 blob -> executor.execute(() -> dispersal.repair(blob)));
         overlay.serve(keeper);
+        var zones = new ZoneMonitor(shelf, keeper, directory, dispersal, overlay, clock);
         var storage = new PeerStorage(
                 dispersal,
-                new Scrubber(shelf, keeper, directory, dispersal, overlay, offer.scrubRate(), executor),
-                new FragmentReplicator(shelf, directory, dispersal, overlay, clock),
+                zones,
+                new Scrubber(shelf, keeper, directory, dispersal, zones, overlay, offer.scrubRate(), executor),
+                new FragmentReplicator(shelf, directory, dispersal, zones, overlay, clock),
                 shelf,
                 keeper,
                 overlay,
@@ -110,6 +120,8 @@ public final class PeerStorage {
         system.scheduler()
                 .scheduleWithFixedDelay(
                         offer.sweepEvery(), offer.sweepEvery(), storage::sweep, system.executionContext());
+        system.scheduler()
+                .scheduleWithFixedDelay(ZONE_RETRY, ZONE_RETRY, storage::retryZones, system.executionContext());
         return storage;
     }
 
@@ -125,6 +137,17 @@ public final class PeerStorage {
     /** The bytes of the shards here. */
     public long keptBytes() {
         return shelf.usedBytes();
+    }
+
+    /** STOR-24: the confined blobs with a fragment here that lack redundancy in their zones, or that this node must not hold. */
+    public int degradedConfinedBlobs() {
+        return zones.degraded();
+    }
+
+    private void retryZones() {
+        if (retrying.compareAndSet(false, true)) {
+            var unused = zones.retry().whenComplete((done, failure) -> retrying.set(false));
+        }
     }
 
     /**

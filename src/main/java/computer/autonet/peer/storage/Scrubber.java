@@ -23,6 +23,7 @@ final class Scrubber {
     private final ShardKeeper keeper;
     private final Directory directory;
     private final Dispersal dispersal;
+    private final ZoneMonitor zones;
     private final Overlay overlay;
     private final long scrubRate;
     private final Executor executor;
@@ -32,6 +33,7 @@ final class Scrubber {
             ShardKeeper keeper,
             Directory directory,
             Dispersal dispersal,
+            ZoneMonitor zones,
             Overlay overlay,
             long scrubRate,
             Executor executor) {
@@ -39,6 +41,7 @@ final class Scrubber {
         this.keeper = keeper;
         this.directory = directory;
         this.dispersal = dispersal;
+        this.zones = zones;
         this.overlay = overlay;
         this.scrubRate = scrubRate;
         this.executor = executor;
@@ -49,6 +52,7 @@ final class Scrubber {
         CompletionStage<Void> swept = keeper.clear();
         for (Item item : shelf.all()) {
             swept = swept.thenComposeAsync(done -> look(item), executor)
+                    .thenCompose(done -> zones.check(item.manifest()))
                     .thenCompose(done -> rest(item))
                     .exceptionally(failure -> {
                         LOG.info(

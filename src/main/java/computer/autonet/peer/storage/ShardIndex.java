@@ -21,6 +21,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.slf4j.Logger;
@@ -94,6 +95,13 @@ final class ShardIndex {
             return claims.values().stream().anyMatch(claim -> !claim.isForgottenBy(nowMillis));
         }
 
+        /** Any claim that has not ended. */
+        Optional<Claim> liveClaim(long nowMillis) {
+            return claims.values().stream()
+                    .filter(claim -> !claim.endedBy(nowMillis))
+                    .findFirst();
+        }
+
         HeldBlob toProto() {
             var held = HeldBlob.newBuilder().setManifest(StorageCodec.toProto(manifest));
             claims.values().forEach(claim -> held.addKeeps(Ids.bytes(claim.signed())));
@@ -117,11 +125,21 @@ final class ShardIndex {
 
     private final Records records;
 
-    /** By the root of the manifest. */
-    private final Map<Hash, Item> items = new TreeMap<>();
+    /** By {@link #name}. */
+    private final NavigableMap<String, Item> items = new TreeMap<>();
 
     private ShardIndex(Records records) {
         this.records = records;
+    }
+
+    /** The name of a manifest's record: its root and, since the root does not cover them, the hash of any zones. */
+    static String name(Manifest manifest) {
+        String root = manifest.root().toHex();
+        return manifest.zones().isConfined()
+                ? root + "-"
+                        + Hash.digest(String.join("\n", manifest.zones().names()))
+                                .toHex()
+                : root;
     }
 
     /** Reads what is there. A record that is damaged is left out, and told in the log: its shards are made anew by others. */
@@ -130,7 +148,7 @@ final class ShardIndex {
         records.all().forEach((name, content) -> {
             try {
                 Item item = read(content, network);
-                shelf.items.put(item.manifest().root(), item);
+                shelf.items.put(name(item.manifest()), item);
             } catch (InvalidProtocolBufferException | CodecException e) {
                 LOG.warn("the record {} of a blob cannot be read, and is ignored", name, e);
             }
@@ -172,8 +190,18 @@ final class ShardIndex {
                 .toList();
     }
 
-    synchronized Optional<Item> find(Hash manifest) {
-        return Optional.ofNullable(items.get(manifest));
+    synchronized Optional<Item> find(Manifest manifest) {
+        return Optional.ofNullable(items.get(name(manifest)));
+    }
+
+    /** An item with this manifest root that has the shard, whatever its zones. */
+    synchronized Optional<Item> holding(Hash root, int shard) {
+        String prefix = root.toHex();
+        return items.tailMap(prefix).entrySet().stream()
+                .takeWhile(entry -> entry.getKey().startsWith(prefix))
+                .map(Map.Entry::getValue)
+                .filter(item -> item.shards().containsKey(shard))
+                .findFirst();
     }
 
     /** The bytes of all shards. */
@@ -185,27 +213,47 @@ final class ShardIndex {
     }
 
     private void write(Item item) throws IOException {
-        Hash root = item.manifest().root();
-        records.put(root.toHex(), item.stored().toByteArray());
-        items.put(root, item);
+        String name = name(item.manifest());
+        records.put(name, item.stored().toByteArray());
+        items.put(name, item);
+    }
+
+    private void remove(Item item) throws IOException {
+        String name = name(item.manifest());
+        records.remove(name);
+        items.remove(name);
     }
 
     private Item known(Manifest manifest) {
-        return items.getOrDefault(manifest.root(), new Item(manifest, Map.of(), Map.of(), Map.of()));
+        return items.getOrDefault(name(manifest), new Item(manifest, Map.of(), Map.of(), Map.of()));
     }
 
     /** STOR-13: whether there is room to remember one more way in which this blob is said to be spread. */
     synchronized boolean takesNoteOf(Manifest manifest) {
-        return items.containsKey(manifest.root())
+        return hasRoomFor(manifest) || releasedNote(manifest.blob()).isPresent();
+    }
+
+    private boolean hasRoomFor(Manifest manifest) {
+        return items.containsKey(name(manifest))
                 || of(manifest.blob()).stream()
                                 .filter(item -> item.shards().isEmpty())
                                 .count()
                         < MOST_NOTES;
     }
 
+    /** Each change of zones leaves one behind, and it must not crowd out the manifest that replaces it. */
+    private Optional<Item> releasedNote(BlobId blob) {
+        return of(blob).stream()
+                .filter(item -> item.shards().isEmpty() && item.claims().isEmpty())
+                .findFirst();
+    }
+
     synchronized void note(Manifest manifest, Claim claim) throws IOException {
         if (!takesNoteOf(manifest)) {
             return;
+        }
+        if (!hasRoomFor(manifest)) {
+            remove(releasedNote(manifest.blob()).orElseThrow());
         }
         Item before = known(manifest);
         Item after = before.with(claim);
@@ -218,9 +266,16 @@ final class ShardIndex {
         write(known(manifest).with(claim).with(number, shard));
     }
 
-    /** A shard that is no more what it was. */
-    synchronized void lose(Hash manifest, int shard) throws IOException {
-        Item item = items.get(manifest);
+    /** Whether any blob here has a shard with this root. */
+    synchronized boolean uses(Hash shardRoot) {
+        return items.values().stream()
+                .flatMap(item -> item.shards().values().stream())
+                .anyMatch(shard -> shard.root().equals(shardRoot));
+    }
+
+    /** Forgets a shard that is damaged, or that has moved to another node. */
+    synchronized void lose(Manifest manifest, int shard) throws IOException {
+        Item item = items.get(name(manifest));
         if (item != null) {
             write(item.without(shard));
         }
@@ -254,8 +309,7 @@ final class ShardIndex {
                     item.releases().values().stream().anyMatch(release -> release.saidMillis() > forgottenMillis)
                             || item.claims().values().stream().anyMatch(claim -> claim.untilMillis() > forgottenMillis);
             if (!recent) {
-                records.remove(item.manifest().root().toHex());
-                items.remove(item.manifest().root());
+                remove(item);
             } else if (!item.shards().isEmpty()) {
                 write(item.withoutShards());
             }

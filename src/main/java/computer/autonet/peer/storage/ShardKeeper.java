@@ -6,6 +6,7 @@ import computer.autonet.base.Bytes;
 import computer.autonet.base.Causes;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
+import computer.autonet.base.Tables;
 import computer.autonet.codec.Ids;
 import computer.autonet.codec.StorageCodec;
 import computer.autonet.codec.StorageCodec.Read;
@@ -56,6 +57,7 @@ final class ShardKeeper implements OverlayHandler, KeptShards {
     private static final long NOTE_BYTES = 4_096;
 
     private final Identity self;
+    private final String zone;
     private final Hash network;
     private final ShardIndex shelf;
     private final ShardFiles disk;
@@ -69,6 +71,7 @@ final class ShardKeeper implements OverlayHandler, KeptShards {
     /** @param damaged told of blobs of which a shard here is not what it was */
     ShardKeeper(
             Identity self,
+            String zone,
             Hash network,
             ShardIndex shelf,
             ShardFiles disk,
@@ -78,6 +81,7 @@ final class ShardKeeper implements OverlayHandler, KeptShards {
             InstantSource clock,
             Consumer<BlobId> damaged) {
         this.self = self;
+        this.zone = zone;
         this.network = network;
         this.shelf = shelf;
         this.disk = disk;
@@ -152,6 +156,10 @@ final class ShardKeeper implements OverlayHandler, KeptShards {
                 || offer.getShard() >= claim.policy().get().shards()) {
             throw NodeException.refusal("MALFORMED", "the blob has no fragment " + offer.getShard());
         }
+        if (!claim.zones().allows(zone)) {
+            // STOR-22: the sender may have an old card of this node, or ignore the zones.
+            throw NodeException.refusal("OUTSIDE_ZONES", "this node is not in " + claim.zones());
+        }
         if (claim.endedBy(clock.millis())) {
             throw NodeException.refusal("EXPIRED", "the blob is to be kept until " + claim.untilMillis());
         }
@@ -212,7 +220,13 @@ final class ShardKeeper implements OverlayHandler, KeptShards {
 
     private static CompletionStage<Answer> held(List<Item> items) {
         var held = Held.newBuilder();
-        items.forEach(item -> held.addBlobs(item.toProto()));
+        for (Item item : items) {
+            if (item.manifest().zones().isConfined()) {
+                held.addConfined(item.toProto());
+            } else {
+                held.addBlobs(item.toProto());
+            }
+        }
         return CompletableFuture.completedFuture(
                 Answer.newBuilder().setHeld(held).build());
     }
@@ -224,11 +238,9 @@ final class ShardKeeper implements OverlayHandler, KeptShards {
     }
 
     private Answer segment(ReadSegment wanted) throws IOException {
-        Item item = shelf.find(Ids.hash(wanted.getManifest())).orElseThrow(ShardKeeper::absent);
-        ShardTree shard = item.shards().get(wanted.getShard());
-        if (shard == null) {
-            throw absent();
-        }
+        Item item = shelf.holding(Ids.hash(wanted.getManifest()), wanted.getShard())
+                .orElseThrow(ShardKeeper::absent);
+        ShardTree shard = Tables.at(item.shards(), wanted.getShard());
         int number = wanted.getSegment();
         if (number < 0 || number >= shard.segments().size()) {
             throw NodeException.refusal("MALFORMED", "the fragment has no segment " + number);
@@ -240,7 +252,7 @@ final class ShardKeeper implements OverlayHandler, KeptShards {
     }
 
     private Answer tree(ReadTree wanted) {
-        ShardTree shard = shelf.find(Ids.hash(wanted.getManifest()))
+        ShardTree shard = shelf.holding(Ids.hash(wanted.getManifest()), wanted.getShard())
                 .map(item -> item.shards().get(wanted.getShard()))
                 .orElseThrow(ShardKeeper::absent);
         if (shard.segments().size() > Storage.MOST_PARTS) {
@@ -266,9 +278,8 @@ final class ShardKeeper implements OverlayHandler, KeptShards {
     @Override
     public boolean keeps(AgreementTerms terms, int place) {
         return terms.blobs().stream()
-                .allMatch(blob -> shelf.find(blob.manifest())
-                        .filter(item -> item.shards().containsKey(blob.shardAt(place))
-                                && item.manifest().shards().size() == terms.places()
+                .allMatch(blob -> shelf.holding(blob.manifest(), blob.shardAt(place))
+                        .filter(item -> item.manifest().shards().size() == terms.places()
                                 && item.manifest().layout().chunks() == blob.chunks())
                         .isPresent());
     }
@@ -276,11 +287,8 @@ final class ShardKeeper implements OverlayHandler, KeptShards {
     @Override
     public CompletionStage<ShardSample> sample(Hash manifest, int number, long chunk) {
         return onDisk(() -> {
-            Item item = shelf.find(manifest).orElseThrow(ShardKeeper::absent);
-            ShardTree shard = item.shards().get(number);
-            if (shard == null) {
-                throw absent();
-            }
+            Item item = shelf.holding(manifest, number).orElseThrow(ShardKeeper::absent);
+            ShardTree shard = Tables.at(item.shards(), number);
             byte[] segment = checked(item, number, shard, ShardTree.segmentOf(chunk));
             int from = (int) (chunk * ShardTree.CHUNK % Layout.SEGMENT);
             return new ShardSample(
@@ -322,11 +330,25 @@ final class ShardKeeper implements OverlayHandler, KeptShards {
     /** STOR-09: what is damaged is never served, and made anew. */
     void lost(Item item, int shard) throws IOException {
         ShardTree tree = item.shards().get(shard);
-        shelf.lose(item.manifest().root(), shard);
+        shelf.lose(item.manifest(), shard);
         if (tree != null) {
             disk.delete(tree.root());
         }
         damaged.accept(item.manifest().blob());
+    }
+
+    /** Gives up fragments that other nodes have taken over. */
+    CompletionStage<Void> evict(Manifest manifest, List<Integer> shards) {
+        return onDisk(() -> {
+            for (int shard : shards) {
+                shelf.lose(manifest, shard);
+                Hash file = manifest.shards().get(shard);
+                if (!shelf.uses(file)) {
+                    disk.delete(file);
+                }
+            }
+            return null;
+        });
     }
 
     private static NodeException absent() {
@@ -337,12 +359,12 @@ final class ShardKeeper implements OverlayHandler, KeptShards {
         Manifest manifest = StorageCodec.fromProto(note.getManifest());
         Claim claim = valid(StorageCodec.claim(Ids.bytes(note.getKeep()), network));
         if (!manifest.isOf(claim)) {
-            throw NodeException.refusal("MALFORMED", "the owner signed for a different blob or storage policy");
+            throw NodeException.refusal("MALFORMED", "the owner signed for a different blob, storage policy or zones");
         }
         if (!shelf.takesNoteOf(manifest)) {
             throw NodeException.refusal("ENOUGH_KNOWN", "this node knows other manifests of blob " + manifest.blob());
         }
-        boolean known = shelf.find(manifest.root())
+        boolean known = shelf.find(manifest)
                 .filter(item -> item.claims().containsKey(claim.owner()))
                 .isPresent();
         CompletionStage<Void> counted = known ? CompletableFuture.completedFuture(null) : counted(claim, NOTE_BYTES);

@@ -2,6 +2,7 @@ package computer.autonet.peer.storage;
 
 import computer.autonet.base.BlobId;
 import computer.autonet.base.Hash;
+import computer.autonet.base.HostPort;
 import computer.autonet.base.Tables;
 import computer.autonet.codec.CodecException;
 import computer.autonet.codec.Ids;
@@ -10,6 +11,7 @@ import computer.autonet.codec.StorageCodec.Read;
 import computer.autonet.peer.storage.ShardIndex.Item;
 import computer.autonet.port.storage.StoredBlob;
 import computer.autonet.protocol.overlay.Card;
+import computer.autonet.protocol.overlay.OverlayId;
 import computer.autonet.protocol.storage.Claim;
 import computer.autonet.protocol.storage.Manifest;
 import computer.autonet.protocol.storage.Placement;
@@ -28,6 +30,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * The claims and fragment locations that peers report for a blob. Owners' signatures are checked here; a fragment is
@@ -40,9 +43,11 @@ final class ShardLocations {
             return item.manifest();
         }
 
+        /** The shards that no node in the blob's zones has. */
         List<Integer> missing() {
             return IntStream.range(0, manifest().shards().size())
-                    .filter(shard -> !keepers.containsKey(shard))
+                    .filter(shard -> keepers.getOrDefault(shard, List.of()).stream()
+                            .noneMatch(node -> manifest().zones().allows(node.zone())))
                     .boxed()
                     .toList();
         }
@@ -84,8 +89,8 @@ final class ShardLocations {
         /** Counting each shard once, at the first who has it. */
         StoredBlob stored() {
             List<StoredBlob.Keeper> all = new ArrayList<>();
-            keepers.forEach((shard, cards) -> cards.forEach(
-                    card -> all.add(new StoredBlob.Keeper(shard, card.id(), card.identity(), card.address()))));
+            keepers.forEach((shard, cards) -> cards.forEach(card ->
+                    all.add(new StoredBlob.Keeper(shard, card.id(), card.identity(), card.address(), card.zone()))));
             List<Hash> owners = keepers.values().stream()
                     .map(cards -> cards.get(0).identity().address())
                     .toList();
@@ -103,7 +108,10 @@ final class ShardLocations {
     private final Map<Hash, Item> items = new TreeMap<>();
 
     private final Map<Hash, Map<Integer, List<Card>>> keepers = new HashMap<>();
-    private final Set<Card> heard = new HashSet<>();
+    private final Set<Peer> heard = new HashSet<>();
+
+    /** A lookup and a census may return different issues of one node's card. */
+    private record Peer(OverlayId id, HostPort address, String zone) {}
 
     ShardLocations(Hash network) {
         this.network = network;
@@ -111,14 +119,15 @@ final class ShardLocations {
 
     /** Those of the cards that have not been heard yet; from now on they count as heard. */
     synchronized List<Card> unheard(Collection<Card> cards) {
-        return cards.stream().filter(heard::add).toList();
+        return cards.stream()
+                .filter(card -> heard.add(new Peer(card.id(), card.address(), card.zone())))
+                .toList();
     }
 
     synchronized void add(Card node, Held held) {
-        for (HeldBlob blob : held.getBlobsList()) {
-            // A node that says nonsense says nothing.
-            read(blob).ifPresent(manifest -> add(node, manifest, blob));
-        }
+        // A node that says nonsense says nothing.
+        Stream.concat(held.getBlobsList().stream(), held.getConfinedList().stream())
+                .forEach(blob -> read(blob).ifPresent(manifest -> add(node, manifest, blob)));
     }
 
     private static Optional<Manifest> read(HeldBlob blob) {
@@ -129,11 +138,11 @@ final class ShardLocations {
         }
     }
 
-    /** The root does not cover the cuts, so a node that reports other cuts must not share the honest keepers' weight. */
+    /** The root does not cover the cuts or zones, so a node that reports others must not share the honest keepers' weight. */
     private static Hash key(Manifest manifest) {
-        return manifest.cuts().isEmpty()
+        return manifest.cuts().isEmpty() && !manifest.zones().isConfined()
                 ? manifest.root()
-                : Hash.digest(manifest.root().toHex() + manifest.cuts());
+                : Hash.digest(ShardIndex.name(manifest) + manifest.cuts());
     }
 
     private void add(Card node, Manifest manifest, HeldBlob blob) {

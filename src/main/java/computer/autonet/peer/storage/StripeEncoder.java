@@ -197,7 +197,8 @@ final class StripeEncoder {
                 claim.size(),
                 new Layout(cut, policy),
                 nodes.stream().map(own -> ShardTree.of(own).root()).toList(),
-                claim.cuts());
+                claim.cuts(),
+                claim.zones());
     }
 
     private BlobException notAsClaimed(String why) {

@@ -6,6 +6,7 @@ import computer.autonet.port.BlobException;
 import computer.autonet.port.BlobException.Reason;
 import computer.autonet.protocol.storage.Claim;
 import computer.autonet.protocol.storage.Policy;
+import computer.autonet.protocol.storage.Zones;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -18,9 +19,9 @@ final class Uploads {
     /** What those that wait for their senders may hold in memory, all together. */
     private static final long MOST_BYTES = 64L << 20;
 
-    private record Key(Identity owner, BlobId blob, long size, Optional<Policy> policy) {
+    private record Key(Identity owner, BlobId blob, long size, Optional<Policy> policy, Zones zones) {
         static Key of(Claim claim) {
-            return new Key(claim.owner(), claim.blob(), claim.size(), claim.policy());
+            return new Key(claim.owner(), claim.blob(), claim.size(), claim.policy(), claim.zones());
         }
     }
 

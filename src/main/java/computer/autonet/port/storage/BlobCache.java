@@ -3,6 +3,7 @@ package computer.autonet.port.storage;
 import computer.autonet.base.BlobId;
 import computer.autonet.port.Blobs.Content;
 import java.io.IOException;
+import java.util.List;
 import java.util.Optional;
 
 /** Caches blobs that this node recently fetched from peers. */
@@ -17,4 +18,9 @@ public interface BlobCache {
     Content keeping(BlobId id, Content content);
 
     void forget(BlobId id) throws IOException;
+
+    /** The cached blobs. */
+    default List<BlobId> ids() {
+        return List.of();
+    }
 }

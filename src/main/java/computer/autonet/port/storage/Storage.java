@@ -8,6 +8,9 @@ import computer.autonet.port.BlobException;
 import computer.autonet.port.Blobs.Content;
 import computer.autonet.protocol.storage.Claim;
 import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Flow;
 
@@ -65,4 +68,9 @@ public interface Storage {
 
     /** Makes the shards that are lost anew. */
     CompletionStage<List<StoredBlob>> repair(BlobId id);
+
+    /** The number of nodes with room in each zone; nodes without a zone count under the empty name. */
+    default CompletionStage<SortedMap<String, Integer>> zones() {
+        return CompletableFuture.completedFuture(new TreeMap<>());
+    }
 }

@@ -20,6 +20,14 @@ public record StoredBlob(Manifest manifest, List<Claim> claims, List<Keeper> kee
         keepers = List.copyOf(keepers);
     }
 
-    /** A node that has a shard. */
-    public record Keeper(int shard, OverlayId node, Identity identity, HostPort address) {}
+    /**
+     * A node that has a shard.
+     *
+     * @param zone empty if the node names none
+     */
+    public record Keeper(int shard, OverlayId node, Identity identity, HostPort address, String zone) {
+        public Keeper(int shard, OverlayId node, Identity identity, HostPort address) {
+            this(shard, node, identity, address, "");
+        }
+    }
 }

@@ -17,6 +17,7 @@ import java.util.Optional;
  * @param saidMillis orders what an owner says about a blob: the latest counts
  * @param signed the message that says so
  * @param cuts the {@link Alignment} of an upload; ignored when a stored blob is prolonged
+ * @param zones where its fragments may be stored
  */
 public record Claim(
         Identity owner,
@@ -28,9 +29,25 @@ public record Claim(
         Optional<Hash> agreement,
         long saidMillis,
         Bytes signed,
-        List<Long> cuts) {
+        List<Long> cuts,
+        Zones zones) {
     public Claim {
         cuts = List.copyOf(cuts);
+    }
+
+    /** A claim for any zone. */
+    public Claim(
+            Identity owner,
+            Optional<Hash> account,
+            BlobId blob,
+            long size,
+            Optional<Policy> policy,
+            long untilMillis,
+            Optional<Hash> agreement,
+            long saidMillis,
+            Bytes signed,
+            List<Long> cuts) {
+        this(owner, account, blob, size, policy, untilMillis, agreement, saidMillis, signed, cuts, Zones.ANY);
     }
 
     /** A claim without cuts. */

@@ -16,8 +16,9 @@ import java.util.Optional;
  * @param layout of its bytes, after {@link Packing} or {@link Alignment}
  * @param shards the root of each {@link ShardTree}, those of the data first
  * @param cuts empty unless the blob is aligned
+ * @param zones where the shards may be stored; manifests that differ in them have separate claims and holders (STOR-21)
  */
-public record Manifest(BlobId blob, long size, Layout layout, List<Hash> shards, List<Long> cuts) {
+public record Manifest(BlobId blob, long size, Layout layout, List<Hash> shards, List<Long> cuts, Zones zones) {
     public Manifest {
         shards = List.copyOf(shards);
         cuts = List.copyOf(cuts);
@@ -33,6 +34,11 @@ public record Manifest(BlobId blob, long size, Layout layout, List<Hash> shards,
             throw new IllegalArgumentException(
                     shards.size() + " shards of a blob that is spread over " + layout.policy());
         }
+    }
+
+    /** A manifest for any zone. */
+    public Manifest(BlobId blob, long size, Layout layout, List<Hash> shards, List<Long> cuts) {
+        this(blob, size, layout, shards, cuts, Zones.ANY);
     }
 
     /** A manifest without cuts. */
@@ -57,6 +63,7 @@ public record Manifest(BlobId blob, long size, Layout layout, List<Hash> shards,
     public boolean isOf(Claim claim) {
         return blob.equals(claim.blob())
                 && size == claim.size()
+                && zones.equals(claim.zones())
                 && claim.policy().equals(Optional.of(layout.policy()));
     }
 

@@ -42,6 +42,15 @@ public record Policy(int data, int parity) {
         return nodes < 14 ? new Policy(4, 1) : new Policy(10, 4);
     }
 
+    /** The closest policy that has at most one fragment per node; empty with fewer than two nodes. */
+    public Optional<Policy> fittedTo(int nodes) {
+        if (nodes < 2) {
+            return Optional.empty();
+        }
+        int fittedParity = Math.min(parity, nodes - 1);
+        return Optional.of(new Policy(Math.min(data, nodes - fittedParity), fittedParity));
+    }
+
     /** As many as any policy has. */
     public static final int MOST_SHARDS = ReedSolomon.MOST_DATA + ReedSolomon.MOST_PARITY;
 

@@ -519,6 +519,10 @@ public final class Node implements AutoCloseable {
         return api;
     }
 
+    Overlay overlay() {
+        return overlay;
+    }
+
     public Metrics metrics() {
         return metrics;
     }

@@ -39,6 +39,10 @@ final class NodeRedundancy implements AutoCloseable {
                 () -> ofBlobs.atRisk()
                         .flatMap(whole -> ofFragments.atRisk().map(coded -> (double) (whole + coded)))
                         .orElse(Double.NaN));
+        metrics.gauge(
+                "autonet.blobs.confined.degraded",
+                "Confined blobs with a fragment here that lack redundancy in their zones, or whose zones exclude this node",
+                () -> (double) fragments.degradedConfinedBlobs());
         ofBlobs.start(INTERVAL);
         ofFragments.start(INTERVAL);
     }

@@ -34,6 +34,7 @@ import computer.autonet.service.settings.UserError;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Optional;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -187,6 +188,8 @@ final class NodeStorage implements AutoCloseable {
                 ReadBlobs.open(data.resolve("read-blobs"), config.getBytes("autonet.blobs.cache")),
                 system.dispatchers().lookup(DispatcherSelector.blocking()));
         blobs = all;
+        Duration sweep = config.getDuration("autonet.overlay.sweep-every");
+        system.scheduler().scheduleWithFixedDelay(sweep, sweep, all::sweepCache, system.executionContext());
         return new Joined(part.overlay(), new BlobAccess(all, storage, part.overlay(), part.quotas()), part.peer());
     }
 

@@ -16,6 +16,7 @@ import computer.autonet.entity.Entities;
 import computer.autonet.peer.storage.FragmentImport;
 import computer.autonet.process.access.RestoredLogs;
 import computer.autonet.process.host.ProcessRegions;
+import computer.autonet.protocol.storage.Zones;
 import computer.autonet.service.log.LogFile;
 import computer.autonet.service.log.LogOptions;
 import computer.autonet.service.settings.UserError;
@@ -36,6 +37,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.apache.pekko.actor.ExtendedActorSystem;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.SpawnProtocol;
@@ -113,7 +115,15 @@ public final class Restore {
         RestoreMark mark = mark(config, system);
         var logs = new RestoredLogs(system);
         String unfinished = UNFINISHED + backup.id();
-        if (!ask(mark.read()).filter(unfinished::equals).isPresent()) {
+        Optional<String> found = ask(mark.read());
+        if (found.equals(Optional.of(WRITTEN + backup.id())) && hasConfinedFilesForThisNode()) {
+            progress.accept("the journal already has this backup; adding the files that are confined to this node's zone");
+            writeFiles(data, file -> zones(file).isConfined(), progress);
+            long epoch = raiseEpoch();
+            lease.ifPresent(held -> ask(held.release()));
+            return epoch;
+        }
+        if (!found.equals(Optional.of(unfinished))) {
             if (!logs.isEmpty()) {
                 throw new UserError(
                         "JOURNAL_NOT_EMPTY",
@@ -122,14 +132,12 @@ public final class Restore {
             }
             ask(mark.write(unfinished));
         }
-        // LEASE-11: no node of before has been given an epoch as high as the time, since each begins one above the
-        // last.
-        long epoch = Math.max(System.currentTimeMillis(), backup.epoch() + 1);
-        raise(epoch);
+        long epoch = raiseEpoch();
         progress.accept("writing " + backup.entries() + " entries of "
                 + backup.processes().size() + " processes");
         write(logs);
         writeBlobs(data);
+        writeFiles(data, file -> true, progress);
         if (lease.isPresent() && !isAlone(lease.get())) {
             throw new UserError(
                     "JOURNAL_IN_USE",
@@ -138,6 +146,13 @@ public final class Restore {
         }
         ask(mark.write(WRITTEN + backup.id()));
         lease.ifPresent(held -> ask(held.release()));
+        return epoch;
+    }
+
+    /** LEASE-11: no earlier node had an epoch as high as the time, since each begins one above the last. */
+    private long raiseEpoch() throws IOException {
+        long epoch = Math.max(System.currentTimeMillis(), backup.epoch() + 1);
+        raise(epoch);
         return epoch;
     }
 
@@ -228,12 +243,6 @@ public final class Restore {
                     .toCompletableFuture()
                     .join());
         }
-        FragmentImport fragments = NodeStorage.fragments(data, backup.genesis().networkId());
-        for (StoredBlobs.Claimed file : backup.claimedFiles()) {
-            try (InputStream in = Files.newInputStream(file.file())) {
-                fragments.add(file.claims(), file.cuts(), in);
-            }
-        }
         // These were spread over nodes, where the limit for whole blobs does not apply.
         try (DiskBlobs blobs = NodeStorage.disk(config, data, Long.MAX_VALUE)) {
             for (Path file : backup.storedFiles()) {
@@ -242,6 +251,37 @@ public final class Restore {
                 }
             }
         }
+    }
+
+    /** STOR-25: writes the fragments of these files, except those that are confined to other zones. */
+    private void writeFiles(Path data, Predicate<StoredBlobs.Claimed> wanted, Consumer<String> progress)
+            throws IOException {
+        FragmentImport fragments = NodeStorage.fragments(data, backup.genesis().networkId());
+        for (StoredBlobs.Claimed file :
+                backup.claimedFiles().stream().filter(wanted).toList()) {
+            if (!zones(file).allows(zone())) {
+                progress.accept("blob " + file.claims().get(0).blob() + " is not restored on this node: it is confined to "
+                        + zones(file) + ". Restore again with the settings of a node there, before any node starts");
+                continue;
+            }
+            try (InputStream in = Files.newInputStream(file.file())) {
+                fragments.add(file.claims(), file.cuts(), in);
+            }
+        }
+    }
+
+    private boolean hasConfinedFilesForThisNode() {
+        return backup.claimedFiles().stream()
+                .map(Restore::zones)
+                .anyMatch(zones -> zones.isConfined() && zones.allows(zone()));
+    }
+
+    private static Zones zones(StoredBlobs.Claimed file) {
+        return file.claims().get(0).zones();
+    }
+
+    private String zone() {
+        return config.getString("autonet.overlay.zone");
     }
 
     /**

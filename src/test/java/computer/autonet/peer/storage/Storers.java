@@ -94,9 +94,13 @@ final class Storers implements AutoCloseable {
 
     /** Starts a node anew, on the disk that it had. */
     Storer start(int number) throws IOException {
+        return start(number, "");
+    }
+
+    Storer start(int number, String zone) throws IOException {
         Path own = folder.resolve("node-" + number);
         var address = new HostPort("127.0.0.1", 10_000 + number);
-        var self = new Self(Ed25519Key.ofSeed(Hash.digest("storer " + number).toArray()), NETWORK, address, "");
+        var self = new Self(Ed25519Key.ofSeed(Hash.digest("storer " + number).toArray()), NETWORK, address, zone);
         Overlay overlay = Overlay.start(
                 kit.system(),
                 "node-" + number + "-" + started++,
