@@ -18,41 +18,35 @@ import computer.autonet.protocol.process.Payload;
 import computer.autonet.v1.AccountPosting;
 import computer.autonet.v1.ListEarningsRequest;
 import computer.autonet.v1.ListEarningsResponse;
-import computer.autonet.v1.ProcessName;
-import computer.autonet.v1.ProjectState;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import org.apache.pekko.stream.Materializer;
 import org.apache.pekko.stream.javadsl.Sink;
-import org.apache.pekko.stream.javadsl.Source;
 
 /**
- * Lists the earnings and penalties in a part of an account's log (GATE-32). Each message names the entry that sent it, so a credit
+ * Lists the earnings and penalties in a part of an account's log (HTTP-20). Each message names the entry that sent it, so a credit
  * leads to the payer's account, and from there to the process that ordered the payment.
  */
-public final class Earnings {
+final class Earnings {
     /** Each entry costs up to two more reads of the journal. */
-    static final int MAX_ENTRIES = 250;
+    private static final int MAX_ENTRIES = 250;
 
     private static final int PARALLEL_READS = 4;
 
     private final Genesis genesis;
     private final ProcessAccess log;
-    private final Queries queries;
     private final Materializer materializer;
 
-    public Earnings(Genesis genesis, ProcessAccess log, Materializer materializer) {
+    Earnings(Genesis genesis, ProcessAccess log, Materializer materializer) {
         this.genesis = genesis;
         this.log = log;
-        this.queries = new Queries(log, genesis.networkId());
         this.materializer = materializer;
     }
 
-    public CompletionStage<ListEarningsResponse> list(ListEarningsRequest request) {
-        ProcessId account = queries.owned(Kind.ACCOUNT, Ids.hash(request.getOwner()));
+    CompletionStage<ListEarningsResponse> list(ListEarningsRequest request) {
+        ProcessId account = ProcessId.owned(Kind.ACCOUNT, genesis.networkId(), Ids.hash(request.getOwner()));
         if (request.getFromSlot() < 0 || request.getMaxEntries() < 0) {
             throw Problem.of(
                     Code.INVALID_ARGUMENT,
@@ -63,16 +57,11 @@ public final class Earnings {
                 .take(request.getMaxEntries() == 0 ? MAX_ENTRIES : Math.min(request.getMaxEntries(), MAX_ENTRIES))
                 .mapAsync(PARALLEL_READS, stored -> posting(EntryCodec.read(stored).draft()))
                 .runWith(Sink.seq(), materializer)
-                .thenCompose(entries -> {
-                    List<AccountPosting> postings =
-                            entries.stream().flatMap(Optional::stream).toList();
-                    return names(postings)
-                            .thenApply(names -> ListEarningsResponse.newBuilder()
-                                    .addAllPostings(postings)
-                                    .setNextSlot(request.getFromSlot() + entries.size())
-                                    .addAllNames(names)
-                                    .build());
-                });
+                .thenApply(entries -> ListEarningsResponse.newBuilder()
+                        .addAllPostings(
+                                entries.stream().flatMap(Optional::stream).toList())
+                        .setNextSlot(request.getFromSlot() + entries.size())
+                        .build());
     }
 
     private CompletionStage<Optional<AccountPosting>> posting(Draft entry) {
@@ -128,20 +117,5 @@ public final class Earnings {
                 .setRound(cause.round());
         cause.evidence().map(Ids::toProto).ifPresent(posting::setEvidence);
         return posting.build();
-    }
-
-    private CompletionStage<List<ProcessName>> names(List<AccountPosting> postings) {
-        List<ProcessId> projects = postings.stream()
-                .map(posting -> Ids.fromProto(posting.getSource()))
-                .filter(source -> source.kind() == Kind.PROJECT)
-                .distinct()
-                .toList();
-        return Source.from(projects)
-                .mapAsync(PARALLEL_READS, project -> queries.state(project, ProjectState.class)
-                        .thenApply(found -> ProcessName.newBuilder()
-                                .setProcess(Ids.toProto(project))
-                                .setName(found.domain().getFounded().getTerms().getName())
-                                .build()))
-                .runWith(Sink.seq(), materializer);
     }
 }

@@ -2,7 +2,6 @@ package computer.autonet.gateway;
 
 import computer.autonet.base.Identity;
 import computer.autonet.base.Kind;
-import computer.autonet.base.Hash;
 import computer.autonet.base.ProcessId;
 import computer.autonet.codec.Ids;
 import computer.autonet.codec.KindCodec;
@@ -21,7 +20,6 @@ import computer.autonet.v1.AccountState;
 import computer.autonet.v1.ListStakesRequest;
 import computer.autonet.v1.ListStakesResponse;
 import computer.autonet.v1.PendingPay;
-import computer.autonet.v1.ProcessName;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -33,8 +31,8 @@ import java.util.stream.Stream;
 import org.apache.pekko.stream.Materializer;
 import org.apache.pekko.stream.javadsl.Source;
 
-/** Lists an account's locks with their release dates, and the pay that their holders still hold for it (GATE-33). */
-public final class Stakes {
+/** Lists an account's locks with their release dates, and the pay that their holders still hold for it (HTTP-21). */
+final class Stakes {
     private static final int PARALLEL_READS = 4;
 
     private static final int PAGE_ROWS = 1_000;
@@ -46,13 +44,13 @@ public final class Stakes {
     private final Queries queries;
     private final Materializer materializer;
 
-    public Stakes(Hash network, ProcessAccess log, Materializer materializer) {
+    Stakes(Queries queries, ProcessAccess log, Materializer materializer) {
         this.log = log;
-        this.queries = new Queries(log, network);
+        this.queries = queries;
         this.materializer = materializer;
     }
 
-    public CompletionStage<ListStakesResponse> list(ListStakesRequest request) {
+    CompletionStage<ListStakesResponse> list(ListStakesRequest request) {
         var who = new Identity(Ids.hash(request.getOwner()));
         return queries.state(queries.owned(Kind.ACCOUNT, who.address()), AccountState.class)
                 .thenCompose(account -> {
@@ -73,7 +71,6 @@ public final class Stakes {
 
     private CompletionStage<ListStakesResponse> describe(
             ProcessId holder, List<AccountStake.Builder> stakes, Identity who) {
-        var response = ListStakesResponse.newBuilder();
         CompletionStage<List<HeldPay>> held;
         if (holder.kind() == MarketRules.KIND) {
             held = inMarket(holder, who, 0);
@@ -82,9 +79,6 @@ public final class Stakes {
                 Object state = decode(holder, view);
                 if (state instanceof ProjectState.Founded project) {
                     stakes.forEach(stake -> addStanding(stake, project, who));
-                    response.addNames(ProcessName.newBuilder()
-                            .setProcess(Ids.toProto(holder))
-                            .setName(project.terms().name()));
                     return HeldPay.of(project, who);
                 } else if (state instanceof CommitteeState committee) {
                     stakes.forEach(stake -> addStanding(stake, committee, who));
@@ -95,6 +89,7 @@ public final class Stakes {
             held = CompletableFuture.completedFuture(List.of());
         }
         return held.thenApply(rows -> {
+            var response = ListStakesResponse.newBuilder();
             stakes.forEach(response::addStakes);
             rows.forEach(row -> response.addPending(toProto(holder, row)));
             return response.build();

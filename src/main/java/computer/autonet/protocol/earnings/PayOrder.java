@@ -25,7 +25,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * A lock holder's order to pay, and what it means to the payer and the payees (GATE-32). Accounts record only amounts, so the meaning
+ * A lock holder's order to pay, and what it means to the payer and the payees (HTTP-20). Accounts record only amounts, so the meaning
  * comes from the holder's entry. Funding, purchases, refunds and the treasury's share of a penalty have no cause.
  *
  * @param entry of the holder's log

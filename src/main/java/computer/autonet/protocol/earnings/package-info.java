@@ -1,4 +1,4 @@
-/** Explains an account's earnings and penalties from the logs (GATE-32). It decides nothing. */
+/** Explains an account's earnings and penalties from the logs (HTTP-20). It decides nothing. */
 @NullMarked
 package computer.autonet.protocol.earnings;
 
