@@ -1,7 +1,8 @@
 // The page of a tree of Auto IDs.
 
-import { get, time } from './api.js';
+import { get, hex, time } from './api.js';
 import { el, facts, person, section, table } from './view.js';
+import { MAX_KEYS } from './work.js';
 
 const PAGE = 1000;
 
@@ -38,11 +39,14 @@ export async function identityTree(id, state) {
   const now = Number((await get('GetNetwork')).nowMillis);
   const order = row => row.path.replaceAll('/', ' ');
   const sorted = [...rows.values()].sort((a, b) => order(a) < order(b) ? -1 : 1);
+  const keys = sorted.slice(0, MAX_KEYS).map(row => hex(row.credential.key));
   return [
     facts([['ids', rows.size < MAX_ROWS ? String(rows.size) : `${MAX_ROWS} shown; autonet id show lists all`],
-      ['recovery key', state.recovery ? person(state.recovery) : 'none']]),
-    section('Auto IDs', table('Auto IDs', ['name', 'kind', 'status', 'until', 'allowance from'], sorted.map(row => [
-      `${rows.get('')?.label ?? ''}${row.path}`, row.kind.replace('HOLDER_KIND_', '').toLowerCase(), status(rows, row.path, now),
+      ['recovery key', state.recovery ? person(state.recovery) : 'none'],
+      ['earnings', el('a', { href: `#/identity/${keys.join()}` }, rows.size > MAX_KEYS ? `of the first ${MAX_KEYS} keys` : 'of all current keys')]]),
+    section('Auto IDs', table('Auto IDs', ['name', 'key', 'kind', 'status', 'until', 'allowance from'], sorted.map(row => [
+      `${rows.get('')?.label ?? ''}${row.path}`, person(row.credential.key),
+      row.kind.replace('HOLDER_KIND_', '').toLowerCase(), status(rows, row.path, now),
       expiry(row.credential.untilMillis), row.allowance ? person(row.allowance.payer) : ''])),
     el('p', {}, "Kinds and labels are only the issuer's word.")),
   ];

@@ -1,11 +1,14 @@
 // One function for each page: it reads the API and gives a title and what stands below it.
 
-import { KEPT, atn, brief, get, hex, kindNames, log, process, processes, processId, size, time, words } from './api.js';
+import { KEPT, atn, brief, get, hex, log, process, processes, processId, size, time, words } from './api.js';
 import { bridge } from './bridge.js';
-import { deployment } from './deployment.js';
+import { cloud, deployment } from './deployment.js';
 import { identityTree } from './identity.js';
+import { market, markets } from './market.js';
 import { measured } from './measure.js';
 import { el, facts, link, part, person, section, table, tree } from './view.js';
+import { work } from './work.js';
+import { worker } from './worker.js';
 
 /** Entries of a log that are listed at first, and at most: what a reader has opened does not go at once. */
 const SHOWN = 50;
@@ -365,9 +368,13 @@ async function one(id) {
   const kind = id.split(':')[0];
   const { state, entries, phase } = await process(id);
   const { entries: read, since } = await log(id, entries, kind === 'project' || kind === 'task' ? KEPT : SHOWN);
+  const raw = () => [
+    section('State', facts([['id', el('code', {}, id)], ['phase', words(phase ?? '')], ['entries', String(entries)]]), tree(state, 'state')),
+    ...read.length ? [newest(read.slice(-Math.min(SHOWN + since, MOST_SHOWN)))] : []];
+  const service = kind === 'market' && state.terms ? await market(id) : kind === 'deployment' && state.circle ? await deployment(id) : undefined;
+  if (service) return { ...service, process: id, entries, body: [service.body, el('div', { class: 'raw' }, part('Show the log and the raw state', raw))] };
   const special = kind === 'project' && state.terms ? await project(id, state, read)
     : kind === 'bridge' && state.terms ? await bridge(id)
-    : kind === 'deployment' && state.circle ? await deployment(id)
     : kind === 'autoid' && state.rows?.length ? await identityTree(id, state)
     : kind === 'task' ? task(read)
       : kind === 'dao' && state.charter ? await organisation(id, state)
@@ -376,33 +383,10 @@ async function one(id) {
     title: state.terms?.name ? `Project ${state.terms.name}` : state.motion?.title ?? state.name ?? brief(id),
     process: id,
     entries,
-    body: [
-      ...special,
-      section('State', facts([['id', el('code', {}, id)], ['phase', words(phase ?? '')], ['entries', String(entries)]]), tree(state, 'state')),
-      read.length ? newest(read.slice(-Math.min(SHOWN + since, MOST_SHOWN))) : undefined,
-    ],
-  };
-}
-
-async function identity(address) {
-  await kindNames();
-  const found = await get('GetAccount', { owner: address });
-  const { account } = found;
-  const stored = await get('ListBlobs', { owner: address }).catch(() => ({}));
-  return {
-    title: `Identity ${address.slice(0, 8)}`,
-    process: processId(found.head.process),
-    entries: Number(found.head.nextSlot),
-    body: [
-      facts([['address', el('code', {}, address)], ['account', link(processId(found.head.process))], ['balance', `${atn(account.balance)} ATN`]]),
-      section('Locks', table('Locks', ['#lock', 'purpose', 'holder', '#amount in ATN', 'until'], (account.locks ?? []).map(({ key, value }) =>
-        [String(key), value.purpose, link(processId(value.holder)), atn(value.amount), BigInt(value.untilMillis) > 10n ** 15n ? 'released' : time(value.untilMillis)]))),
-      section('Stored blobs', table('Blobs spread over nodes', ['id', '#bytes', '#provider losses tolerated'], (stored.blobs ?? []).map(blob =>
-        [el('code', {}, hex(blob.id).slice(0, 16)), String(blob.size), String(blob.survives ?? 0)]))),
-    ],
+    body: [...special, ...raw()],
   };
 }
 
 const lost = async () => ({ title: 'There is no such page', body: [el('p', {}, 'Begin at ', el('a', { href: '#/' }, 'the network'), '.')] });
 
-export const pages = { network, projects, organisations, nodes, processes: list, find, process: one, identity, lost };
+export const pages = { network, projects, work, markets, cloud, organisations, nodes, processes: list, find, process: one, identity: worker, lost };

@@ -1,0 +1,195 @@
+// @ts-check
+// The list of inference markets, and the page of one.
+
+import { all, brief, get, process, processId, processes } from './api.js';
+import { amount, inAtn, named, sum, summaries } from './money.js';
+import { at } from './stakes.js';
+import { records } from './records.js';
+import { el, facts, link, person, section } from './view.js';
+import { cards, duration } from './widgets.js';
+
+/** @typedef {{ kind: number, hash: string }} Id */
+/** @typedef {{ provider: string, challenger: string, cost: string, answer?: { reopened: boolean } }} Trial */
+
+/**
+ * A MarketProvider of market.proto.
+ * @typedef {object} Provider
+ * @property {{ price: string, capacity: number, round: number }} offer
+ * @property {string} status
+ * @property {string} stake
+ * @property {number} pending
+ * @property {{ answered: string, declined: string, missed: string, convicted: string }} history
+ */
+
+/**
+ * A MarketState of market.proto.
+ * @typedef {object} Market
+ * @property {string} founder
+ * @property {{ project: Id, court: Id, royalty: string, beneficiary: string, chain?: { bridge: Id }, answerMillis: string, windowMillis: string }} terms
+ * @property {{ key: string, value: Provider }[]} providers
+ * @property {{ key: string, value: { available: string, closing: boolean } }[]} tabs
+ * @property {{ key: string, value: Trial }[]} trials
+ */
+
+/** @typedef {{ request: string, trial: Trial, id?: string, millis?: string, ruling?: number }} Challenge */
+
+/** One page of the state has all providers and tabs. */
+const STATE_ROWS = 1000;
+const PROVIDER_ROWS = 50;
+const MAX_MARKETS = 50;
+const MAX_CHALLENGES = 100;
+
+/** The newest entries of a court's log that are searched for challenges: those of some hundred trials. */
+const COURT_ENTRIES = 2000;
+
+/** By a trial's ruling (MARKET-08). */
+const OUTCOMES = [['No ruling', undefined], ['Answer correct', 'good'], ['Answer false: provider slashed', 'bad'], ['Evidence unavailable', undefined]];
+
+const ACTIVE = 'PROVIDER_STATUS_ACTIVE';
+const STATUS = new Map([[ACTIVE, 'active'], ['PROVIDER_STATUS_AWAY', 'away'], ['PROVIDER_STATUS_LEAVING', 'leaving']]);
+
+/** @param {{ value: Provider }} row */
+const isActive = ({ value }) => value.status === ACTIVE;
+
+/**
+ * Active providers first, each group by rising price.
+ * @param {Market} state
+ */
+const ranked = ({ providers }) => providers.toSorted((one, other) =>
+  Number(isActive(other)) - Number(isActive(one)) || Number(BigInt(one.value.offer.price) - BigInt(other.value.offer.price)));
+
+/** @param {Market} state */
+const lowestPrice = state => ranked(state).find(isActive)?.value.offer.price;
+
+/** @param {Market} state */
+const answers = ({ providers }) => sum(providers.map(({ value }) => value.history.answered)).toLocaleString('en');
+
+/**
+ * The body of a decoded event.
+ * @param {{ name: string, body: any }[] | undefined} events
+ * @param {string} name
+ */
+const event = (events, name) => events?.find(each => each.name === name)?.body;
+
+/** What has been read of the shown market's court. */
+let known = { market: '', from: 0, next: 0, challenges: /** @type {Map<string, Challenge>} */ (new Map()) };
+
+/**
+ * A market's state forgets a trial when it ends, and its own log is mostly requests. So the outcomes come from the court's log.
+ * @param {string} market
+ * @param {string} court
+ */
+async function tried(market, court) {
+  const end = Number((await get('GetProcess', { process: court, max_rows: 1 })).head.nextSlot);
+  const from = Math.max(0, end - COURT_ENTRIES);
+  if (known.market !== market || known.next < from) known = { market, from, next: from, challenges: new Map() };
+  const read = known;
+  const first = read.next;
+  const entries = first < end ? await all('ReadEntries', { process: court, from_slot: first, max_entries: end - first }) : [];
+  for (const entry of entries.map(each => each.decoded).filter(Boolean)) {
+    const message = entry.input.fromProcess;
+    const [claimed, settled] = [event(entry.events.events, 'Claimed'), event(entry.events.events, 'Settled')];
+    const admitted = claimed && message && processId(message.source) === market && event(message.payload.done?.events, 'Challenged');
+    if (admitted) {
+      read.challenges.set(claimed.number, { request: admitted.request, trial: admitted.trial, id: processId(claimed.docket.trial), millis: entry.timestampMillis });
+    }
+    const ended = settled && read.challenges.get(settled.number);
+    if (ended) ended.ruling = message.payload.ask.body.ruling;
+  }
+  read.next = first + entries.length;
+  return { challenges: [...read.challenges.values()].reverse(), complete: read.from === 0 };
+}
+
+/**
+ * @param {Challenge} challenge
+ * @param {Market} state
+ */
+function outcome({ request, ruling }, { trials }) {
+  if (ruling === undefined) return 'On trial';
+  const [text, tone] = OUTCOMES[ruling];
+  const reopened = !ruling && trials.some(({ key, value }) => key === request && value.answer?.reopened);
+  return el('span', { class: tone }, reopened ? `${text}: can be challenged again` : text);
+}
+
+/**
+ * @param {Awaited<ReturnType<typeof tried>>} read
+ * @param {Market} state
+ */
+function challengeSection({ challenges, complete }, state) {
+  /** @type {Challenge[]} */
+  const older = state.trials.filter(({ key }) => !challenges.some(({ request }) => request === key))
+    .map(({ key, value }) => ({ request: key, trial: value, ruling: value.answer?.reopened ? 0 : undefined }));
+  const rows = [...older, ...challenges];
+  return section('Challenges',
+    rows.length ? records('Challenges', ['outcome', 'provider', 'challenger', '#request', '#cost in ATN', 'trial', 'filed'],
+      rows.slice(0, MAX_CHALLENGES).map(row => [outcome(row, state), person(row.trial.provider), person(row.trial.challenger), row.request,
+        amount(row.trial.cost), row.id && link(row.id), row.millis && at(row.millis)]))
+      : el('p', {}, complete ? 'No answer has been challenged.' : 'No answer has been challenged recently.'),
+    rows.length > MAX_CHALLENGES ? el('p', {}, `The newest ${MAX_CHALLENGES} of ${rows.length}.`) : undefined,
+    complete ? undefined : el('p', { class: 'soft' }, `Ended trials are from the newest ${COURT_ENTRIES.toLocaleString('en')} entries of the court's log.`));
+}
+
+/** @param {Market} state */
+const providerSection = state => section('Providers', state.providers.length ? [
+  records('Providers', ['provider', 'status', '#price in ATN', '#stake', '#model round', '#busy', '#answered', '#declined', '#missed', '#convicted'],
+    ranked(state).map(({ key, value: { offer, status, stake, pending, history } }) =>
+      [person(key), el('span', { class: status === ACTIVE ? 'badge complete' : 'badge waiting' }, STATUS.get(status)),
+        amount(offer.price), amount(stake), String(offer.round), `${pending}\u00a0of\u00a0${offer.capacity}`, history.answered, history.declined,
+        ...[history.missed, history.convicted].map(count => el('span', { class: count === '0' ? undefined : 'bad' }, count))])),
+  el('p', { class: 'soft' }, 'A price is for one input, or one token of a language model. Only active providers take requests.'),
+] : el('p', {}, 'Nobody sells answers here now. A provider joins with ', el('code', {}, 'autonet market serve'), '.'));
+
+/**
+ * The title and sections of a market's page.
+ * @param {string} id
+ */
+export async function market(id) {
+  /** @type {{ state: Market }} */
+  const { state } = await process(id, STATE_ROWS);
+  const { terms } = state;
+  const [project, court] = [processId(terms.project), processId(terms.court)];
+  const [names, trials] = await Promise.all([summaries([project]), tried(id, court)]);
+  const price = lowestPrice(state);
+  const tabs = state.tabs.filter(({ value }) => !value.closing);
+  return {
+    title: `Market for ${names.get(project)?.name ?? brief(project)}`,
+    body: [
+      cards([
+        ['lowest price', price ? inAtn(price) : 'none', price ? 'per input or token' : 'no active provider'],
+        ['providers', String(state.providers.filter(isActive).length), `active, of ${state.providers.length}`],
+        ['answers', answers(state), 'by these providers'],
+        ['open tabs', String(tabs.length), [inAtn(sum(tabs.map(({ value }) => value.available))), ' unspent']]]),
+      providerSection(state),
+      challengeSection(trials, state),
+      section('Terms', facts([
+        ['model', named(project, names)],
+        ['royalty', [`${Number(terms.royalty) / 1e4}% of each payment, to `,
+          terms.chain ? ['an address on the chain, through ', link(processId(terms.chain.bridge))] : person(terms.beneficiary)]],
+        ['time to answer', duration(Number(terms.answerMillis))],
+        ['challenge window', duration(Number(terms.windowMillis))],
+        ['court', link(court)],
+        ['founder', person(state.founder)],
+        ['to buy', el('code', {}, `autonet infer --market ${brief(id)} --budget ATN`)]])),
+    ],
+  };
+}
+
+/** @returns {Promise<import('./widgets.js').Page>} */
+export async function markets() {
+  const ids = (await processes()).filter((/** @type {string} */ id) => id.startsWith('market:'));
+  /** @type {{ id: string, state: Market }[]} */
+  const read = await Promise.all(ids.slice(0, MAX_MARKETS).map(async id => ({ id, ...await process(id, PROVIDER_ROWS) })));
+  const founded = read.filter(({ state }) => state.terms);
+  const names = await summaries(founded.map(({ state }) => processId(state.terms.project)));
+  return {
+    title: 'Markets',
+    body: [
+      founded.length ? records('Markets', ['market', 'model', '#lowest price in ATN', '#active providers', '#answers'], founded.map(({ id, state }) => {
+        const price = lowestPrice(state);
+        return [link(id), named(processId(state.terms.project), names), price ? amount(price) : 'none',
+          String(state.providers.filter(isActive).length), answers(state)];
+      })) : el('p', {}, "There is no market yet. A market sells a published model's answers: ", el('code', {}, 'autonet market create'), '.'),
+      ids.length > MAX_MARKETS ? el('p', {}, `The first ${MAX_MARKETS} of ${ids.length}. `, el('a', { href: '#/processes/market' }, 'Show more')) : undefined,
+    ],
+  };
+}
