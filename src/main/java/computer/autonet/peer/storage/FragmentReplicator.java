@@ -97,6 +97,13 @@ final class FragmentReplicator {
         try {
             Spread spread = locate(item);
             Optional<Claim> claim = spread.item().liveClaim(clock.millis());
+            if (spread.item().claims().isEmpty()) {
+                // STOR-10: this node was offline when the blob was released, or confined to other zones.
+                directory
+                        .tell(List.of(overlay.card()), spread.item())
+                        .toCompletableFuture()
+                        .get();
+            }
             if (claim.isEmpty()) {
                 return true;
             }

@@ -350,6 +350,24 @@ class ZoneConfinementTest {
     }
 
     @Test
+    void stor21ANodeThatWasOfflineDeletesItsFragmentOfTheEarlierUnconfinedCopy() throws Exception {
+        try (var net = network("cab")) {
+            net.put(0, claim(ADA, FILE, "2+1", Zones.ANY), FILE);
+            net.kill(net.all.get(0));
+            net.awaitAllKnown();
+            release(net, ADA);
+            net.put(0, claim(ADA, FILE, "1+1", AB), FILE);
+
+            Storer back = net.start(0, "c");
+            net.awaitAllKnown();
+            assertThat(back.shards()).hasSize(1);
+            back.peer().replicate("back");
+            assertThat(back.shards()).isEmpty();
+            assertThat(net.get(2, ID)).isEqualTo(FILE);
+        }
+    }
+
+    @Test
     void over17ThreeNodesOfAZoneAreFoundAmongForty() throws Exception {
         int count = 40;
         try (var net = new Storers(folder, 0)) {
